@@ -24,9 +24,9 @@ public final class Cleanup implements AutoCloseable {
     }
 
     /** Registers a resource for cleanup and returns it. */
-    public synchronized <T extends AutoCloseable> T add(final T belonging) {
-        all.push(belonging);
-        return belonging;
+    public synchronized <T extends AutoCloseable> T add(final T resource) {
+        all.push(resource);
+        return resource;
     }
 
     /**

@@ -10,7 +10,7 @@ import java.util.function.ToDoubleFunction;
 public final class Comparison {
     private static final double[] PERCENTILES = {50, 90, 99, 99.9, 100};
     private static final String[] NAMES = {"p50", "p90", "p99", "p99.9", "most"};
-    private static final double MOST_REJECTS = 0.02;
+    private static final double MAX_REJECT_RATIO = 0.02;
 
     private final String name;
     private final String title;
@@ -71,7 +71,7 @@ public final class Comparison {
         }
         System.out.printf(
                 Locale.ROOT,
-                "  %,d answers of the exchange, %,d of them rejects; %,d requests without an answer%n",
+                "  %,d responses from the exchange, %,d of them rejects; %,d requests without a response%n",
                 exchange.answers(),
                 exchange.rejects(),
                 exchange.failures());
@@ -100,9 +100,9 @@ public final class Comparison {
     }
 
     /** Returns true if every request got a response and the exchange rejected at most 2 % of them. */
-    public boolean isSound() {
+    public boolean isValid() {
         return exchange.failures() + peer.failures() + durable.failures() == 0
-                && exchange.rejects() <= MOST_REJECTS * exchange.answers();
+                && exchange.rejects() <= MAX_REJECT_RATIO * exchange.answers();
     }
 
     private boolean hasPeer() {

@@ -31,7 +31,7 @@ public final class LaunchedProcess implements AutoCloseable {
         name = program.getSimpleName();
         final String home = System.getenv("EXCHANGE_HOME");
         final ProcessBuilder builder =
-                new ProcessBuilder(home == null ? javaAlone(program) : List.of(home + "/bin/exchange", component));
+                new ProcessBuilder(home == null ? plainJavaCommand(program) : List.of(home + "/bin/exchange", component));
         final Map<String, String> environment = builder.environment();
         environment.putAll(settings);
         if (home != null) {
@@ -79,7 +79,7 @@ public final class LaunchedProcess implements AutoCloseable {
     }
 
     /** Builds a plain {@code java} command for tests, which run without a distribution. */
-    private static List<String> javaAlone(final Class<?> program) {
+    private static List<String> plainJavaCommand(final Class<?> program) {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",

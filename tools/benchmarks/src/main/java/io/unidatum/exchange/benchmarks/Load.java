@@ -72,7 +72,7 @@ public final class Load {
             open = commands;
             while (!send()) {
                 if (System.nanoTime() - fromNs > TIMEOUT_NS) {
-                    throw new IllegalStateException("nobody takes a request");
+                    throw new IllegalStateException("timed out sending a request");
                 }
                 LockSupport.parkNanos(PARK_NS);
             }
@@ -91,7 +91,7 @@ public final class Load {
     /** Waits for all requests to complete and returns the measurements. */
     public Sample await() throws InterruptedException {
         if (!finished.await(durationNs + TIMEOUT_NS, TimeUnit.NANOSECONDS)) {
-            throw new IllegalStateException("no answer within a minute");
+            throw new IllegalStateException("no response within a minute");
         }
         return sample;
     }
@@ -121,7 +121,7 @@ public final class Load {
             }
             final Line line = load.free.poll(TIMEOUT_NS, TimeUnit.NANOSECONDS);
             if (line == null) {
-                throw new IllegalStateException("no answer within a minute");
+                throw new IllegalStateException("no response within a minute");
             }
             line.send(load, dueNs);
         }

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 
 /** A snapshot of the CPU time used by processes and their threads, read from the kernel at 10 ms resolution. */
 public final class ProcessorTimes {
-    private static final double MICROS_A_TICK = 10_000;
+    private static final double MICROS_PER_TICK = 10_000;
     private static final int USER = 11;
     private static final int SYSTEM = 12;
-    private static final int LONGEST_LIST = 10;
+    private static final int MAX_LISTED = 10;
 
     private final Map<String, Long> byProcess = new TreeMap<>();
     private final Map<String, Long> byThread = new HashMap<>();
@@ -42,18 +42,18 @@ public final class ProcessorTimes {
     }
 
     /** Prints the CPU time per order since an earlier snapshot, and returns the total of all processes in µs. */
-    public double printAnOrder(final ProcessorTimes before, final long orders) {
-        return print(before, "processor time an order, µs: ", MICROS_A_TICK / Math.max(1, orders), "%s %,.1f");
+    public double printPerOrder(final ProcessorTimes before, final long orders) {
+        return print(before, "processor time an order, µs: ", MICROS_PER_TICK / Math.max(1, orders), "%s %,.1f");
     }
 
     /** Returns one process's CPU time per order since an earlier snapshot, in µs. */
-    public double anOrder(final ProcessorTimes before, final long orders, final String process) {
-        return since(byProcess, before.byProcess).getOrDefault(process, 0L) * MICROS_A_TICK / Math.max(1, orders);
+    public double perOrder(final ProcessorTimes before, final long orders, final String process) {
+        return since(byProcess, before.byProcess).getOrDefault(process, 0L) * MICROS_PER_TICK / Math.max(1, orders);
     }
 
     /** Prints the average number of cores in use since an earlier snapshot, and returns the total. */
     public double printShares(final ProcessorTimes before) {
-        return print(before, "processors in use: ", MICROS_A_TICK * 1e3 / (timeNs - before.timeNs), "%s %.3f");
+        return print(before, "processors in use: ", MICROS_PER_TICK * 1e3 / (timeNs - before.timeNs), "%s %.3f");
     }
 
     private double print(final ProcessorTimes before, final String title, final double unit, final String format) {
@@ -76,7 +76,7 @@ public final class ProcessorTimes {
         final List<String> words = ticks.entrySet().stream()
                 .filter(entry -> entry.getValue() > 0)
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .limit(LONGEST_LIST)
+                .limit(MAX_LISTED)
                 .map(entry -> String.format(Locale.ROOT, format, entry.getKey(), entry.getValue() * unit))
                 .toList();
         return String.join(", ", words);

@@ -5,9 +5,9 @@ import org.HdrHistogram.Histogram;
 
 /** The counts and the latency histogram of a series of requests. Not thread safe. */
 public final class Sample {
-    private static final long MOST_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long MAX_LATENCY_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private final Histogram latency = new Histogram(MOST_NS, 3);
+    private final Histogram latency = new Histogram(MAX_LATENCY_NS, 3);
     private long answered;
     private long rejected;
     private long failed;
@@ -22,12 +22,12 @@ public final class Sample {
     /** Counts a request that got no response, and records the maximum latency for it. */
     public void failed() {
         failed++;
-        latency.recordValue(MOST_NS);
+        latency.recordValue(MAX_LATENCY_NS);
     }
 
     /** Records a latency in ns. */
     public void latency(final long ns) {
-        latency.recordValue(Math.max(0, Math.min(ns, MOST_NS)));
+        latency.recordValue(Math.max(0, Math.min(ns, MAX_LATENCY_NS)));
     }
 
     /** Sets the total duration in ns; 0 if the sample does not measure throughput. */

@@ -23,20 +23,20 @@ public final class Settings {
      *
      * @throws IllegalArgumentException if the value is not an integer or is below the minimum.
      */
-    public long number(final String name, final long standard, final long least) {
+    public long number(final String name, final long defaultValue, final long min) {
         final String value = values.get(name);
         if (value == null || value.isBlank()) {
-            return standard;
+            return defaultValue;
         }
         try {
             final long number = Long.parseLong(value.trim().replace("_", ""));
-            if (number >= least) {
+            if (number >= min) {
                 return number;
             }
         } catch (final NumberFormatException e) {
             throw new IllegalArgumentException(name + "=" + value + " must be a whole number", e);
         }
-        throw new IllegalArgumentException(name + "=" + value + " must be at least " + least);
+        throw new IllegalArgumentException(name + "=" + value + " must be at least " + min);
     }
 
     /**
@@ -44,8 +44,8 @@ public final class Settings {
      *
      * @throws IllegalArgumentException if the value is not an integer or is out of range.
      */
-    public int count(final String name, final int standard, final int least) {
-        final long number = number(name, standard, least);
+    public int count(final String name, final int defaultValue, final int min) {
+        final long number = number(name, defaultValue, min);
         if (number > Integer.MAX_VALUE) {
             throw new IllegalArgumentException(name + "=" + number + " must be at most " + Integer.MAX_VALUE);
         }
@@ -53,14 +53,14 @@ public final class Settings {
     }
 
     /** Returns a text setting, or the default if it is not set. */
-    public String word(final String name, final String standard) {
+    public String word(final String name, final String defaultValue) {
         final String value = values.get(name);
-        return value == null || value.isBlank() ? standard : value.trim();
+        return value == null || value.isBlank() ? defaultValue : value.trim();
     }
 
     /** Splits a comma-separated setting, or the default if it is not set. */
-    public List<String> words(final String name, final String standard) {
-        return Stream.of(word(name, standard).split(",")).map(String::strip).toList();
+    public List<String> words(final String name, final String defaultValue) {
+        return Stream.of(word(name, defaultValue).split(",")).map(String::strip).toList();
     }
 
     /**

@@ -20,7 +20,7 @@ public final class FrameStore implements JournalSource, JournalSink {
     /** The size of a frame's prefix: its length, and the sequence, position and chain hash after the frame. */
     private static final int PREFIX = 4 + 3 * Long.BYTES + 4;
 
-    private static final int FRAMES_A_POLL = 32;
+    private static final int FRAMES_PER_POLL = 32;
 
     private final List<UnsafeBuffer> chunks = new CopyOnWriteArrayList<>();
     private int writeOffset = CHUNK_LENGTH;
@@ -104,7 +104,7 @@ public final class FrameStore implements JournalSource, JournalSink {
         @Override
         public int poll() {
             int work = 0;
-            while (work < FRAMES_A_POLL && read < visible) {
+            while (work < FRAMES_PER_POLL && read < visible) {
                 UnsafeBuffer buffer = chunks.get(chunk);
                 int length = offset + Integer.BYTES > CHUNK_LENGTH ? 0 : buffer.getInt(offset);
                 if (length == 0) {

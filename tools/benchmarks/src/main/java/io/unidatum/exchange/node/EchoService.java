@@ -29,7 +29,7 @@ final class EchoService implements ClusteredService {
 
     private final ServiceContext ctx;
     private final int frameLength;
-    private final EchoAnswers answers = new EchoAnswers();
+    private final EchoResponses answers = new EchoResponses();
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[JournalLayout.MAX_FRAME_LENGTH]);
     private Cluster cluster;
     private Egress egress;

@@ -6,7 +6,7 @@ import io.unidatum.exchange.drills.alarm.AlarmRules;
 import io.unidatum.exchange.drills.alarm.AlarmTestExchange;
 import io.unidatum.exchange.drills.alarm.AlarmWatch;
 import io.unidatum.exchange.drills.alarm.PrometheusServer;
-import io.unidatum.exchange.drills.alarm.Sighting;
+import io.unidatum.exchange.drills.alarm.AlertObservation;
 import io.unidatum.exchange.drills.exchange.FreePorts;
 import io.unidatum.exchange.drills.exchange.Ports;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
@@ -33,15 +33,15 @@ final class AlarmsDrill {
     private AlarmsDrill() {}
 
     static int run(final String name) throws Exception {
-        final Optional<String> whyNot = PrometheusServer.whyNot();
-        if (whyNot.isPresent()) {
-            System.out.println("skipped: " + whyNot.get());
+        final Optional<String> unavailableReason = PrometheusServer.unavailableReason();
+        if (unavailableReason.isPresent()) {
+            System.out.println("skipped: " + unavailableReason.get());
             return DrillRun.SKIPPED;
         }
         final List<AlarmCase> cases = chosen();
         final int factor = Math.toIntExact(DrillSettings.number("FACTOR", FACTOR, 1));
         final DrillRun run = new DrillRun(name, exchangeSettings());
-        cases.forEach(one -> one.needs().forEach(need -> wish(run.equipment(), need)));
+        cases.forEach(one -> one.needs().forEach(need -> useIfAvailable(run.equipment(), need)));
         return run.play((targets, folder, console) -> watch(cases, factor, targets, folder, console));
     }
 
@@ -56,7 +56,7 @@ final class AlarmsDrill {
         try (PrometheusServer prometheus = new PrometheusServer(
                         exchange,
                         folder.resolve("prometheus"),
-                        AlarmRules.quickened(factor, INTERVALS),
+                        AlarmRules.accelerated(factor, INTERVALS),
                         targets(exchange));
                 AlarmTestExchange target = new AlarmTestExchange(
                         exchange,
@@ -89,11 +89,11 @@ final class AlarmsDrill {
                 .toList();
     }
 
-    private static void wish(final Equipment equipment, final AlarmTestExchange.Need need) {
+    private static void useIfAvailable(final Equipment equipment, final AlarmTestExchange.Need need) {
         switch (need) {
-            case DISKS -> equipment.wish(Equipment.Part.DISK_IMAGES);
-            case CLOCKS -> equipment.wish(Equipment.Part.CLOCKS);
-            case SLOW_DISKS -> equipment.wish(Equipment.Part.SLOW_DISKS);
+            case DISKS -> equipment.useIfAvailable(Equipment.Part.DISK_IMAGES);
+            case CLOCKS -> equipment.useIfAvailable(Equipment.Part.CLOCKS);
+            case SLOW_DISKS -> equipment.useIfAvailable(Equipment.Part.SLOW_DISKS);
             case BACKUPS -> {
                 // There is nothing to set up: this only requires an installed pg_dump.
             }
@@ -134,17 +134,17 @@ final class AlarmsDrill {
             if (one.needs().stream().allMatch(target::has)) {
                 watch.run(one);
             } else {
-                verdict.note(String.join(", ", one.alarms()) + " not caused: this machine lacks what it takes");
+                verdict.note(String.join(", ", one.alarms()) + " not caused: a prerequisite is missing");
             }
         }
         console.line("waiting for alerts that look back over minutes");
         watch.finish();
-        for (final Sighting sighting : watch.sightings().values()) {
-            final String line = sighting.alarm() + " " + sighting;
-            verdict.check(line, sighting.isComplete(), line);
+        for (final AlertObservation observation : watch.observations().values()) {
+            final String line = observation.alarm() + " " + observation;
+            verdict.check(line, observation.isComplete(), line);
         }
         verdict.check("each step could be taken, and left a healthy exchange", watch.problems());
-        console.figure("alarms", watch.sightings().size(), "alarms");
+        console.figure("alarms", watch.observations().size(), "alarms");
         return console.verdict(verdict, "Each alert fired, and ended with its runbook.");
     }
 }

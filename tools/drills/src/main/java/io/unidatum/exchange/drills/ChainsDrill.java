@@ -46,7 +46,7 @@ final class ChainsDrill implements AutoCloseable {
     private static final int POWER_CUT = 10;
 
     private static final int CONFIRMATIONS = 8;
-    private static final int MOST_REPLACED = 5;
+    private static final int MAX_REORG_DEPTH = 5;
     private static final int REPLACE_AFTER_S = 5;
     private static final Duration HEALED = Duration.ofSeconds(60);
     private static final Duration SETTLED = Duration.ofMinutes(5);
@@ -230,15 +230,15 @@ final class ChainsDrill implements AutoCloseable {
             case 1 -> kill("vault");
             case 2 -> kill(exchange.cluster().leader(HEALED));
             case 3, 4 -> {
-                final int blocks = 2 + random.nextInt(MOST_REPLACED - 1);
-                console.line("the chain replaces its newest " + blocks + " blocks, and forgets what waits");
+                final int blocks = 2 + random.nextInt(MAX_REORG_DEPTH - 1);
+                console.line("the chain replaces its newest " + blocks + " blocks, and drops pending transactions");
                 synchronized (node) {
                     node.call("anvil_reorg", blocks, List.of());
                     node.call("anvil_dropAllTransactions");
                 }
             }
             case 5 -> {
-                console.line("gas is ten times dearer");
+                console.line("the gas price rises tenfold");
                 final BigInteger price =
                         new BigInteger(node.call("eth_gasPrice").asText().substring(2), 16);
                 node.call(

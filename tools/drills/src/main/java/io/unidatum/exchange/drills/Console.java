@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 final class Console {
     private final String drill;
     private final long startNs = System.nanoTime();
-    private final StringBuilder told = new StringBuilder();
+    private final StringBuilder transcript = new StringBuilder();
 
     Console(final String drill) {
         this.drill = drill;
@@ -22,7 +22,7 @@ final class Console {
 
     synchronized void plain(final String text) {
         System.out.println(text);
-        told.append(text).append('\n');
+        transcript.append(text).append('\n');
     }
 
     void figure(final String name, final long value, final String unit) {
@@ -38,7 +38,7 @@ final class Console {
     }
 
     /** Returns all output so far. */
-    synchronized String told() {
-        return told.toString();
+    synchronized String transcript() {
+        return transcript.toString();
     }
 }

@@ -68,9 +68,9 @@ final class DrillRun {
     /** Runs the drill and returns its exit code. */
     int play(final Play play) throws Exception {
         final Console console = new Console(name);
-        final Optional<String> whyNot = equipment.whyNot(console);
-        if (whyNot.isPresent()) {
-            console.line("skipped: " + whyNot.get());
+        final Optional<String> unavailableReason = equipment.unavailableReason(console);
+        if (unavailableReason.isPresent()) {
+            console.line("skipped: " + unavailableReason.get());
             return SKIPPED;
         }
         final long seed =
@@ -115,7 +115,7 @@ final class DrillRun {
         return play((targets, folder, console) -> {
             final LoadSettings load = DrillSettings.load(name, targets.seed());
             try (DrillSession session = new DrillSession(targets.exchange(), load, folder, console)) {
-                carryOut(body, session, targets);
+                execute(body, session, targets);
                 session.withCustody();
                 session.judge();
                 judgeTime(session);
@@ -139,7 +139,7 @@ final class DrillRun {
     }
 
     /** Runs the drill's body. An abort is recorded as a violation, so that the remaining checks still run. */
-    private static void carryOut(final Body body, final DrillSession session, final DrillTargets targets)
+    private static void execute(final Body body, final DrillSession session, final DrillTargets targets)
             throws Exception {
         try {
             body.run(session, targets);

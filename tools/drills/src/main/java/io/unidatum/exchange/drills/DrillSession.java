@@ -100,7 +100,7 @@ public final class DrillSession implements AutoCloseable {
             healNs = System.nanoTime();
             fault.heal();
         }
-        awaitWell(fault.description());
+        awaitHealthy(fault.description());
         final long wellNs = System.nanoTime();
         awaitOrders();
         final long goneNs = fault.stopsService() ? healNs : beginNs;
@@ -204,9 +204,9 @@ public final class DrillSession implements AutoCloseable {
         load.stop();
         requestsPerSecond =
                 Math.round((load.counts().requests() - requestsBeforeStart) * 1e9 / (System.nanoTime() - startNs));
-        step("every request has an answer", () -> load.awaitAnswers(TIMEOUT));
+        step("every request has an answer", () -> load.awaitResponses(TIMEOUT));
         console.line("the load has stopped after " + requestsPerSecond + " requests/s: " + load.counts());
-        step("the exchange is healthy after the load", () -> awaitWell("the load"));
+        step("the exchange is healthy after the load", () -> awaitHealthy("the load"));
         step("orders of logical connections can be judged", () -> guarded.judge(verdict));
         step("the history can be judged", () -> {
             final List<Operation> operations = HistoryFile.read(history());
@@ -222,7 +222,7 @@ public final class DrillSession implements AutoCloseable {
         step("WebSocket subscribers can be judged", () -> feed.judge(verdict));
         verdict.note(load.counts().requests() + " requests, " + requestsPerSecond
                 + " a second, outages and restarts included");
-        verdict.note(fullLoad.inWords());
+        verdict.note(fullLoad.describe());
         return verdict;
     }
 
@@ -245,7 +245,7 @@ public final class DrillSession implements AutoCloseable {
         load.close();
     }
 
-    void awaitWell(final String after) {
+    void awaitHealthy(final String after) {
         try {
             Await.until("healthy after " + after, TIMEOUT, () -> health().allMatch(
                             answer -> "healthy".equals(answer.path("status").asText())));

@@ -50,20 +50,20 @@ final class DrillSettings {
      *
      * @throws IllegalArgumentException if the value is not an integer or is below the minimum.
      */
-    static long number(final String name, final long otherwise, final long least) {
+    static long number(final String name, final long otherwise, final long min) {
         final String text = System.getenv(name);
         if (text == null || text.isBlank()) {
             return otherwise;
         }
         try {
             final long value = Long.parseLong(text.strip());
-            if (value >= least) {
+            if (value >= min) {
                 return value;
             }
         } catch (final NumberFormatException ex) {
             // Reported below.
         }
-        throw new IllegalArgumentException(name + "=" + text + " must be a whole number from " + least + " on");
+        throw new IllegalArgumentException(name + "=" + text + " must be a whole number from " + min + " on");
     }
 
     /**

@@ -39,8 +39,8 @@ record DrillTargets(
         return followers.get(random.nextInt(followers.size()));
     }
 
-    Kill kill(final String who, final String... victims) {
-        return new Kill(exchange, who, List.of(victims));
+    Kill kill(final String role, final String... victims) {
+        return new Kill(exchange, role, List.of(victims));
     }
 
     Kill killAll() {

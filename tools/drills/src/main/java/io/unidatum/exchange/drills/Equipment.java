@@ -51,14 +51,14 @@ final class Equipment implements AutoCloseable {
     }
 
     /** Marks a part as optional. */
-    void wish(final Part part) {
+    void useIfAvailable(final Part part) {
         used.add(part);
     }
 
     /** Drops unsupported optional parts. Returns the reason if a required part is unsupported. */
-    Optional<String> whyNot(final Console console) {
+    Optional<String> unavailableReason(final Console console) {
         for (final Part part : Part.values()) {
-            final Optional<String> reason = used.contains(part) ? whyNot(part) : Optional.empty();
+            final Optional<String> reason = used.contains(part) ? unavailableReason(part) : Optional.empty();
             if (reason.isPresent() && needed.contains(part)) {
                 return reason;
             }
@@ -126,14 +126,14 @@ final class Equipment implements AutoCloseable {
         }
     }
 
-    private static Optional<String> whyNot(final Part part) {
+    private static Optional<String> unavailableReason(final Part part) {
         return switch (part) {
-            case NETWORK -> NodeNetwork.whyNot();
-            case SMALL_DISKS -> SmallDisk.whyNot();
-            case DISK_IMAGES -> DiskImage.whyNot();
-            case POWER -> VolatileDisk.whyNot();
-            case CLOCKS -> SteppedClocks.whyNot();
-            case SLOW_DISKS -> SlowDisks.whyNot();
+            case NETWORK -> NodeNetwork.unavailableReason();
+            case SMALL_DISKS -> SmallDisk.unavailableReason();
+            case DISK_IMAGES -> DiskImage.unavailableReason();
+            case POWER -> VolatileDisk.unavailableReason();
+            case CLOCKS -> SteppedClocks.unavailableReason();
+            case SLOW_DISKS -> SlowDisks.unavailableReason();
         };
     }
 }

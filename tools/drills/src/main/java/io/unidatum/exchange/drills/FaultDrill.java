@@ -24,7 +24,7 @@ final class FaultDrill {
         }
     }
 
-    private static final long MOST_MINUTES = 30;
+    private static final long MAX_MINUTES = 30;
 
     private final String name;
     private final String description;
@@ -78,12 +78,12 @@ final class FaultDrill {
                 this::run,
                 DrillSettings.lines(
                         "DRILLS      number of faults; default: " + rounds,
-                        "MINUTES     no new fault begins after this time; default: " + MOST_MINUTES));
+                        "MINUTES     no new fault begins after this time; default: " + MAX_MINUTES));
     }
 
     private int run(final String drill) throws Exception {
         final long count = DrillSettings.number("DRILLS", rounds, 1);
-        final long minutes = DrillSettings.number("MINUTES", MOST_MINUTES, 1);
+        final long minutes = DrillSettings.number("MINUTES", MAX_MINUTES, 1);
         final DrillRun run = new DrillRun(drill, settings);
         needs.forEach(run.equipment()::need);
         return run.run((session, targets) -> {

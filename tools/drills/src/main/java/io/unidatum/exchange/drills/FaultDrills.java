@@ -33,7 +33,7 @@ public final class FaultDrills implements TaskCatalogue {
 
     private static final Duration SOME_TIME = Duration.ofSeconds(10);
     private static final Map<String, String> TWO_OF_EACH = RunningExchange.copies(2, 2, 2);
-    private static final String SEED = "SEED    seed of what is drawn; default: random";
+    private static final String SEED = "SEED    seed of the random choices; default: random";
     private static final String FOLDER = "FOLDER  keep the exchange's state there; default: a folder that is erased";
 
     static Task drill(final String name, final String description, final Run run, final List<String> settings) {
@@ -155,7 +155,7 @@ public final class FaultDrills implements TaskCatalogue {
             try {
                 exit = drill.program().run(List.of());
             } catch (final Exception ex) {
-                System.out.println("drill " + drill.name() + " could not be carried through: " + ex);
+                System.out.println("drill " + drill.name() + " could not be completed: " + ex);
                 exit = 1;
             }
             failed += exit == 0 || exit == DrillRun.SKIPPED ? 0 : 1;
@@ -300,8 +300,8 @@ public final class FaultDrills implements TaskCatalogue {
                                 targets -> ofLeader(
                                         targets,
                                         targets.random().nextBoolean()
-                                                ? Partition.Lost.WHAT_IT_SENDS
-                                                : Partition.Lost.WHAT_IT_IS_SENT)),
+                                                ? Partition.Lost.OUTBOUND
+                                                : Partition.Lost.INBOUND)),
                         new FaultDrill(
                                 "link-slow",
                                 "the leader's link is slow, with long queues",

@@ -53,7 +53,7 @@ final class LedgerDrill {
         try (FundsLoad funds = new FundsLoad(exchange, FIRST_FUNDS_ACCOUNT, FUNDS_ACCOUNTS, targets.seed())) {
             funds.start(FUNDS_PAUSE_MS);
             faults.strike();
-            session.awaitWell("the last fault");
+            session.awaitHealthy("the last fault");
             funds.stop();
             session.note(funds.summary());
             new FundsJudge(exchange, HEALED).judge(funds, session.verdict());

@@ -92,8 +92,8 @@ final class MachineFaults {
         return clock(targets, targets.follower(), "follower");
     }
 
-    private static Fault clock(final DrillTargets targets, final String node, final String who) {
+    private static Fault clock(final DrillTargets targets, final String node, final String role) {
         final Duration step = STEPS.get(targets.random().nextInt(STEPS.size()));
-        return new ClockStep(targets.exchange(), targets.clocks(), node, who, step);
+        return new ClockStep(targets.exchange(), targets.clocks(), node, role, step);
     }
 }

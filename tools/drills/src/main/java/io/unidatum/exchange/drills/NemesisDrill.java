@@ -26,10 +26,10 @@ final class NemesisDrill {
     static int run(final String name) throws Exception {
         final long minutes = DrillSettings.number("MINUTES", MINUTES, 1);
         final DrillRun run = new DrillRun(name, RunningExchange.copies(2, 2, 2));
-        run.equipment().wish(Equipment.Part.NETWORK);
-        run.equipment().wish(Equipment.Part.DISK_IMAGES);
-        run.equipment().wish(Equipment.Part.POWER);
-        run.equipment().wish(Equipment.Part.CLOCKS);
+        run.equipment().useIfAvailable(Equipment.Part.NETWORK);
+        run.equipment().useIfAvailable(Equipment.Part.DISK_IMAGES);
+        run.equipment().useIfAvailable(Equipment.Part.POWER);
+        run.equipment().useIfAvailable(Equipment.Part.CLOCKS);
         return run.run((session, targets) -> {
             final long startNs = System.nanoTime();
             while (System.nanoTime() - startNs < Duration.ofMinutes(minutes).toNanos()) {
@@ -78,15 +78,15 @@ final class NemesisDrill {
         final Random random = targets.random();
         final boolean isLeader = random.nextBoolean();
         final String node = isLeader ? targets.leader() : targets.follower();
-        final String who = isLeader ? "leader" : "follower";
+        final String role = isLeader ? "leader" : "follower";
         return switch (random.nextInt(targets.network() == null ? 6 : 10)) {
-            case 0, 1 -> targets.kill(who, node);
-            case 2 -> new Stop(exchange, who, node);
-            case 3 -> new Pause(exchange, who, node);
+            case 0, 1 -> targets.kill(role, node);
+            case 2 -> new Stop(exchange, role, node);
+            case 3 -> new Pause(exchange, role, node);
             case 4 -> targets.killAll();
-            case 5 -> new Wipe(exchange, who, node, targets.dataOf(node));
-            case 6 -> new SlowLink(targets.network(), node, who);
-            case 7 -> new FlappingLink(targets.network(), node, who, random.nextLong());
+            case 5 -> new Wipe(exchange, role, node, targets.dataOf(node));
+            case 6 -> new SlowLink(targets.network(), node, role);
+            case 7 -> new FlappingLink(targets.network(), node, role, random.nextLong());
             default -> {
                 final Partition.Lost[] lost = Partition.Lost.values();
                 yield new Partition(exchange, targets.network(), node, isLeader, lost[random.nextInt(lost.length)]);

@@ -81,10 +81,10 @@ record OlderBuild(Path launcher, Path repository, Path checkout) implements Auto
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();
-        final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         if (process.waitFor() != 0) {
-            throw new IOException(String.join(" ", List.of(command)) + " failed: " + said);
+            throw new IOException(String.join(" ", List.of(command)) + " failed: " + output);
         }
-        return said;
+        return output;
     }
 }

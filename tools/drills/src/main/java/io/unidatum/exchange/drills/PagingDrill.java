@@ -76,7 +76,7 @@ final class PagingDrill {
                 exchange.nodeHealth(0).path("lastSequence").asLong());
         final Verdict verdict = new Verdict();
         verdict.check("the pages have the journal's trades, each once and in its order", differences(record, pager));
-        verdict.check("the gateway died meanwhile", pager.changes() > 0, "the reader never had to go elsewhere");
+        verdict.check("the gateway died meanwhile", pager.changes() > 0, "the reader never failed over");
         witness.judge(record, verdict);
         console.figure("trades", record.trades().size(), "trades");
         console.figure("read", pager.read(), "trades");

@@ -13,8 +13,8 @@ import java.util.Map;
 final class PowerCutDrill {
     static final int CUTS = 10;
 
-    private static final Duration DARK = Duration.ofSeconds(1);
-    private static final int MOST_PAUSE_MS = 8_000;
+    private static final Duration OUTAGE = Duration.ofSeconds(1);
+    private static final int MAX_PAUSE_MS = 8_000;
 
     private PowerCutDrill() {}
 
@@ -30,8 +30,8 @@ final class PowerCutDrill {
             for (int cut = 0; cut < cuts; cut++) {
                 final FixWitness fix = new FixWitness(targets.exchange());
                 session.awaitFullLoad();
-                session.quiet(Duration.ofMillis(1_000 + targets.random().nextInt(MOST_PAUSE_MS)));
-                session.inject(MachineFaults.powerCut(targets), DARK);
+                session.quiet(Duration.ofMillis(1_000 + targets.random().nextInt(MAX_PAUSE_MS)));
+                session.inject(MachineFaults.powerCut(targets), OUTAGE);
                 wrong.addAll(fix.judge());
                 reports += fix.reports();
             }

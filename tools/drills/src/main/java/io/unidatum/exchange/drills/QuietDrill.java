@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Runs the exchange under load without faults and counts spurious elections. */
 final class QuietDrill {
     static final long MINUTES = 30;
-    private static final Duration GLANCE = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     private QuietDrill() {}
 
@@ -22,10 +22,10 @@ final class QuietDrill {
             final long startNs = System.nanoTime();
             long elections = before;
             while (System.nanoTime() - startNs < Duration.ofMinutes(minutes).toNanos()) {
-                session.quiet(GLANCE);
+                session.quiet(POLL_INTERVAL);
                 final long now = targets.exchange().cluster().elections();
                 if (now > elections) {
-                    session.note("an election that nobody needed, by the count of " + (now - elections) + " nodes");
+                    session.note("a spurious election, counted by " + (now - elections) + " nodes");
                     elections = now;
                 }
             }

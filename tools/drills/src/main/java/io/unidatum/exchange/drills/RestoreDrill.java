@@ -16,7 +16,7 @@ final class RestoreDrill {
     static int run(final String name) throws Exception {
         return new DrillRun(name, Map.of()).play((targets, folder, console) -> {
             final TotalLoss loss = new TotalLoss(targets.exchange(), folder, console);
-            final int rate = loss.happen(DrillSettings.load("before", targets.seed()));
+            final int rate = loss.loadAndDestroy(DrillSettings.load("before", targets.seed()));
             loss.restore();
             final LoadSettings after =
                     DrillSettings.load("after", targets.seed()).at(rate).from(FIRST_ACCOUNT_AFTERWARDS);

@@ -46,13 +46,13 @@ final class RetriesDrill {
                 final List<Future<Map<String, String>>> results =
                         traders.stream().map(threads::submit).toList();
                 final int kills = killLeaders(exchange, results, console);
-                final Map<String, String> told = new HashMap<>();
+                final Map<String, String> acknowledged = new HashMap<>();
                 for (final Future<Map<String, String>> result : results) {
-                    told.putAll(result.get());
+                    acknowledged.putAll(result.get());
                 }
                 final long requests =
                         traders.stream().mapToLong(ImpatientTrader::requests).sum();
-                return judge(exchange, told, requests, kills, console);
+                return judge(exchange, acknowledged, requests, kills, console);
             } finally {
                 threads.shutdownNow();
             }
@@ -78,14 +78,14 @@ final class RetriesDrill {
 
     private static boolean judge(
             final RunningExchange exchange,
-            final Map<String, String> told,
+            final Map<String, String> acknowledged,
             final long requests,
             final int kills,
             final Console console)
             throws SQLException {
         final Database database = new Database(exchange);
         Await.until(
-                "a node says how far it is",
+                "a node reports its sequence",
                 HEALED,
                 () -> exchange.nodeHealth(0).path("lastSequence").asLong() > 0);
         database.awaitSequence(exchange.nodeHealth(0).path("lastSequence").asLong(), HEALED);
@@ -95,7 +95,7 @@ final class RetriesDrill {
         final long trades = database.number("SELECT count(*) FROM trades");
         final List<String> doubled = new ArrayList<>();
         final List<String> lost = new ArrayList<>();
-        told.forEach((id, orderId) -> {
+        acknowledged.forEach((id, orderId) -> {
             final String there = written.getOrDefault(id, "nowhere");
             if (there.contains(" ")) {
                 doubled.add(id + " is there as " + there);
@@ -107,8 +107,8 @@ final class RetriesDrill {
         verdict.check("no order is there twice", doubled);
         verdict.check("every order was answered, and is there as it was answered", lost);
         verdict.check(
-                "most orders were sent more than once", requests > told.size() * 3L / 2, requests + " requests only");
-        console.figure("orders", told.size(), "orders");
+                "most orders were sent more than once", requests > acknowledged.size() * 3L / 2, requests + " requests only");
+        console.figure("orders", acknowledged.size(), "orders");
         console.figure("requests", requests, "requests");
         console.figure("trades", trades, "trades");
         console.figure("leaders_killed", kills, "kills");

@@ -5,8 +5,8 @@ final class SignalCleanup {
     private final Thread hook;
 
     /** Registers a shutdown hook that closes the resources in order. */
-    SignalCleanup(final AutoCloseable... belongings) {
-        hook = new Thread(() -> closeAll(belongings), "signal-cleanup");
+    SignalCleanup(final AutoCloseable... resources) {
+        hook = new Thread(() -> closeAll(resources), "signal-cleanup");
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
@@ -19,10 +19,10 @@ final class SignalCleanup {
         }
     }
 
-    private static void closeAll(final AutoCloseable... belongings) {
-        for (final AutoCloseable belonging : belongings) {
+    private static void closeAll(final AutoCloseable... resources) {
+        for (final AutoCloseable resource : resources) {
             try {
-                belonging.close();
+                resource.close();
             } catch (final Exception ex) {
                 System.err.println("not cleaned up: " + ex);
             }

@@ -43,7 +43,7 @@ import org.agrona.CloseHelper;
 final class SiteDrill implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final long TRADING_WITHIN_MS = 60_000;
-    private static final long LOST_AT_MOST_MS = 1_000;
+    private static final long MAX_LOSS_MS = 1_000;
     private static final int FIRST_ACCOUNT_AFTERWARDS = 1_051;
     private static final long SAMPLE_MS = 500;
     private static final int PAYMENTS = 20;
@@ -95,11 +95,11 @@ final class SiteDrill implements AutoCloseable {
 
         final RunningExchange second = site.exchange();
         final long beginNs = System.nanoTime();
-        final String said = site.promote(0, true);
+        final String output = site.promote(0, true);
         Await.until("the second site is healthy", TIMEOUT, second::isHealthy);
         figures.put("trading_after", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs));
-        Files.writeString(folder.resolve("promote.txt"), said);
-        said.lines().filter(line -> !line.isBlank() && !line.startsWith("  ")).forEach(console::plain);
+        Files.writeString(folder.resolve("promote.txt"), output);
+        output.lines().filter(line -> !line.isBlank() && !line.startsWith("  ")).forEach(console::plain);
         final List<String> beside = isCutOff ? reconnectFirst() : List.of();
 
         final LoadSettings after = DrillSettings.load("after", seed).at(rate).from(FIRST_ACCOUNT_AFTERWARDS);
@@ -109,11 +109,11 @@ final class SiteDrill implements AutoCloseable {
             if (isCutOff) {
                 session.verdict().check("the first site stays down when it reaches a reinstalled witness", beside);
             }
-            judgeLoss(before, said, session);
+            judgeLoss(before, output, session);
             session.reach(DrillSettings.operations(rate) / 2);
             new FundsJudge(second, TIMEOUT).judgeAfter(funds, session.verdict());
             if (payments != null) {
-                payments.goOnAt(second);
+                payments.resumeAt(second);
                 new ChainJudge(second, second.ethereum().orElseThrow(), TIMEOUT)
                         .judge(payments, firstSequence, session.verdict());
             }
@@ -153,10 +153,10 @@ final class SiteDrill implements AutoCloseable {
             if (isCutOff) {
                 cutOff();
             } else {
-                burn();
+                destroyFirstSite();
             }
             load.stop();
-            load.awaitAnswers(TIMEOUT);
+            load.awaitResponses(TIMEOUT);
             console.line("the load has stopped: " + load.counts());
         }
         return HistoryFile.read(history);
@@ -173,7 +173,7 @@ final class SiteDrill implements AutoCloseable {
         site.awaitFollowing();
     }
 
-    private void burn() {
+    private void destroyFirstSite() {
         funds.stop();
         final List<String> all = new ArrayList<>(first.processes().all().keySet());
         all.removeIf(process -> process.equals("run") || process.endsWith("-devnet"));
@@ -233,11 +233,11 @@ final class SiteDrill implements AutoCloseable {
         return names;
     }
 
-    private void judgeLoss(final List<Operation> before, final String said, final DrillSession session)
+    private void judgeLoss(final List<Operation> before, final String output, final DrillSession session)
             throws IOException, SQLException {
-        final Matcher statement = STATEMENT.matcher(said);
+        final Matcher statement = STATEMENT.matcher(output);
         if (!statement.find()) {
-            throw new IllegalStateException("promote does not say what may be missing: " + said);
+            throw new IllegalStateException("promote does not say what may be missing: " + output);
         }
         final long sequence = Long.parseLong(statement.group(1));
         final long statedMs = Instant.parse(statement.group(2)).toEpochMilli();
@@ -246,7 +246,7 @@ final class SiteDrill implements AutoCloseable {
                         before,
                         JournalDump.read(site.exchange(), sequence),
                         isCutOff ? new Database(first).sequence() : sequence,
-                        said,
+                        output,
                         verdict)
                 .figures()
                 .forEach((figure, writes) -> session.figure(figure, writes, "writes"));
@@ -262,7 +262,7 @@ final class SiteDrill implements AutoCloseable {
                     "the first site acknowledged nothing after its lease",
                     describe(acknowledged.stream().filter(operation -> operation.sentAtMs() > endMs)));
         } else {
-            verdict.check("at most the last second is missing", before(lost, faultMs - LOST_AT_MOST_MS));
+            verdict.check("at most the last second is missing", before(lost, faultMs - MAX_LOSS_MS));
         }
         final long lastId = acknowledged.stream()
                 .mapToLong(operation -> operation.answer().order().orderId())

@@ -46,7 +46,7 @@ final class Summary {
         console.figure("lost", verdict.lost(), "facts");
         console.figure("doubled", verdict.doubled(), "facts");
         final Path file = DrillSettings.reportFile(name);
-        Files.writeString(file, page(name, isClean, console.told()));
+        Files.writeString(file, page(name, isClean, console.transcript()));
         console.plain("report: " + file);
         return isClean;
     }

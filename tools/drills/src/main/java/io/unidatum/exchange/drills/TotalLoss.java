@@ -51,7 +51,7 @@ final class TotalLoss {
     }
 
     /** Starts the load, takes the backups and destroys the nodes. Returns the load's rate. */
-    int happen(final LoadSettings settings) throws IOException, SQLException {
+    int loadAndDestroy(final LoadSettings settings) throws IOException, SQLException {
         try (RacingLoad load = new RacingLoad(exchange, settings, history)) {
             load.start();
             console.line(load.description());
@@ -78,7 +78,7 @@ final class TotalLoss {
             }
             console.line(nodes.description() + ", " + load.counts().inFlight() + " requests in flight");
             load.stop();
-            load.awaitAnswers(TIMEOUT);
+            load.awaitResponses(TIMEOUT);
             console.line("the load has stopped: " + load.counts());
             return rate;
         }

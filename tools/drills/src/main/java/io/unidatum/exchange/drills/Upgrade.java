@@ -37,10 +37,10 @@ final class Upgrade {
      *
      * @param withRollback whether to also roll a gateway and a node back to the old build and upgrade them again.
      */
-    void run(final DrillTargets targets, final boolean withReturn) {
+    void run(final DrillTargets targets, final boolean withRollback) {
         final int version = version(0);
         exchange.run(0, "admin", "snapshot");
-        if (withReturn) {
+        if (withRollback) {
             // Upgrade the development DeCoin node first: new adapters use requests that older builds do not support.
             forward("the DeCoin node of development", "decoin-devnet");
         }
@@ -53,7 +53,7 @@ final class Upgrade {
         final List<String> followers = exchange.cluster().followers(TIMEOUT);
         final String first = followers.get(0);
         forward("follower", first);
-        if (withReturn) {
+        if (withRollback) {
             for (final String part : List.of("gateway", first)) {
                 exchange.processes().startBy(part, "", before);
                 session.inject(new Stop(exchange, "to go back to the old build", part), Duration.ZERO);
@@ -112,9 +112,9 @@ final class Upgrade {
     }
 
     /** Restarts a process on the new build, without setting overrides. */
-    private void forward(final String who, final String part) {
+    private void forward(final String role, final String part) {
         exchange.processes().startBy(part, prefix, Map.of());
-        session.inject(new Stop(exchange, who + ", to be upgraded", part), Duration.ZERO);
+        session.inject(new Stop(exchange, role + ", to be upgraded", part), Duration.ZERO);
     }
 
     /** Returns the processes of a rolling upgrade. Ledgers come first, because new gateways need their new tables. */

@@ -39,7 +39,7 @@ class ReleaseDrillTest {
     void shouldPassAndKeepOnlyTheLogOfAPartThatPasses() throws InterruptedException {
         assertThat(run(part("good"))).isTrue();
 
-        assertThat(console.told()).containsPattern("good +ok +[0-9:]+ +- +3 ");
+        assertThat(console.transcript()).containsPattern("good +ok +[0-9:]+ +- +3 ");
         assertThat(folder.resolve("good.log")).isNotEmptyFile();
         assertThat(folder.resolve("good")).doesNotExist();
     }
@@ -48,7 +48,7 @@ class ReleaseDrillTest {
     void shouldContinueAfterAFailureAndKeepItsData() throws InterruptedException {
         assertThat(run(part("bad"), part("good"))).isFalse();
 
-        assertThat(console.told())
+        assertThat(console.transcript())
                 .containsPattern("bad +FAILED .* 60 .*\ngood +ok")
                 .contains("bad: FAILED  nothing is lost");
         assertThat(folder.resolve("bad")).isDirectory();
@@ -58,7 +58,7 @@ class ReleaseDrillTest {
     void shouldFailIfTheMachineCannotRunAPart() throws InterruptedException {
         assertThat(run(part("skipped"))).isFalse();
 
-        assertThat(console.told()).containsPattern("skipped +NOT RUN").contains("needs root");
+        assertThat(console.transcript()).containsPattern("skipped +NOT RUN").contains("needs root");
     }
 
     @Test
@@ -66,7 +66,7 @@ class ReleaseDrillTest {
         Files.delete(launcher);
 
         assertThat(run(part("good"))).isFalse();
-        assertThat(console.told()).containsPattern("good +NOT RUN");
+        assertThat(console.transcript()).containsPattern("good +NOT RUN");
     }
 
     @Test
@@ -76,7 +76,7 @@ class ReleaseDrillTest {
         assertThat(run(new ReleasePart("hanging", Duration.ofMillis(100), Map.of()), part("good")))
                 .isFalse();
 
-        assertThat(console.told()).containsPattern("hanging +TIMED OUT .*\ngood +ok");
+        assertThat(console.transcript()).containsPattern("hanging +TIMED OUT .*\ngood +ok");
         assertThat(ProcessHandle.current().children()).isSubsetOf(before);
     }
 

@@ -56,7 +56,7 @@ public final class BookProgram {
                         name,
                         result.name(),
                         result.median(),
-                        String.format(Locale.ROOT, "%.1f..%.1f", result.least(), result.most()),
+                        String.format(Locale.ROOT, "%.1f..%.1f", result.min(), result.max()),
                         ours / result.median(),
                         latency.getValueAtPercentile(50),
                         latency.getValueAtPercentile(P999),
@@ -90,9 +90,9 @@ public final class BookProgram {
         for (int i = 0; i < times.size(); i++) {
             print("%-45s%9.1f ns", Scaling.sizes().get(i), times.get(i));
         }
-        final double most = times.stream().mapToDouble(time -> time).max().orElseThrow();
-        final double least = times.stream().mapToDouble(time -> time).min().orElseThrow();
-        Figures.print("book.scaling.ratio", most / least, "x");
+        final double max = times.stream().mapToDouble(time -> time).max().orElseThrow();
+        final double min = times.stream().mapToDouble(time -> time).min().orElseThrow();
+        Figures.print("book.scaling.ratio", max / min, "x");
     }
 
     private void memory() {

@@ -121,11 +121,11 @@ final class Contest {
             return Contest.median(turns);
         }
 
-        double least() {
+        double min() {
             return Collections.min(turns);
         }
 
-        double most() {
+        double max() {
             return Collections.max(turns);
         }
     }

@@ -8,7 +8,7 @@ import java.util.Random;
 final class Flows {
     static final List<String> NAMES = List.of("touch", "static", "swing", "crash", "mixed");
     private static final long MIDDLE = 100_000;
-    private static final int LARGEST = 100;
+    private static final int MAX_QUANTITY = 100;
     private static final int PERCENT = 100;
 
     private Flows() {}
@@ -61,9 +61,9 @@ final class Flows {
         final long distance = Math.abs(flow.open().price(id) - flow.best(side.opposite(), MIDDLE));
         final long step = flow.random.nextInt(50) == 0 ? -distance : flow.random.nextInt(3) - 1 - distance / 10;
         final long moved = distance + step;
-        final long least = step == -distance ? 0 : 1;
+        final long min = step == -distance ? 0 : 1;
         return away(
-                side, flow.best(side.opposite(), MIDDLE), Math.max(least, moved == distance ? distance + 1 : moved));
+                side, flow.best(side.opposite(), MIDDLE), Math.max(min, moved == distance ? distance + 1 : moved));
     }
 
     /** Generates adds and cancels spread uniformly over a deep book of 100,000 prices. */
@@ -130,7 +130,7 @@ final class Flows {
             final BookSide side = random.nextBoolean() ? BookSide.BUY : BookSide.SELL;
             for (int sweep = 0; sweep < 3 && flow.messages() < end; sweep++) {
                 // Resting orders average 50 lots, so this causes about 3,000 fills.
-                flow.immediate(side, side == BookSide.BUY ? MIDDLE * 2 : 1, 3_000L * LARGEST / 2);
+                flow.immediate(side, side == BookSide.BUY ? MIDDLE * 2 : 1, 3_000L * MAX_QUANTITY / 2);
             }
             for (int i = 0; i < 8_000 && flow.messages() < end && flow.open().count() > 100; i++) {
                 flow.cancel(flow.open().any(random));
@@ -161,11 +161,11 @@ final class Flows {
      *
      * @param dormant the number of additional orders deep in the book that are never touched.
      */
-    static Flow mixed(final int messages, final int resting, final int asleep, final int scale, final long seed) {
+    static Flow mixed(final int messages, final int resting, final int dormant, final int scale, final long seed) {
         final FlowBuilder flow = new FlowBuilder(seed);
         final Random random = flow.random;
-        final long middle = Math.max(MIDDLE, 2L * scale * Math.max(10_000, asleep));
-        for (int i = 0; i < asleep; i++) {
+        final long middle = Math.max(MIDDLE, 2L * scale * Math.max(10_000, dormant));
+        for (int i = 0; i < dormant; i++) {
             final BookSide side = (i & 1) == 0 ? BookSide.BUY : BookSide.SELL;
             flow.add(side, away(side, middle, (2_000L + i / 2) * scale), quantity(random));
         }
@@ -228,6 +228,6 @@ final class Flows {
     }
 
     private static long quantity(final Random random) {
-        return 1 + random.nextInt(LARGEST);
+        return 1 + random.nextInt(MAX_QUANTITY);
     }
 }

@@ -7,7 +7,7 @@ import java.util.Random;
 
 /** Tracks the open orders in the generator's book, so that one can be picked at random. Ids start at 1. */
 final class OpenOrders implements OrderBookListener {
-    private static final int NOWHERE = -1;
+    private static final int NO_INDEX = -1;
 
     private long[] leaves = new long[1 << 16];
     private long[] prices = new long[1 << 16];
@@ -61,7 +61,7 @@ final class OpenOrders implements OrderBookListener {
         }
         users[id] = user;
         prices[id] = price;
-        places[id] = NOWHERE;
+        places[id] = NO_INDEX;
     }
 
     @Override
@@ -89,7 +89,7 @@ final class OpenOrders implements OrderBookListener {
         if (count == ids.length) {
             ids = Arrays.copyOf(ids, count * 2);
         }
-        if (places[id] == NOWHERE) {
+        if (places[id] == NO_INDEX) {
             places[id] = count;
             ids[count++] = id;
             sellCount += sells[id] ? 1 : 0;
@@ -149,11 +149,11 @@ final class OpenOrders implements OrderBookListener {
 
     private void remove(final int id) {
         final int place = places[id];
-        if (place != NOWHERE) {
+        if (place != NO_INDEX) {
             final int last = ids[--count];
             ids[place] = last;
             places[last] = place;
-            places[id] = NOWHERE;
+            places[id] = NO_INDEX;
             sellCount -= sells[id] ? 1 : 0;
         }
     }

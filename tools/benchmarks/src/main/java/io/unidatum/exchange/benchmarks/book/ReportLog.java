@@ -19,7 +19,7 @@ final class ReportLog extends Reports {
     private static final int REPLACED = 3;
     private static final int CANCEL_REJECTED = 4;
     private static final int REPLACE_REJECTED = 5;
-    private static final int HASHED_AT_ONCE = 8192;
+    private static final int HASH_CHUNK_LENGTH = 8192;
 
     private long[] words = new long[STRIDE << 10];
     private int end;
@@ -91,7 +91,7 @@ final class ReportLog extends Reports {
                 }
             }
             final boolean last = at == end;
-            if (last || lines.length() > HASHED_AT_ONCE) {
+            if (last || lines.length() > HASH_CHUNK_LENGTH) {
                 sha.update(lines.toString().getBytes(StandardCharsets.US_ASCII), 0, lines.length() - (last ? 1 : 0));
                 lines.setLength(0);
             }

@@ -9,10 +9,10 @@ import java.util.function.Supplier;
  * depend on the rest of the book.
  */
 final class Scaling {
-    record Size(int resting, int asleep, int scale) {
+    record Size(int resting, int dormant, int scale) {
         @Override
         public String toString() {
-            return String.format("%,d orders, prices %,d apart", resting + asleep, scale);
+            return String.format("%,d orders, prices %,d apart", resting + dormant, scale);
         }
     }
 
@@ -30,7 +30,7 @@ final class Scaling {
     static List<Double> run(final int messages, final int turns, final int warmUps, final long seed) {
         final List<Flow> flows = new ArrayList<>();
         for (final Size size : SIZES) {
-            flows.add(Flows.mixed(messages, size.resting, size.asleep, size.scale, seed));
+            flows.add(Flows.mixed(messages, size.resting, size.dormant, size.scale, seed));
         }
         final Supplier<BookEngine> ours = PooledEngine::new;
         final Contest contest = new Contest(List.of(ours), 1, 0);

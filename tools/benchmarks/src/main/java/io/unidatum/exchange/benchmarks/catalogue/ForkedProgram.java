@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 final class ForkedProgram {
     private static final List<String> OPENS = List.of(
             "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
-    private static final int UNSAFE_ASKS_FROM = 23;
+    private static final int FIRST_JDK_WITH_UNSAFE_OPTION = 23;
     private static final long STOP_TIMEOUT_S = 60;
 
     private ForkedProgram() {}
@@ -24,7 +24,7 @@ final class ForkedProgram {
             throws IOException, InterruptedException {
         final List<String> options = new ArrayList<>(jvmOptions);
         options.addAll(OPENS);
-        if (Runtime.version().feature() >= UNSAFE_ASKS_FROM) {
+        if (Runtime.version().feature() >= FIRST_JDK_WITH_UNSAFE_OPTION) {
             options.add("--enable-native-access=ALL-UNNAMED");
             options.add("--sun-misc-unsafe-memory-access=allow");
         }

@@ -51,7 +51,7 @@ public final class ClusterProgram {
         comparisons.forEach(Comparison::print);
         System.out.println();
         comparisons.forEach(Comparison::printFigures);
-        System.exit(comparisons.stream().allMatch(Comparison::isSound) ? 0 : 1);
+        System.exit(comparisons.stream().allMatch(Comparison::isValid) ? 0 : 1);
     }
 
     private Collection<Comparison> compare(final int members) throws IOException, InterruptedException {
@@ -101,7 +101,7 @@ public final class ClusterProgram {
                 if (part == Part.PAUSE) {
                     after.printShares(before);
                 } else {
-                    after.printAnOrder(before, sample.answers());
+                    after.printPerOrder(before, sample.answers());
                 }
             }
         }

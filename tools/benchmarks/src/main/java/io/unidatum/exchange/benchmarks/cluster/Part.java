@@ -53,11 +53,11 @@ enum Part {
         @Override
         Sample run(final Commands commands, final Settings settings) throws InterruptedException {
             final long intervalNs = TimeUnit.SECONDS.toNanos(1) / settings.number("RATE", 5_000, 1);
-            return Load.open(MessageLine.of(commands, MOST_UNDER_WAY, 1), intervalNs, durationNs(settings));
+            return Load.open(MessageLine.of(commands, MAX_IN_FLIGHT, 1), intervalNs, durationNs(settings));
         }
     };
 
-    private static final int MOST_UNDER_WAY = 4_096;
+    private static final int MAX_IN_FLIGHT = 4_096;
 
     private final String description;
 

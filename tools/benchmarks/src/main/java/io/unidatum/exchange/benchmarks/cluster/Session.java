@@ -51,7 +51,7 @@ final class Session implements AutoCloseable {
             ClusterClient last = operator;
             for (final OrderCycle.OpeningCommand command :
                     cycle.opening(operatorKey.publicKey(), gatewayKey.publicKey())) {
-                final ClusterClient sender = command.isOperators() ? operator : client;
+                final ClusterClient sender = command.isFromOperator() ? operator : client;
                 while (answers.size() >= OPENING_WINDOW || sender != last && !answers.isEmpty()) {
                     check(answers.remove().join());
                 }

@@ -201,7 +201,7 @@ final class Flow {
         final int offset = log.end() + CommandLog.HEADER_LENGTH;
         log.commit(now, length);
         twin.generator.onCommand(now, CommandEncoders.GATEWAY, log.buffer(), offset, length);
-        counts.rejects += Answers.isReject(twin.generator) ? 1 : 0;
+        counts.rejects += Responses.isReject(twin.generator) ? 1 : 0;
         events.read(account, clientNumber);
         counts.trades = events.trades();
         counts.events = events.events();

@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /** Counts a flow's commands by type, and verifies that the mix is the intended one. */
 final class FlowCounts {
-    private static final double MOST_REJECTS = 0.01;
-    private static final double FEWEST_TRADES = 0.05;
+    private static final double MAX_REJECT_RATIO = 0.01;
+    private static final double MIN_TRADE_RATIO = 0.05;
     private static final double TOLERANCE = 0.001;
 
     long newOrders;
@@ -54,10 +54,10 @@ final class FlowCounts {
                 && Math.abs(cancels / total - 0.40) < TOLERANCE
                 && Math.abs(amends / total - 0.10) < TOLERANCE
                 && Math.abs(crossing / total - 0.05) < TOLERANCE
-                && rejects / total < MOST_REJECTS
-                && trades / total >= FEWEST_TRADES;
+                && rejects / total < MAX_REJECT_RATIO
+                && trades / total >= MIN_TRADE_RATIO;
         if (!right) {
-            throw new IllegalStateException("not the flow that is to be measured: " + this);
+            throw new IllegalStateException("unexpected command mix: " + this);
         }
     }
 

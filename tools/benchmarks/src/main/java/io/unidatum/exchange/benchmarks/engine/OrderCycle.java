@@ -19,7 +19,7 @@ public final class OrderCycle {
     private static final int FRAME_HEADER = 32;
     private static final long VALID_NS = 100_000_000;
     /** An upper bound on the commands that fill the books before the flow and empty them after it. */
-    private static final int AROUND = 4 * Shape.SMALL.restingOrders();
+    private static final int MAX_FILL_AND_DRAIN = 4 * Shape.SMALL.restingOrders();
 
     private final List<OpeningCommand> opening = new ArrayList<>();
     private final UnsafeBuffer buffer;
@@ -42,10 +42,10 @@ public final class OrderCycle {
         twin.open(Shape.SMALL, encoders);
         final Flow flow = new Flow(Shape.SMALL, twin, encoders, seed, VALID_NS);
         flow.nameByClient();
-        final CommandLog log = new CommandLog(Math.max(commands, AROUND));
-        offsets = new int[commands + AROUND + 1];
+        final CommandLog log = new CommandLog(Math.max(commands, MAX_FILL_AND_DRAIN));
+        offsets = new int[commands + MAX_FILL_AND_DRAIN + 1];
         buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(log.buffer().capacity()));
-        flow.fill(log, AROUND);
+        flow.fill(log, MAX_FILL_AND_DRAIN);
         append(log);
         final long before = twin.generatorRing.position();
         flow.next(log, commands);
@@ -53,7 +53,7 @@ public final class OrderCycle {
         final long bytes = (twin.generatorRing.position() - before) / commands;
         frameLength = BitUtil.align((int) bytes - FRAME_ALIGNMENT / 2, FRAME_ALIGNMENT) - FRAME_HEADER;
         flow.target(0, 1);
-        flow.drain(log, AROUND);
+        flow.drain(log, MAX_FILL_AND_DRAIN);
         append(log);
         log.free();
     }
@@ -112,5 +112,5 @@ public final class OrderCycle {
      *
      * @param isFromOperator true if the operator sends it, false if the gateway does.
      */
-    public record OpeningCommand(boolean isOperators, byte[] bytes) {}
+    public record OpeningCommand(boolean isFromOperator, byte[] bytes) {}
 }

@@ -20,11 +20,11 @@ final class Spread {
         return (sorted[(count - 1) / 2] + sorted[count / 2]) / 2;
     }
 
-    double least() {
+    double min() {
         return sorted()[0];
     }
 
-    double most() {
+    double max() {
         return sorted()[count - 1];
     }
 

@@ -55,8 +55,8 @@ final class StateCost {
                 Locale.ROOT,
                 "  snapshot, ms of processor time: median %.1f, least %.1f, most %.1f; %,d bytes of messages%n",
                 pause.median(),
-                pause.least(),
-                pause.most(),
+                pause.min(),
+                pause.max(),
                 snapshotBytes());
         if (withMemory) {
             Figures.print("engine.memory_per_account", Math.round((double) (withAccounts - empty) / size), "bytes");
@@ -153,8 +153,8 @@ final class StateCost {
     private void command(final PrincipalKey key, final int length) {
         now += STEP_NS;
         machine.onCommand(now, key, buffer, 0, length);
-        if (Answers.isReject(machine)) {
-            throw new IllegalStateException("not accepted: " + Answers.reason(machine));
+        if (Responses.isReject(machine)) {
+            throw new IllegalStateException("not accepted: " + Responses.reason(machine));
         }
     }
 }

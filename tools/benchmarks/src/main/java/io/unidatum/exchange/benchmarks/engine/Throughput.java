@@ -178,6 +178,6 @@ final class Throughput {
 
     private static void row(final String name, final Spread spread) {
         System.out.printf(
-                Locale.ROOT, "  %-34s %12.1f %12.1f %12.1f%n", name, spread.median(), spread.least(), spread.most());
+                Locale.ROOT, "  %-34s %12.1f %12.1f %12.1f%n", name, spread.median(), spread.min(), spread.max());
     }
 }

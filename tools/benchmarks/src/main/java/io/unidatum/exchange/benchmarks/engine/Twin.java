@@ -27,7 +27,7 @@ final class Twin {
     private static final long SUPPLY = 1L << 62;
     private static final int INSTRUMENTS_PER_ACCOUNT = 2;
     private static final int BUFFER_LENGTH = 512;
-    private static final int NOBODY = -1;
+    private static final int NO_ACCOUNT = -1;
 
     final RecordingRing generatorRing = new RecordingRing();
     final RecordingRing measuredRing = new RecordingRing();
@@ -75,24 +75,24 @@ final class Twin {
     private void tradeOnce(final Shape shape, final int traded, final CommandEncoders encoders) {
         final int[] waiting = new int[shape.instruments()];
         final int[] first = new int[shape.instruments()];
-        Arrays.fill(waiting, NOBODY);
-        Arrays.fill(first, NOBODY);
+        Arrays.fill(waiting, NO_ACCOUNT);
+        Arrays.fill(first, NO_ACCOUNT);
         for (int i = 0; i < shape.accounts(); i++) {
             for (int which = 0; which < traded; which++) {
                 final int instrument = instrumentOf(shape, i, which);
-                if (first[instrument] == NOBODY) {
+                if (first[instrument] == NO_ACCOUNT) {
                     first[instrument] = i;
                 }
-                if (waiting[instrument] == NOBODY || waiting[instrument] == i) {
+                if (waiting[instrument] == NO_ACCOUNT || waiting[instrument] == i) {
                     waiting[instrument] = i;
                 } else {
                     trade(shape, instrument, waiting[instrument], i, encoders);
-                    waiting[instrument] = NOBODY;
+                    waiting[instrument] = NO_ACCOUNT;
                 }
             }
         }
         for (int instrument = 0; instrument < waiting.length; instrument++) {
-            if (waiting[instrument] != NOBODY && waiting[instrument] != first[instrument]) {
+            if (waiting[instrument] != NO_ACCOUNT && waiting[instrument] != first[instrument]) {
                 trade(shape, instrument, waiting[instrument], first[instrument], encoders);
             }
         }
@@ -134,7 +134,7 @@ final class Twin {
         if (generator.chainHash() != measured.chainHash()
                 || generator.journalPosition() != measured.journalPosition()
                 || generator.openOrderCount() != measured.openOrderCount()) {
-            throw new IllegalStateException("the same commands gave another journal");
+            throw new IllegalStateException("the same commands produced different journals");
         }
     }
 
@@ -156,8 +156,8 @@ final class Twin {
         opening.onCommand(key, buffer, length);
         generator.onCommand(now, key, buffer, 0, length);
         measured.onCommand(now, key, buffer, 0, length);
-        if (Answers.isReject(generator)) {
-            throw new IllegalStateException("the exchange could not be opened: " + Answers.reason(generator));
+        if (Responses.isReject(generator)) {
+            throw new IllegalStateException("the exchange could not be opened: " + Responses.reason(generator));
         }
     }
 

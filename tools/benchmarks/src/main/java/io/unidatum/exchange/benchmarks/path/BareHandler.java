@@ -30,10 +30,10 @@ public final class BareHandler {
     static final String CLUSTER_PORT = "BENCH_CLUSTER_PORT";
     static final int CREATED = 201;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(8);
-    private static final int ANSWER_LENGTH = 440;
+    private static final int RESPONSE_LENGTH = 440;
 
     private final MakerOrders orders = new MakerOrders();
-    private final Buffer body = Buffer.buffer("{\"answer\":\"" + "x".repeat(ANSWER_LENGTH - 13) + "\"}");
+    private final Buffer body = Buffer.buffer("{\"answer\":\"" + "x".repeat(RESPONSE_LENGTH - 13) + "\"}");
     private final ClusterClient client;
 
     private BareHandler(final ClusterClient client) {

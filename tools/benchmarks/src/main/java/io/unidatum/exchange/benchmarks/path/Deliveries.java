@@ -33,7 +33,7 @@ final class Deliveries implements AutoCloseable {
 
     private volatile long sentNs;
     private volatile int subscribed;
-    private volatile long heardNs = System.nanoTime();
+    private volatile long lastReceivedNs = System.nanoTime();
 
     /** Connects the subscribers and waits until all subscriptions are confirmed. */
     Deliveries(final int port, final int subscribers) throws IOException {
@@ -47,7 +47,7 @@ final class Deliveries implements AutoCloseable {
 
     /** Waits until trades stop arriving, and returns their latencies to the last subscriber. */
     Sample await(final long durationNs) {
-        await("the trades to end", () -> System.nanoTime() - heardNs > QUIET_NS);
+        await("the trades to end", () -> System.nanoTime() - lastReceivedNs > QUIET_NS);
         sample.duration(durationNs);
         return sample;
     }
@@ -108,11 +108,11 @@ final class Deliveries implements AutoCloseable {
 
     private void onTrade(final String time, final Instant now) {
         final long latencyNs = Instant.parse(time).until(now, ChronoUnit.NANOS);
-        heardNs = System.nanoTime();
+        lastReceivedNs = System.nanoTime();
         if (counts.merge(time, 1, Integer::sum) == subscribers) {
             sample.answered(true);
             sample.latency(latencyNs);
-            afterOrder.latency(heardNs - sentNs);
+            afterOrder.latency(lastReceivedNs - sentNs);
         }
     }
 }

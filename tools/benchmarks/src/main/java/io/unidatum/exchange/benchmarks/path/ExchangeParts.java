@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /** The benchmark parts that need the whole exchange and cannot run against the bare handler. */
 final class ExchangeParts {
     private static final long FIRST_ACCOUNT = 1_051;
-    private static final int BATCHES_UNDER_WAY = 12;
+    private static final int BATCHES_IN_FLIGHT = 12;
     private static final int FIX_PAIRS = 32;
 
     private final RunningExchange exchange;
@@ -53,7 +53,7 @@ final class ExchangeParts {
             case TRADES1 -> trades(part, 1);
             case TRADES100 -> trades(part, 100);
             case TRADES1000 -> trades(part, 1_000);
-            default -> throw new IllegalArgumentException(part + " is none of the exchange alone");
+            default -> throw new IllegalArgumentException(part + " is not an exchange-only part");
         };
     }
 
@@ -81,7 +81,7 @@ final class ExchangeParts {
             final List<Load.Line> lines = new ArrayList<>();
             for (int i = 0; i < settings.count("SESSIONS", 4, 1); i++) {
                 sessions.add(new BinaryLoad(exchange.ports().binary(0), FIRST_ACCOUNT + i));
-                lines.addAll(sessions.get(i).lines(BATCHES_UNDER_WAY, MakerOrders.BATCH));
+                lines.addAll(sessions.get(i).lines(BATCHES_IN_FLIGHT, MakerOrders.BATCH));
             }
             final Load load = Load.start(lines, durationNs);
             final Lags lags = new Lags(exchange);

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /** A persistent HTTP connection with at most one request in flight. */
 final class HttpLine extends Load.Line implements Poller.Reader {
-    private static final int LONGEST_ANSWER = 16 * 1024;
+    private static final int MAX_RESPONSE_LENGTH = 16 * 1024;
     private static final int STATUS = "HTTP/1.1 ".length();
     private static final byte[] LENGTH = "content-length:".getBytes(StandardCharsets.US_ASCII);
     private static final int LOWER_CASE = 0x20;
@@ -19,7 +19,7 @@ final class HttpLine extends Load.Line implements Poller.Reader {
     private final SocketChannel channel;
     private final Supplier<ByteBuffer> requests;
     private final Consumer<ByteBuffer> answers;
-    private final ByteBuffer answer = ByteBuffer.allocate(LONGEST_ANSWER);
+    private final ByteBuffer answer = ByteBuffer.allocate(MAX_RESPONSE_LENGTH);
 
     HttpLine(
             final Poller poller,
@@ -75,7 +75,7 @@ final class HttpLine extends Load.Line implements Poller.Reader {
             }
         }
         if (!answer.hasRemaining()) {
-            throw new IOException("an answer is longer than " + LONGEST_ANSWER + " bytes");
+            throw new IOException("a response is longer than " + MAX_RESPONSE_LENGTH + " bytes");
         }
         return false;
     }

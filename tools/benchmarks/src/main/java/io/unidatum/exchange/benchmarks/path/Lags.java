@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Measures how far market data and the ledger lag the journal under load, and how long they take to catch up. */
 final class Lags {
-    private static final long LOOK_MS = 200;
+    private static final long POLL_MS = 200;
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
 
     private final RunningExchange exchange;
@@ -23,7 +23,7 @@ final class Lags {
     void watch(final long durationNs) throws InterruptedException {
         final long startNs = System.nanoTime();
         while (System.nanoTime() - startNs < durationNs) {
-            Thread.sleep(LOOK_MS);
+            Thread.sleep(POLL_MS);
             final long written = written();
             ledger = Math.max(ledger, written - sequence(exchange.ledgerHealth()));
             marketData = Math.max(marketData, written - sequence(exchange.marketDataHealth(0)));
@@ -41,7 +41,7 @@ final class Lags {
             if (System.nanoTime() - startNs > TIMEOUT_NS) {
                 throw new IllegalStateException("the ledger does not catch up");
             }
-            Thread.sleep(LOOK_MS);
+            Thread.sleep(POLL_MS);
         }
         final long ledgerMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         final long marketDataMs = TimeUnit.NANOSECONDS.toMillis(marketDataNs);

@@ -19,11 +19,11 @@ final class MakerOrders {
     static final int BATCH = 20;
     private static final int RESTING = 9;
     private static final int BATCHES = 2;
-    private static final int LONGEST = 256;
+    private static final int MAX_COMMAND_LENGTH = 256;
     private static final long MIDDLE = 100 * Decimal8.ONE;
     private static final long STEP = Decimal8.ONE / 100;
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BATCHES * BATCH * LONGEST]);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BATCHES * BATCH * MAX_COMMAND_LENGTH]);
     private final int[] offsets = new int[BATCHES * BATCH + 1];
     private final CommandEncoder commands = new CommandEncoder(buffer, 0);
     private final SplittableRandom random = new SplittableRandom();

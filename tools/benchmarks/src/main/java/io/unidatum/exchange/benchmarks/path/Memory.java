@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Measures process memory as Linux's proportional set size (PSS), so that shared pages count once. */
 final class Memory {
-    private static final double KIB_A_MIB = 1024;
+    private static final double KIB_PER_MIB = 1024;
 
     private Memory() {}
 
@@ -21,7 +21,7 @@ final class Memory {
                         .distinct()
                         .mapToLong(Memory::kibibytes)
                         .sum()
-                / KIB_A_MIB;
+                / KIB_PER_MIB;
     }
 
     private static long kibibytes(final ProcessHandle process) {

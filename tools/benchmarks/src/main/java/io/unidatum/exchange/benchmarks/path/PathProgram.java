@@ -51,7 +51,7 @@ public final class PathProgram {
         program.means.printFigures();
         program.printRatio(Part.FIX_OPEN, Part.REST_OPEN);
         program.printRatio(Part.SPOT_OPEN, Part.SIGNED_OPEN);
-        System.exit(program.comparisons.values().stream().allMatch(Comparison::isSound) ? 0 : 1);
+        System.exit(program.comparisons.values().stream().allMatch(Comparison::isValid) ? 0 : 1);
     }
 
     /** Prints a part's CPU time per order relative to that of the native REST API. */
@@ -121,10 +121,10 @@ public final class PathProgram {
                     comparisons.get(part).add(true, sample);
                 }
                 if (part.isBusy()) {
-                    final double all = after.printAnOrder(before, sample.answers());
+                    final double all = after.printPerOrder(before, sample.answers());
                     means.add(part.figure() + "_cpu_us", all, "us");
                     means.add(
-                            part.figure() + EXCHANGE_ALONE, all - after.anOrder(before, sample.answers(), LOAD), "us");
+                            part.figure() + EXCHANGE_ALONE, all - after.perOrder(before, sample.answers(), LOAD), "us");
                 } else {
                     means.add(part.figure() + "_processors", after.printShares(before), "processors");
                 }

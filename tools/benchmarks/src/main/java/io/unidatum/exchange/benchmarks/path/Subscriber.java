@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /** A WebSocket client that subscribes to one instrument's trades and passes each text message to a consumer. */
 final class Subscriber implements Poller.Reader {
-    private static final int LONGEST_MESSAGE = 32 * 1024;
+    private static final int MAX_MESSAGE_LENGTH = 32 * 1024;
     private static final String HANDSHAKE = "GET / HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\n"
             + "Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
     private static final String SUBSCRIBE = "{\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"DEC/USD\"}";
@@ -20,7 +20,7 @@ final class Subscriber implements Poller.Reader {
 
     private final SocketChannel channel;
     private final Consumer<String> messages;
-    private final ByteBuffer input = ByteBuffer.allocate(LONGEST_MESSAGE);
+    private final ByteBuffer input = ByteBuffer.allocate(MAX_MESSAGE_LENGTH);
     private boolean isOpen;
 
     Subscriber(final Poller poller, final int port, final Consumer<String> messages) throws IOException {
@@ -43,7 +43,7 @@ final class Subscriber implements Poller.Reader {
         }
         input.compact();
         if (!input.hasRemaining()) {
-            throw new IOException("a message is longer than " + LONGEST_MESSAGE + " bytes");
+            throw new IOException("a message is longer than " + MAX_MESSAGE_LENGTH + " bytes");
         }
     }
 

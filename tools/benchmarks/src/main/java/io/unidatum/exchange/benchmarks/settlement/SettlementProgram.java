@@ -12,7 +12,7 @@ public final class SettlementProgram {
     private static final double MEAN_GOAL_MS = 100;
     private static final double P99_GOAL_MS = 250;
     private static final double GROWTH_LIMIT = 1.5;
-    private static final double PART_OF_100 = 0.99;
+    private static final double P99 = 0.99;
     private static final int SEARCH_RESOLUTION = 20;
     private static final int SEARCH_FROM = 400;
 
@@ -80,7 +80,7 @@ public final class SettlementProgram {
             print(delays);
             System.out.printf(Locale.ROOT, "  confirmed %d ms after the last trade%n", drainMs);
             Figures.print("settlement." + prefix + "mean_ms", delays.meanMs(), "ms");
-            Figures.print("settlement." + prefix + "p99_ms", delays.percentileMs(PART_OF_100), "ms");
+            Figures.print("settlement." + prefix + "p99_ms", delays.percentileMs(P99), "ms");
             Figures.print("settlement." + prefix + "transfers", delays.transfers(), "transfers");
             Figures.print("settlement." + prefix + "window_ms", 1_000.0 * seconds / delays.batches(), "ms");
             Figures.print("settlement." + prefix + "growth", delays.growth(), "last/first");
@@ -107,7 +107,7 @@ public final class SettlementProgram {
                 final int rate = (holds + fails) / 2;
                 final Delays delays = step(exchange, rate);
                 if (delays.meanMs() < MEAN_GOAL_MS
-                        && delays.percentileMs(PART_OF_100) < P99_GOAL_MS
+                        && delays.percentileMs(P99) < P99_GOAL_MS
                         && delays.growth() < GROWTH_LIMIT) {
                     holds = rate;
                     best = delays;
@@ -117,7 +117,7 @@ public final class SettlementProgram {
             }
             Figures.print("settlement.segregated_trades_per_second", holds, "trades/s");
             Figures.print("settlement.segregated_mean_ms", best == null ? 0 : best.meanMs(), "ms");
-            Figures.print("settlement.segregated_p99_ms", best == null ? 0 : best.percentileMs(PART_OF_100), "ms");
+            Figures.print("settlement.segregated_p99_ms", best == null ? 0 : best.percentileMs(P99), "ms");
             final Delays full = step(exchange, trades);
             Figures.print("settlement.segregated_full_rate_mean_ms", full.meanMs(), "ms");
             Figures.print("settlement.segregated_full_rate_growth", full.growth(), "last/first");
@@ -149,7 +149,7 @@ public final class SettlementProgram {
                 delays.meanMs(),
                 delays.percentileMs(0.5),
                 delays.percentileMs(0.9),
-                delays.percentileMs(PART_OF_100),
+                delays.percentileMs(P99),
                 delays.percentileMs(1),
                 delays.nettedTrades(),
                 delays.nettedMeanMs());

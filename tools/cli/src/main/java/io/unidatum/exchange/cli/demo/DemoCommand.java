@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.rest.MarketStream;
-import io.unidatum.exchange.cli.rest.RestAnswer;
+import io.unidatum.exchange.cli.rest.RestResponse;
 import io.unidatum.exchange.cli.rest.RestClient;
 import io.unidatum.exchange.cli.rest.RestRequest;
 import io.unidatum.exchange.cli.rest.TestTraders;
@@ -123,7 +123,7 @@ public final class DemoCommand extends BaseCommand implements LooksAtRunning {
 
     /** Opens the connections in advance, so that connection set-up does not count as order latency. */
     private static void warmUp(final RestClient rest) {
-        final List<CompletableFuture<RestAnswer>> answers = new ArrayList<>();
+        final List<CompletableFuture<RestResponse>> answers = new ArrayList<>();
         for (int i = 0; i < 4 * CONNECTIONS; i++) {
             answers.add(rest.send(RestRequest.get("/api/v1/market/symbols", 0)));
         }

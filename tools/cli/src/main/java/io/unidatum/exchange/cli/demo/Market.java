@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.cli.rest.RestAnswer;
+import io.unidatum.exchange.cli.rest.RestResponse;
 import io.unidatum.exchange.cli.rest.RestClient;
 import io.unidatum.exchange.cli.rest.RestRequest;
 import java.io.PrintWriter;
@@ -19,9 +19,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Market {
     private static final int CANCEL_PERCENT = 35;
-    private static final int RESTING_MOST = 600;
+    private static final int MAX_RESTING = 600;
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long LAST_ANSWERS_NS = TimeUnit.SECONDS.toNanos(40);
+    private static final long DRAIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(40);
 
     private final Queue<Record.Acknowledged> resting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger restingCount = new AtomicInteger();
@@ -54,7 +54,7 @@ final class Market {
             final long dueNs = startNs + i * intervalNs;
             waitUntil(dueNs);
             send(flow.next(), dueNs);
-            if (random.nextInt(100) < CANCEL_PERCENT || restingCount.get() > RESTING_MOST) {
+            if (random.nextInt(100) < CANCEL_PERCENT || restingCount.get() > MAX_RESTING) {
                 cancelOldest();
             }
             if (System.nanoTime() - progressDueNs >= 0) {
@@ -62,12 +62,12 @@ final class Market {
                 progress(startNs, i + 1);
             }
         }
-        final long deadlineNs = System.nanoTime() + LAST_ANSWERS_NS;
+        final long deadlineNs = System.nanoTime() + DRAIN_TIMEOUT_NS;
         while ((record.answered() < orders || cancelsOpen.get() > 0) && System.nanoTime() - deadlineNs < 0) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
         }
         final long elapsedNs = System.nanoTime() - startNs;
-        settleDoubts();
+        resolveInDoubtOrders();
         return elapsedNs;
     }
 
@@ -77,7 +77,7 @@ final class Market {
                 record.onFailure(request, failure);
                 return;
             }
-            record.onAnswer(request, answer, System.nanoTime() - dueNs);
+            record.onResponse(request, answer, System.nanoTime() - dueNs);
             if (answer.isOk()) {
                 Record.ordersOf(answer).forEach(order -> keepResting(request.account(), order));
             }
@@ -113,12 +113,12 @@ final class Market {
     }
 
     /** Looks up each order whose outcome is unknown, and counts it as acknowledged if it exists. */
-    private void settleDoubts() {
+    private void resolveInDoubtOrders() {
         for (final RestRequest request : record.inDoubt()) {
             for (final String name : new String[] {"client_order_id", "stop_client_order_id"}) {
                 final String clientOrderId = request.body().path(name).asText();
                 if (!clientOrderId.isEmpty()) {
-                    final RestAnswer answer = rest.call(RestRequest.get(
+                    final RestResponse answer = rest.call(RestRequest.get(
                             "/api/v1/orders?status=all&client_order_id=" + clientOrderId, request.account()));
                     answer.body().path("orders").forEach(order -> record.onOrder(request.account(), order));
                 }

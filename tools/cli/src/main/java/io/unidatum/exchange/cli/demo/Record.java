@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.cli.rest.RestAnswer;
+import io.unidatum.exchange.cli.rest.RestResponse;
 import io.unidatum.exchange.cli.rest.RestRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,18 +27,18 @@ final class Record {
     private int duplicates;
 
     /** Returns the orders in a response: a single order, or both legs of a pair. */
-    static List<JsonNode> ordersOf(final RestAnswer answer) {
+    static List<JsonNode> ordersOf(final RestResponse answer) {
         final List<JsonNode> orders = new ArrayList<>();
         answer.body().path("orders").forEach(orders::add);
         return orders.isEmpty() ? List.of(answer.body()) : orders;
     }
 
-    synchronized void onAnswer(final RestRequest request, final RestAnswer answer, final long latencyNs) {
+    synchronized void onResponse(final RestRequest request, final RestResponse answer, final long latencyNs) {
         answered++;
         latencyUs.recordValue(Math.min(MAX_LATENCY_US, Math.max(0, latencyNs / 1_000)));
         if (answer.isOk()) {
             ordersOf(answer).forEach(order -> onOrder(request.account(), order));
-        } else if (answer.status() == RestAnswer.IN_DOUBT) {
+        } else if (answer.status() == RestResponse.IN_DOUBT) {
             inDoubt.add(request);
         } else {
             refusals.merge(answer.body().path("error").path("code").asText("HTTP " + answer.status()), 1, Integer::sum);

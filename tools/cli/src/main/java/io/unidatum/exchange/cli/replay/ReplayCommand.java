@@ -207,7 +207,7 @@ public final class ReplayCommand extends BaseCommand implements LooksAtRunning {
             return "market data has not caught up in 30 s";
         }
         if (published.sequence() > book.sequence()) {
-            return "somebody else traded " + symbol + " at the same time: instrument sequence " + published.sequence()
+            return "another client traded " + symbol + " at the same time: instrument sequence " + published.sequence()
                     + ", not " + book.sequence();
         }
         if (!best(book.bids()).equals(published.bids()) || !best(book.asks()).equals(published.asks())) {

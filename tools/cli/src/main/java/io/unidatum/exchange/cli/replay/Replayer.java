@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.replay;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.rest.OrderedRestClient;
-import io.unidatum.exchange.cli.rest.RestAnswer;
+import io.unidatum.exchange.cli.rest.RestResponse;
 import io.unidatum.exchange.cli.rest.RestRequest;
 import io.unidatum.exchange.cli.rest.TopOfBook;
 import java.io.IOException;
@@ -44,7 +44,7 @@ final class Replayer {
     private long progressDueNs;
     private long sendDueNs;
 
-    private record Sent(long row, ReplayStep step, CompletableFuture<RestAnswer> answer) {}
+    private record Sent(long row, ReplayStep step, CompletableFuture<RestResponse> answer) {}
 
     Replayer(
             final ReplayOptions options,
@@ -184,9 +184,9 @@ final class Replayer {
         }
     }
 
-    private RestAnswer answer(final Sent sent) {
+    private RestResponse answer(final Sent sent) {
         try {
-            RestAnswer answer = sent.answer().join();
+            RestResponse answer = sent.answer().join();
             final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
             while (answer.isTransient() && System.nanoTime() - deadlineNs < 0) {
                 // The retry reuses the idempotency key, so the request takes effect at most once.
@@ -200,7 +200,7 @@ final class Replayer {
         }
     }
 
-    private void apply(final Sent sent, final RestAnswer answer) {
+    private void apply(final Sent sent, final RestResponse answer) {
         final ReplayStep step = sent.step();
         if (!answer.isOk()) {
             refused++;

@@ -62,7 +62,7 @@ final class TopStream {
         compared++;
         if (difference.isEmpty() && !expectedTop.equals(publishedTop)) {
             difference = "at instrument sequence " + sequence + " the WebSocket published " + publishedTop
-                    + ", the answers say " + expectedTop;
+                    + ", the responses imply " + expectedTop;
         }
     }
 }

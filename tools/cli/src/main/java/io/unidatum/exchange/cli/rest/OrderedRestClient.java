@@ -60,8 +60,8 @@ public final class OrderedRestClient implements AutoCloseable {
     }
 
     /** Sends a request after all previously submitted ones. */
-    public CompletableFuture<RestAnswer> send(final RestRequest request) {
-        final Promise<RestAnswer> answer = Promise.promise();
+    public CompletableFuture<RestResponse> send(final RestRequest request) {
+        final Promise<RestResponse> answer = Promise.promise();
         vertx.runOnContext(
                 ignored -> lastSent = lastSent.transform(before -> connection.request(RestClient.options(request)))
                         .<Void>map(open -> {

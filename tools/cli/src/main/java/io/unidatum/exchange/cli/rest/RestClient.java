@@ -52,7 +52,7 @@ public final class RestClient implements AutoCloseable {
     }
 
     /** Sends a request. The future fails if the exchange is unreachable or does not respond within 30 s. */
-    public CompletableFuture<RestAnswer> send(final RestRequest request) {
+    public CompletableFuture<RestResponse> send(final RestRequest request) {
         return client.request(options(request))
                 .compose(open -> exchange(open, request))
                 .toCompletionStage()
@@ -64,7 +64,7 @@ public final class RestClient implements AutoCloseable {
      *
      * @throws UserError if the exchange is unreachable or does not respond.
      */
-    public RestAnswer call(final RestRequest request) {
+    public RestResponse call(final RestRequest request) {
         try {
             return send(request).orTimeout(CALL_TIMEOUT_S, TimeUnit.SECONDS).join();
         } catch (final CompletionException ex) {
@@ -80,7 +80,7 @@ public final class RestClient implements AutoCloseable {
      * @throws UserError if the exchange is unreachable or returns an error.
      */
     public JsonNode get(final String path, final long account) {
-        final RestAnswer answer = call(RestRequest.get(path, account));
+        final RestResponse answer = call(RestRequest.get(path, account));
         if (!answer.isOk()) {
             throw new UserError("GET " + path + " was answered " + answer.error());
         }
@@ -123,18 +123,18 @@ public final class RestClient implements AutoCloseable {
     }
 
     /** Must run on the event loop, so that the body handler is attached before any data arrives and is lost. */
-    static Future<RestAnswer> exchange(final HttpClientRequest open, final RestRequest request) {
+    static Future<RestResponse> exchange(final HttpClientRequest open, final RestRequest request) {
         final Future<HttpClientResponse> sent =
                 request.body() == null ? open.send() : open.send(request.body().toString());
         return sent.compose(response -> response.body().map(body -> answer(response, body)));
     }
 
-    private static RestAnswer answer(final HttpClientResponse response, final Buffer body) {
+    private static RestResponse answer(final HttpClientResponse response, final Buffer body) {
         final String retryAfter = response.getHeader("Retry-After");
         try {
             final JsonNode json =
                     body.length() == 0 ? JsonNodeFactory.instance.objectNode() : MAPPER.readTree(body.getBytes());
-            return new RestAnswer(
+            return new RestResponse(
                     response.statusCode(), json, retryAfter == null ? 0 : Integer.parseInt(retryAfter.strip()));
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);

@@ -28,7 +28,7 @@ public final class TestTraders {
      * @throws UserError if they cannot.
      */
     public static void requireTestAccounts(final RestClient rest) {
-        final RestAnswer health = rest.call(RestRequest.get("/health", 0));
+        final RestResponse health = rest.call(RestRequest.get("/health", 0));
         if (!health.body().path("accepting_orders").asBoolean(false)) {
             throw new UserError("the exchange does not accept orders now: see its /health");
         }
@@ -61,17 +61,17 @@ public final class TestTraders {
         final String filter = symbol == null ? "" : "&symbol=" + RestRequest.escape(symbol);
         final JsonNode page = rest.get("/api/v1/orders?status=open&limit=" + PAGE + filter, account);
         final JsonNode orders = page.isArray() ? page : page.path("orders");
-        final List<CompletableFuture<RestAnswer>> answers = new ArrayList<>();
+        final List<CompletableFuture<RestResponse>> answers = new ArrayList<>();
         for (final JsonNode order : orders) {
             answers.add(rest.send(new RestRequest(
                     "DELETE", "/api/v1/orders/" + order.path("order_id").asText(), account, null, null)));
         }
         int cancelled = 0;
-        for (final CompletableFuture<RestAnswer> future : answers) {
-            final RestAnswer answer = future.join();
+        for (final CompletableFuture<RestResponse> future : answers) {
+            final RestResponse answer = future.join();
             if (answer.isOk()) {
                 cancelled++;
-            } else if (answer.status() < RestAnswer.TOO_MANY && answer.status() != 404 && answer.status() != 409) {
+            } else if (answer.status() < RestResponse.TOO_MANY && answer.status() != 404 && answer.status() != 409) {
                 throw new UserError("an order left resting cannot be cancelled: " + answer.error());
             }
         }

@@ -22,8 +22,8 @@ import java.util.Optional;
 /** The development Ethereum node of a local exchange, and the network configuration that connects them. */
 record LocalEthereum(Path program, Path folder, String host, int port) {
     private static final String GENESIS_S = "1700000000";
-    private static final BigInteger PLENTY = BigInteger.TEN.pow(26);
-    private static final BigInteger PLENTY_OF_DOLLARS = BigInteger.TEN.pow(17);
+    private static final BigInteger INITIAL_WEI = BigInteger.TEN.pow(26);
+    private static final BigInteger INITIAL_TOKEN_UNITS = BigInteger.TEN.pow(17);
 
     /**
      * Returns the node, or empty if this exchange runs without one.
@@ -40,7 +40,7 @@ record LocalEthereum(Path program, Path folder, String host, int port) {
         }
         final Optional<Path> program = EthereumDevnet.program(settings.program);
         if (program.isEmpty() && settings.program != null) {
-            throw new UserError("ANVIL=" + settings.program + " is no program: npm install -g " + EthereumDevnet.PACKAGE
+            throw new UserError("ANVIL=" + settings.program + " is not executable: npm install -g " + EthereumDevnet.PACKAGE
                     + " puts one on the PATH");
         }
         return program.map(path -> new LocalEthereum(path, folder, host, port));
@@ -73,8 +73,8 @@ record LocalEthereum(Path program, Path folder, String host, int port) {
             if (node.addToken()) {
                 for (final String wallet :
                         new Addresses(NetworkFile.load(networksFile()).get(0)).wallets()) {
-                    node.call("anvil_setBalance", wallet, "0x" + PLENTY.toString(16));
-                    node.mint(wallet, PLENTY_OF_DOLLARS);
+                    node.call("anvil_setBalance", wallet, "0x" + INITIAL_WEI.toString(16));
+                    node.mint(wallet, INITIAL_TOKEN_UNITS);
                 }
             }
             return true;

@@ -38,10 +38,10 @@ final class LocalExchange {
     private static final int STOP_SERVERS = 4;
 
     /** Processes off the trading path. They run at a lower priority, and catch up when the machine is less busy. */
-    private static final Set<String> PATIENT = Set.of(
+    private static final Set<String> LOW_PRIORITY = Set.of(
             ProcessNames.LEDGER, ProcessNames.ACCOUNTS, ProcessNames.VAULT, ProcessNames.GATE, ProcessNames.DEVNET);
 
-    private static final List<String> PATIENTLY = List.of("nice", "-n", "10");
+    private static final List<String> NICE_COMMAND = List.of("nice", "-n", "10");
 
     private final RunOptions options;
     private final ExplicitSettings given;
@@ -258,7 +258,7 @@ final class LocalExchange {
     }
 
     ProcessSpec postgres(final PostgresServer server) {
-        return server(ProcessNames.POSTGRES, "INT", patiently(server.command()), server::isReady);
+        return server(ProcessNames.POSTGRES, "INT", withLowPriority(server.command()), server::isReady);
     }
 
     ProcessSpec redis(final RedisServer server) {
@@ -266,7 +266,7 @@ final class LocalExchange {
     }
 
     ProcessSpec ethereum(final LocalEthereum node) {
-        return server(ProcessNames.ETHEREUM, "TERM", patiently(node.command(options.network.bindHost)), node::isReady);
+        return server(ProcessNames.ETHEREUM, "TERM", withLowPriority(node.command(options.network.bindHost)), node::isReady);
     }
 
     ProcessSpec node(final MemberEndpoints member) {
@@ -375,7 +375,7 @@ final class LocalExchange {
                 name,
                 stopStep,
                 "TERM",
-                wrapped(name, PATIENT.contains(command) ? patiently(words) : words),
+                wrapped(name, LOW_PRIORITY.contains(command) ? withLowPriority(words) : words),
                 own,
                 folder.log(name),
                 ready);
@@ -388,8 +388,8 @@ final class LocalExchange {
         return words;
     }
 
-    private static List<String> patiently(final List<String> command) {
-        final List<String> words = new ArrayList<>(PATIENTLY);
+    private static List<String> withLowPriority(final List<String> command) {
+        final List<String> words = new ArrayList<>(NICE_COMMAND);
         words.addAll(command);
         return words;
     }

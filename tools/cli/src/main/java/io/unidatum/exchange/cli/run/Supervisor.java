@@ -125,7 +125,7 @@ public final class Supervisor implements AutoCloseable {
         managed.start();
         final Process process = managed.process();
         ProcessIdentity.of(process.pid())
-                .ifPresent(identity -> list(() -> pids.put(managed.spec().name(), identity)));
+                .ifPresent(identity -> updatePidFile(() -> pids.put(managed.spec().name(), identity)));
         process.onExit().thenAccept(ended -> died(managed, ended));
     }
 
@@ -134,7 +134,7 @@ public final class Supervisor implements AutoCloseable {
             return;
         }
         final String name = managed.spec().name();
-        list(() -> pids.remove(name));
+        updatePidFile(() -> pids.remove(name));
         final String line = name + " stopped (" + describe(ended.exitValue()) + ")";
         if (!restart) {
             console.accept(line + "; it is not restarted (RESTART=false). Its log: "
@@ -145,10 +145,10 @@ public final class Supervisor implements AutoCloseable {
         final long delayS = Math.min(maxBackoff.toSeconds(), backoff.toSeconds() << Math.min(deaths - 1, 10));
         console.accept(line + "; it restarts in " + delayS + " s. Its log: "
                 + managed.spec().log());
-        executor.schedule(() -> again(managed), delayS, TimeUnit.SECONDS);
+        executor.schedule(() -> relaunch(managed), delayS, TimeUnit.SECONDS);
     }
 
-    private synchronized void again(final ManagedProcess managed) {
+    private synchronized void relaunch(final ManagedProcess managed) {
         if (stopping) {
             return;
         }
@@ -157,7 +157,7 @@ public final class Supervisor implements AutoCloseable {
             console.accept(managed.spec().name() + " was restarted");
         } catch (final UserError ex) {
             console.accept(ex.getMessage());
-            executor.schedule(() -> again(managed), maxBackoff.toSeconds(), TimeUnit.SECONDS);
+            executor.schedule(() -> relaunch(managed), maxBackoff.toSeconds(), TimeUnit.SECONDS);
         }
     }
 
@@ -184,7 +184,7 @@ public final class Supervisor implements AutoCloseable {
             interrupted = true;
             managed.process().destroyForcibly();
         }
-        list(() -> pids.remove(managed.spec().name()));
+        updatePidFile(() -> pids.remove(managed.spec().name()));
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -193,7 +193,7 @@ public final class Supervisor implements AutoCloseable {
     /**
      * Updates the pid file and only reports failures: a full disk or missing folder must not prevent a restart or stop.
      */
-    private void list(final Runnable change) {
+    private void updatePidFile(final Runnable change) {
         try {
             change.run();
         } catch (final UserError ex) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.cli.rest.RestAnswer;
+import io.unidatum.exchange.cli.rest.RestResponse;
 import io.unidatum.exchange.cli.rest.RestRequest;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -16,8 +16,8 @@ class RecordTest {
 
     @Test
     void remembersWhatWasAcknowledged() {
-        record.onAnswer(request("a"), accepted("7", "a", 100), TimeUnit.MILLISECONDS.toNanos(3));
-        record.onAnswer(request("b"), accepted("8", "b", 90), TimeUnit.MILLISECONDS.toNanos(5));
+        record.onResponse(request("a"), accepted("7", "a", 100), TimeUnit.MILLISECONDS.toNanos(3));
+        record.onResponse(request("b"), accepted("8", "b", 90), TimeUnit.MILLISECONDS.toNanos(5));
         assertThat(record.acknowledged())
                 .containsOnlyKeys("7", "8")
                 .containsEntry("7", new Record.Acknowledged("7", 1061, "a"));
@@ -32,7 +32,7 @@ class RecordTest {
         pair.putArray("orders")
                 .add(accepted("7", "a", 100).body())
                 .add(accepted("8", "a-stop", 100).body());
-        record.onAnswer(request("a"), new RestAnswer(201, pair, 0), 1);
+        record.onResponse(request("a"), new RestResponse(201, pair, 0), 1);
         assertThat(record.answered()).isEqualTo(1);
         assertThat(record.acknowledged())
                 .containsOnlyKeys("7", "8")
@@ -41,8 +41,8 @@ class RecordTest {
 
     @Test
     void noticesAnIdThatWasGivenTwice() {
-        record.onAnswer(request("a"), accepted("7", "a", 1), 1);
-        record.onAnswer(request("b"), accepted("7", "b", 2), 1);
+        record.onResponse(request("a"), accepted("7", "a", 1), 1);
+        record.onResponse(request("b"), accepted("7", "b", 2), 1);
         assertThat(record.duplicates()).isEqualTo(1);
     }
 
@@ -50,9 +50,9 @@ class RecordTest {
     void tellsRefusalsFromDoubts() {
         final ObjectNode error = NODES.objectNode();
         error.putObject("error").put("code", "NO_LIQUIDITY");
-        record.onAnswer(request("a"), new RestAnswer(422, error, 0), 1);
-        record.onAnswer(request("b"), new RestAnswer(500, NODES.objectNode(), 0), 1);
-        record.onAnswer(request("c"), new RestAnswer(504, error, 0), 1);
+        record.onResponse(request("a"), new RestResponse(422, error, 0), 1);
+        record.onResponse(request("b"), new RestResponse(500, NODES.objectNode(), 0), 1);
+        record.onResponse(request("c"), new RestResponse(504, error, 0), 1);
         record.onFailure(request("d"), new IllegalStateException("connection was closed"));
         assertThat(record.refusals()).containsOnlyKeys("NO_LIQUIDITY", "HTTP 500");
         assertThat(record.inDoubt()).extracting(RestRequest::idempotencyKey).containsExactly("c", "d");
@@ -64,8 +64,8 @@ class RecordTest {
         return new RestRequest("POST", "/api/v1/orders", 1061, NODES.objectNode(), clientOrderId);
     }
 
-    private static RestAnswer accepted(final String orderId, final String clientOrderId, final long sequence) {
-        return new RestAnswer(
+    private static RestResponse accepted(final String orderId, final String clientOrderId, final long sequence) {
+        return new RestResponse(
                 201,
                 NODES.objectNode()
                         .put("order_id", orderId)

@@ -15,7 +15,7 @@ public final class AlarmCases {
                 EdgeCases.deadEdges(),
                 LedgerCases.deadAdapter(),
                 LedgerCases.deadPostgres(),
-                DiskCases.littleRoom(),
+                DiskCases.lowDiskSpace(),
                 SettlementCases.jammedNode(),
                 EdgeCases.deadRedis(),
                 NodeCases.wrongClock(),

@@ -33,7 +33,7 @@ public final class AlarmRules {
      * @param factor the divisor applied to each rule's {@code for} duration.
      * @param intervals the interval settings, in seconds, on which some thresholds depend.
      */
-    public static String quickened(final int factor, final Map<String, Integer> intervals) {
+    public static String accelerated(final int factor, final Map<String, Integer> intervals) {
         final String rules = FOR.matcher(resource("alerts.yml")).replaceAll(wait -> {
             final long amount = Long.parseLong(wait.group(2));
             final Duration whole = wait.group(3).equals("m") ? Duration.ofMinutes(amount) : Duration.ofSeconds(amount);

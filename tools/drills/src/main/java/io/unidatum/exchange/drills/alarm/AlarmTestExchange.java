@@ -33,7 +33,7 @@ public final class AlarmTestExchange implements AutoCloseable {
         BACKUPS
     }
 
-    private static final Duration SAID = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final RunningExchange exchange;
     private final Path disks;
@@ -96,11 +96,11 @@ public final class AlarmTestExchange implements AutoCloseable {
     }
 
     String leader() {
-        return exchange.cluster().leader(SAID);
+        return exchange.cluster().leader(TIMEOUT);
     }
 
     String follower() {
-        return exchange.cluster().followers(SAID).get(0);
+        return exchange.cluster().followers(TIMEOUT).get(0);
     }
 
     void begin(final Fault fault) {
@@ -130,7 +130,7 @@ public final class AlarmTestExchange implements AutoCloseable {
         final long pid = processes.pid(process);
         processes.addSettings(process, settings);
         processes.terminate(process);
-        processes.awaitRestart(process, pid, SAID);
+        processes.awaitRestart(process, pid, TIMEOUT);
     }
 
     void note(final String text) {
@@ -138,20 +138,20 @@ public final class AlarmTestExchange implements AutoCloseable {
     }
 
     /** Waits until a field of a process's {@code /health} contains the given text. */
-    void awaitSaid(final Health health, final String field, final String part) {
+    void awaitHealthField(final Health health, final String field, final String part) {
         Await.until(
                 "/health says '" + part + "' under " + field,
-                SAID,
-                () -> health.ask().at(field).asText().contains(part));
+                TIMEOUT,
+                () -> health.fetch().at(field).asText().contains(part));
         notes.accept("/health says: "
-                + health.ask().at(field).asText().lines().findFirst().orElse(""));
+                + health.fetch().at(field).asText().lines().findFirst().orElse(""));
     }
 
     /** Waits until a process's log contains the given text. */
     void awaitLogged(final String process, final String part) {
         final Path log = exchange.dataFolder().resolve("logs").resolve(process + ".log");
         Await.until(
-                log + " has '" + part + "'", SAID, () -> Files.readString(log).contains(part));
+                log + " has '" + part + "'", TIMEOUT, () -> Files.readString(log).contains(part));
         notes.accept("the log of " + process + " says: " + part);
     }
 
@@ -168,6 +168,6 @@ public final class AlarmTestExchange implements AutoCloseable {
     /** Fetches a process's {@code /health}. */
     @FunctionalInterface
     interface Health {
-        JsonNode ask();
+        JsonNode fetch();
     }
 }

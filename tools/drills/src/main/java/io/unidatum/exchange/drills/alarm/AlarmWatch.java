@@ -13,15 +13,15 @@ import java.util.function.Predicate;
 
 /** Runs alert cases and tracks the alert states in Prometheus. Not thread safe. */
 public final class AlarmWatch {
-    private static final long GLANCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final Duration QUIET = Duration.ofSeconds(60);
-    private static final Duration NOTICED = Duration.ofMinutes(3);
+    private static final Duration DETECTION_TIMEOUT = Duration.ofMinutes(3);
     /** The longest {@code for} duration in the production rules. */
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(15);
+    private static final Duration MAX_FOR_DURATION = Duration.ofMinutes(15);
 
-    private static final Duration GOES = Duration.ofMinutes(4);
+    private static final Duration RESOLVE_TIMEOUT = Duration.ofMinutes(4);
     /** This exceeds the five-minute lookback window of some rules. */
-    private static final Duration LINGERS = Duration.ofMinutes(8);
+    private static final Duration LINGER_TIMEOUT = Duration.ofMinutes(8);
 
     private static final Duration HEALTHY = Duration.ofMinutes(2);
 
@@ -29,8 +29,8 @@ public final class AlarmWatch {
     private final AlarmTestExchange target;
     private final Duration fires;
     private final Consumer<String> log;
-    private final Map<String, Sighting> sightings = new TreeMap<>();
-    private final List<Sighting> watched = new ArrayList<>();
+    private final Map<String, AlertObservation> observations = new TreeMap<>();
+    private final List<AlertObservation> watched = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
     public AlarmWatch(
@@ -40,13 +40,13 @@ public final class AlarmWatch {
             final Consumer<String> log) {
         this.prometheus = prometheus;
         this.target = target;
-        fires = NOTICED.plus(LONGEST_WAIT.dividedBy(factor));
+        fires = DETECTION_TIMEOUT.plus(MAX_FOR_DURATION.dividedBy(factor));
         this.log = log;
     }
 
     /** Returns the observations by alert name. */
-    public Map<String, Sighting> sightings() {
-        return sightings;
+    public Map<String, AlertObservation> observations() {
+        return observations;
     }
 
     /** Returns descriptions of other problems, such as failed steps. */
@@ -60,37 +60,37 @@ public final class AlarmWatch {
                 .allMatch(alarm -> "inactive".equals(alerts.getOrDefault(alarm, "inactive"))))) {
             problems.add("one of " + chosen.alarms() + " was there before its fault");
         }
-        final List<Sighting> current = new ArrayList<>();
+        final List<AlertObservation> current = new ArrayList<>();
         for (final AlarmCase.Act act : chosen.acts()) {
             log.accept((current.isEmpty() ? "" : "runbook: ") + act.text());
             final long nowNs = System.nanoTime();
-            current.forEach(sighting -> sighting.follow(act.text(), nowNs));
-            carryOut(act);
-            final List<Sighting> expected = act.fires().stream()
-                    .map(alarm -> new Sighting(alarm, System.nanoTime()))
+            current.forEach(observation -> observation.follow(act.text(), nowNs));
+            execute(act);
+            final List<AlertObservation> expected = act.fires().stream()
+                    .map(alarm -> new AlertObservation(alarm, System.nanoTime()))
                     .toList();
-            expected.forEach(sighting -> sightings.put(sighting.alarm(), sighting));
+            expected.forEach(observation -> observations.put(observation.alarm(), observation));
             current.addAll(expected);
             watched.addAll(expected);
-            await(fires, alerts -> expected.stream().allMatch(Sighting::hasFired));
+            await(fires, alerts -> expected.stream().allMatch(AlertObservation::hasFired));
             expected.forEach(
-                    sighting -> log.accept(sighting.alarm() + (sighting.hasFired() ? " fires" : " DOES NOT FIRE")));
+                    observation -> log.accept(observation.alarm() + (observation.hasFired() ? " fires" : " DOES NOT FIRE")));
         }
-        watched.removeIf(sighting -> !sighting.hasFired());
-        await(GOES, alerts -> current.stream()
-                .filter(sighting -> chosen.passing().contains(sighting.alarm()))
-                .noneMatch(Sighting::isFiring));
-        watched.removeIf(sighting -> chosen.passing().contains(sighting.alarm()));
-        current.forEach(sighting -> log.accept(sighting.alarm() + " " + sighting));
+        watched.removeIf(observation -> !observation.hasFired());
+        await(RESOLVE_TIMEOUT, alerts -> current.stream()
+                .filter(observation -> chosen.passing().contains(observation.alarm()))
+                .noneMatch(AlertObservation::isFiring));
+        watched.removeIf(observation -> chosen.passing().contains(observation.alarm()));
+        current.forEach(observation -> log.accept(observation.alarm() + " " + observation));
         recover(chosen);
     }
 
     /** Waits for the lingering alerts to resolve. */
     public void finish() {
-        await(LINGERS, alerts -> watched.stream().noneMatch(Sighting::isFiring));
+        await(LINGER_TIMEOUT, alerts -> watched.stream().noneMatch(AlertObservation::isFiring));
     }
 
-    private void carryOut(final AlarmCase.Act act) {
+    private void execute(final AlarmCase.Act act) {
         try {
             act.action().on(target);
         } catch (final InterruptedException ex) {
@@ -125,13 +125,13 @@ public final class AlarmWatch {
                     return true;
                 }
             }
-            LockSupport.parkNanos(GLANCE_NS);
+            LockSupport.parkNanos(POLL_NS);
         }
         return false;
     }
 
-    private static void update(final Collection<Sighting> sightings, final Map<String, String> alerts) {
+    private static void update(final Collection<AlertObservation> observations, final Map<String, String> alerts) {
         final long nowNs = System.nanoTime();
-        sightings.forEach(sighting -> sighting.update("firing".equals(alerts.get(sighting.alarm())), nowNs));
+        observations.forEach(observation -> observation.update("firing".equals(alerts.get(observation.alarm())), nowNs));
     }
 }

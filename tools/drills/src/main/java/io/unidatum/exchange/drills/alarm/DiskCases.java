@@ -15,13 +15,13 @@ final class DiskCases {
     /** Starting a snapshot takes several archive requests, and the archive responds only between writes. */
     private static final Duration VERY_LATE = Duration.ofMillis(800);
 
-    private static final int KILOBYTES_A_SECOND = 400;
+    private static final int KILOBYTES_PER_SECOND = 400;
     /** Cancelling this many orders produces about 6 MB of events. */
     private static final int MANY_ORDERS = 60_000;
 
     private DiskCases() {}
 
-    static AlarmCase littleRoom() {
+    static AlarmCase lowDiskSpace() {
         return AlarmCase.when(
                         LEFT_MEGABYTES + " MiB are left on the disks of the leader and a follower",
                         target -> target.begin(new LowDisk(
@@ -67,7 +67,7 @@ final class DiskCases {
     /** Slows all nodes, because readers could otherwise use a healthy node's journal. */
     static AlarmCase slowJournals() {
         return AlarmCase.when(
-                        MANY_ORDERS + " orders are cancelled at once while the nodes' disks write " + KILOBYTES_A_SECOND
+                        MANY_ORDERS + " orders are cancelled at once while the nodes' disks write " + KILOBYTES_PER_SECOND
                                 + " kB a second",
                         DiskCases::cancelAtOnce,
                         "JournalBehind",
@@ -79,7 +79,7 @@ final class DiskCases {
     private static void cancelAtOnce(final AlarmTestExchange target) throws Exception {
         final OrderPile pile = new OrderPile(target.exchange(), MANY_ORDERS);
         pile.place();
-        target.begin(SlowDisk.narrow(target.slowDisks(), RunningExchange.NODES, KILOBYTES_A_SECOND));
+        target.begin(SlowDisk.narrow(target.slowDisks(), RunningExchange.NODES, KILOBYTES_PER_SECOND));
         pile.cancel();
     }
 }

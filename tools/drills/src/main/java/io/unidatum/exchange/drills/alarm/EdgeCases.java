@@ -21,7 +21,7 @@ final class EdgeCases {
                         target -> {
                             final SideProcess sender = SideProcess.webhooks(target.exchange());
                             target.begin(sender);
-                            target.awaitSaid(sender::health, "/status", "UP");
+                            target.awaitHealthField(sender::health, "/status", "UP");
                             sender.watch();
                             target.begin(new Kill(
                                     target.exchange(), "the only ones", List.of(GATEWAY, MARKET_DATA, "accounts")));
@@ -51,7 +51,7 @@ final class EdgeCases {
                         "the gateway's heap has hardly any room for new objects, under a flood of orders",
                         target -> {
                             target.restart(GATEWAY, Map.of(JVM, "-Xmn1m"));
-                            target.awaitSaid(target.exchange()::health, "/accepting_orders", "true");
+                            target.awaitHealthField(target.exchange()::health, "/accepting_orders", "true");
                             target.begin(new OrderFlood(target.exchange(), CLIENTS));
                         },
                         "LongCollections")

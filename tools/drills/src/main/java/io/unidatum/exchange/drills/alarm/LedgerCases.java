@@ -40,7 +40,7 @@ final class LedgerCases {
         return AlarmCase.when("kill -9 of PostgreSQL", target -> target.killOnly(POSTGRES), "PostgresDown")
                 .follow(
                         "`postgresProblem` in the adapter's `/health`",
-                        target -> target.awaitSaid(target.exchange()::ledgerHealth, "/postgresProblem", "onnect"))
+                        target -> target.awaitHealthField(target.exchange()::ledgerHealth, "/postgresProblem", "onnect"))
                 .follow("start PostgreSQL", AlarmTestExchange::heal);
     }
 
@@ -59,7 +59,7 @@ final class LedgerCases {
                         target -> {
                             target.clocks().place(target.exchange(), LEDGER);
                             target.restart(LEDGER, Map.of(RECONCILE, "0"));
-                            target.awaitSaid(
+                            target.awaitHealthField(
                                     target.exchange()::ledgerHealth, "/reconciliation/message", "switched off");
                             target.clocks().set(LEDGER, MORE_THAN_AN_HOUR);
                         },
@@ -77,7 +77,7 @@ final class LedgerCases {
                         target -> {
                             final SideProcess backups = SideProcess.backups(target.exchange());
                             target.begin(backups);
-                            target.awaitSaid(backups::health, "/newest", "Z");
+                            target.awaitHealthField(backups::health, "/newest", "Z");
                             backups.watch();
                             target.killOnly(POSTGRES);
                         },
@@ -85,7 +85,7 @@ final class LedgerCases {
                 .follow(
                         "`problem` in the `/health` of `exchange backups`",
                         target ->
-                                target.awaitSaid(SideProcess.backups(target.exchange())::health, "/problem", "pg_dump"))
+                                target.awaitHealthField(SideProcess.backups(target.exchange())::health, "/problem", "pg_dump"))
                 .follow("start PostgreSQL", AlarmTestExchange::healLast)
                 .needs(AlarmTestExchange.Need.BACKUPS);
     }

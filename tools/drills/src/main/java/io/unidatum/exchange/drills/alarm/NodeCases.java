@@ -29,7 +29,7 @@ final class NodeCases {
     /** The required node uptime; elections shortly after a start are expected and do not fire the alert. */
     private static final Duration SETTLED = Duration.ofSeconds(605);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private NodeCases() {}
 
@@ -65,7 +65,7 @@ final class NodeCases {
                         target -> {
                             standby.set(new StandbyHost(target.exchange()));
                             target.begin(standby.get());
-                            target.awaitSaid(standby.get()::health, "/status", "UP");
+                            target.awaitHealthField(standby.get()::health, "/status", "UP");
                             standby.get().watch();
                             standby.get().heal();
                         },
@@ -80,7 +80,7 @@ final class NodeCases {
                         target -> {
                             witness.set(new WitnessHost(target.exchange()));
                             target.begin(witness.get());
-                            target.awaitSaid(witness.get()::health, "/leases", "UNUSED");
+                            target.awaitHealthField(witness.get()::health, "/leases", "UNUSED");
                             witness.get().watch();
                         },
                         "LeaseAtRisk")
@@ -98,7 +98,7 @@ final class NodeCases {
                         "ServerErrors")
                 .follow(
                         "`reason` in `/health` says which",
-                        target -> target.awaitSaid(target.exchange()::health, "/reason", "no leader"))
+                        target -> target.awaitHealthField(target.exchange()::health, "/reason", "no leader"))
                 .follow("start the nodes that are down", AlarmTestExchange::heal)
                 .lingers("ServerErrors");
     }
@@ -110,7 +110,7 @@ final class NodeCases {
                         "FileDamaged")
                 .follow("start the node that is down", target -> {
                     target.heal();
-                    Await.until("all nodes are up and sound", PATIENCE, () -> IntStream.range(0, NODES.size())
+                    Await.until("all nodes are up and sound", TIMEOUT, () -> IntStream.range(0, NODES.size())
                             .mapToObj(target.exchange()::nodeHealth)
                             .allMatch(node -> node.path("status").asText().equals("UP") && !node.has("damagedFile")));
                 });
@@ -118,11 +118,11 @@ final class NodeCases {
 
     private static void damageWithoutCopies(final AlarmTestExchange target) {
         final RunningExchange exchange = target.exchange();
-        final List<String> followers = exchange.cluster().followers(PATIENCE);
+        final List<String> followers = exchange.cluster().followers(TIMEOUT);
         final String damaged = followers.get(0);
         Await.until(
                 damaged + " has a snapshot",
-                PATIENCE,
+                TIMEOUT,
                 () -> exchange.nodeHealth(NODES.indexOf(damaged))
                                 .path("snapshotsKept")
                                 .asInt()

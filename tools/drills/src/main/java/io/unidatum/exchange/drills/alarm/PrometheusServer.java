@@ -17,7 +17,7 @@ import java.util.Optional;
 /** A dedicated Prometheus server with the project's configuration and rules. Not thread safe. */
 public final class PrometheusServer implements AutoCloseable {
     private static final String PROGRAM = "prometheus";
-    private static final Duration STARTS = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final RunningExchange exchange;
     private final String url;
@@ -53,7 +53,7 @@ public final class PrometheusServer implements AutoCloseable {
             throw new UncheckedIOException(ex);
         }
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
-        Await.until("Prometheus serves, see " + folder.resolve("prometheus.log"), STARTS, () -> {
+        Await.until("Prometheus serves, see " + folder.resolve("prometheus.log"), START_TIMEOUT, () -> {
             if (!process.isAlive()) {
                 throw new IllegalStateException("Prometheus has ended: see " + folder.resolve("prometheus.log"));
             }
@@ -62,7 +62,7 @@ public final class PrometheusServer implements AutoCloseable {
     }
 
     /** Returns the reason that Prometheus is unavailable, or empty if it can run. */
-    public static Optional<String> whyNot() {
+    public static Optional<String> unavailableReason() {
         try {
             final Process version = new ProcessBuilder(PROGRAM, "--version")
                     .redirectErrorStream(true)

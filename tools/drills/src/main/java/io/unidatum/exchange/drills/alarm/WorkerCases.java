@@ -25,13 +25,13 @@ final class WorkerCases {
         return AlarmCase.when("the thread that screens withdrawals is suspended", debugger::suspend, "WorkerStuck")
                 .follow(
                         "`message` in its `/health` names the worker",
-                        target -> target.awaitSaid(target.exchange()::ledgerHealth, "/message", WORKER))
+                        target -> target.awaitHealthField(target.exchange()::ledgerHealth, "/message", WORKER))
                 .follow("restart the process", debugger::restart);
     }
 
     private void suspend(final AlarmTestExchange target) throws IOException, IllegalConnectorArgumentsException {
         target.restart(LEDGER, Map.of(JVM, DEBUGGABLE));
-        target.awaitSaid(target.exchange()::ledgerHealth, "/networks/pausedAssets", "0");
+        target.awaitHealthField(target.exchange()::ledgerHealth, "/networks/pausedAssets", "0");
         final AttachingConnector connector = Bootstrap.virtualMachineManager().attachingConnectors().stream()
                 .filter(each -> each.name().equals("com.sun.jdi.ProcessAttach"))
                 .findFirst()

@@ -56,7 +56,7 @@ public final class Cluster {
         for (int member = 0; member < MEMBERS; member++) {
             final JsonNode elections = exchange.nodeHealth(member).path("elections");
             if (!elections.isNumber()) {
-                throw new IllegalStateException(name(member) + " does not say how many elections it saw");
+                throw new IllegalStateException(name(member) + " does not report its election count");
             }
             sum += elections.asLong();
         }

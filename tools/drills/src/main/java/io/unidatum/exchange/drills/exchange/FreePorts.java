@@ -12,8 +12,8 @@ import java.util.concurrent.ThreadLocalRandom;
  * process finds its ports still free when it restarts.
  */
 public final class FreePorts {
-    private static final int PORTS_OF_A_FORK = 1_000;
-    private static final int FORKS_OF_A_LANE = 2;
+    private static final int PORTS_PER_FORK = 1_000;
+    private static final int FORKS_PER_LANE = 2;
 
     /** The number of the test JVM, or 0 outside tests. */
     private static final int FORK = Integer.getInteger("test.fork", 0);
@@ -21,9 +21,9 @@ public final class FreePorts {
     private static final int LOWEST = FORK == 0
             ? 12_000
             : 22_000
-                    + (Integer.getInteger("test.lane", 0) * FORKS_OF_A_LANE + (FORK - 1) % FORKS_OF_A_LANE)
-                            * PORTS_OF_A_FORK;
-    private static final int HIGHEST = FORK == 0 ? 32_000 : LOWEST + PORTS_OF_A_FORK;
+                    + (Integer.getInteger("test.lane", 0) * FORKS_PER_LANE + (FORK - 1) % FORKS_PER_LANE)
+                            * PORTS_PER_FORK;
+    private static final int HIGHEST = FORK == 0 ? 32_000 : LOWEST + PORTS_PER_FORK;
     private static final int ATTEMPTS = 200;
 
     private FreePorts() {}

@@ -22,7 +22,7 @@ public final class AdapterPause implements Fault {
     private final RunningExchange exchange;
     private final Processes processes;
     private final Database database;
-    private final WriterNotes notes;
+    private final WriterAudit notes;
     private int victim;
     private long pid;
     private String holder;
@@ -32,7 +32,7 @@ public final class AdapterPause implements Fault {
         this.exchange = exchange;
         this.processes = exchange.processes();
         this.database = new Database(exchange);
-        this.notes = new WriterNotes(database);
+        this.notes = new WriterAudit(database);
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class AdapterPause implements Fault {
             notes.begin();
             holder = notes.active();
         } catch (final SQLException ex) {
-            throw new IllegalStateException("PostgreSQL cannot note who writes: " + ex.getMessage(), ex);
+            throw new IllegalStateException("cannot install the audit triggers: " + ex.getMessage(), ex);
         }
         victim = active().get(0);
         pid = processes.pid(name());
@@ -84,7 +84,7 @@ public final class AdapterPause implements Fault {
         try {
             final long written = notes.ofOthers();
             if (written > 0) {
-                wrong.add(written + " rows were written by who is not active");
+                wrong.add(written + " rows were written by an inactive adapter");
             }
         } catch (final SQLException ex) {
             wrong.add(ex.getMessage());

@@ -11,7 +11,7 @@ public final class ClockStep implements Fault {
     private final RunningExchange exchange;
     private final SteppedClocks clocks;
     private final String node;
-    private final String who;
+    private final String role;
     private final Duration step;
     private final List<String> wrong = new ArrayList<>();
     private long pid;
@@ -22,18 +22,18 @@ public final class ClockStep implements Fault {
             final RunningExchange exchange,
             final SteppedClocks clocks,
             final String node,
-            final String who,
+            final String role,
             final Duration step) {
         this.exchange = exchange;
         this.clocks = clocks;
         this.node = node;
-        this.who = who;
+        this.role = role;
         this.step = step;
     }
 
     @Override
     public String description() {
-        return "the clock of " + node + " (" + who + ") is set " + Math.abs(step.toSeconds()) + " s "
+        return "the clock of " + node + " (" + role + ") is set " + Math.abs(step.toSeconds()) + " s "
                 + (step.isNegative() ? "back" : "forward");
     }
 

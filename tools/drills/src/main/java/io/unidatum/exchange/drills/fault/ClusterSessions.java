@@ -21,7 +21,7 @@ final class ClusterSessions implements AutoCloseable {
     private static final long TIMEOUT_NS = Duration.ofSeconds(20).toNanos();
 
     private final RunningExchange exchange;
-    private final CredentialsSupplier credentials = new Stranger(Ed25519Key.generate());
+    private final CredentialsSupplier credentials = new UnregisteredCredentials(Ed25519Key.generate());
     private final MediaDriver driver;
     private final Aeron aeron;
 
@@ -62,7 +62,7 @@ final class ClusterSessions implements AutoCloseable {
     private static void ignore(final Throwable error) {}
 
     /** Authenticates with a valid key that has no role. */
-    private record Stranger(Ed25519Key key) implements CredentialsSupplier {
+    private record UnregisteredCredentials(Ed25519Key key) implements CredentialsSupplier {
         @Override
         public byte[] encodedCredentials() {
             return key.publicKey();

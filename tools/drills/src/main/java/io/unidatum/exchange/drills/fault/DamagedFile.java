@@ -31,7 +31,7 @@ public final class DamagedFile extends Kill {
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
     private static final int COMPARED = 64;
 
-    private final String who;
+    private final String role;
     private final Path archive;
     private final Path log;
     private final Random random;
@@ -42,9 +42,9 @@ public final class DamagedFile extends Kill {
 
     /** Creates the fault; {@code folder} is the node's data folder. */
     public DamagedFile(
-            final RunningExchange exchange, final String who, final String node, final Path folder, final long seed) {
-        super(exchange, who, List.of(node));
-        this.who = node + " (" + who + ")";
+            final RunningExchange exchange, final String role, final String node, final Path folder, final long seed) {
+        super(exchange, role, List.of(node));
+        this.role = node + " (" + role + ")";
         archive = folder.resolve("archive");
         log = exchange.dataFolder().resolve("logs").resolve(node + ".log");
         random = new Random(seed);
@@ -52,7 +52,7 @@ public final class DamagedFile extends Kill {
 
     @Override
     public String description() {
-        return "a changed bit at " + who + (file == null ? "" : ", byte " + offset + " of " + file.getFileName());
+        return "a changed bit at " + role + (file == null ? "" : ", byte " + offset + " of " + file.getFileName());
     }
 
     @Override
@@ -64,7 +64,7 @@ public final class DamagedFile extends Kill {
                     .collect(Collectors.toList());
             Collections.shuffle(recorded, random);
             for (int i = 0; file == null; i++) {
-                changeABit(recorded.get(i));
+                flipBit(recorded.get(i));
             }
             damaged = read();
             loggedBefore = Files.readString(log).length();
@@ -94,11 +94,11 @@ public final class DamagedFile extends Kill {
     public void checkHealed(final Verdict verdict) {
         Unchecked.run(() -> {
             final String all = Files.readString(log);
-            final String said = all.substring(all.length() < loggedBefore ? 0 : loggedBefore);
+            final String output = all.substring(all.length() < loggedBefore ? 0 : loggedBefore);
             final String name = "the node names the file: " + description();
-            if (said.contains("a file is damaged: file=" + file)) {
+            if (output.contains("a file is damaged: file=" + file)) {
                 verdict.check(name, List.of());
-            } else if (!Files.exists(file) || said.contains("erased a torn write: file=" + file)) {
+            } else if (!Files.exists(file) || output.contains("erased a torn write: file=" + file)) {
                 verdict.note("gone before it was found: " + description());
             } else {
                 verdict.check(name, List.of("its log does not"));
@@ -107,7 +107,7 @@ public final class DamagedFile extends Kill {
     }
 
     /** Flips a payload bit in a random frame of the segment, if it has any frames. */
-    private void changeABit(final Path segment) throws IOException {
+    private void flipBit(final Path segment) throws IOException {
         try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             final MappedByteBuffer bytes = channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size());
             final UnsafeBuffer frames = new UnsafeBuffer(bytes);

@@ -28,7 +28,7 @@ public final class DamagedJournal extends Stop {
         super.begin();
         try (DirectoryStream<Path> firstSegments = Files.newDirectoryStream(archive, "*-0.rec")) {
             for (final Path segment : firstSegments) {
-                if (changeABitIfJournal(segment)) {
+                if (flipBitIfJournal(segment)) {
                     return;
                 }
             }
@@ -38,7 +38,7 @@ public final class DamagedJournal extends Stop {
         throw new IllegalStateException(archive + " lacks the beginning of the journal");
     }
 
-    private static boolean changeABitIfJournal(final Path segment) throws IOException {
+    private static boolean flipBitIfJournal(final Path segment) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
             final byte[] frame = new byte[DataHeaderFlyweight.HEADER_LENGTH + 1];
             file.readFully(frame);

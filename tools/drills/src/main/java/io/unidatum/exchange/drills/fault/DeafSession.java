@@ -10,14 +10,14 @@ import java.util.concurrent.TimeUnit;
 
 /** Opens a cluster session that keeps sending time queries and never reads the responses. */
 public final class DeafSession implements Fault {
-    private static final int QUESTIONS = 100;
+    private static final int QUERIES_PER_BURST = 100;
     private static final long PAUSE_MS = 50;
 
     private final RunningExchange exchange;
     private final CountDownLatch end = new CountDownLatch(1);
     private ClusterSessions source;
     private AeronCluster session;
-    private Thread asker;
+    private Thread sender;
 
     public DeafSession(final RunningExchange exchange) {
         this.exchange = exchange;
@@ -32,16 +32,16 @@ public final class DeafSession implements Fault {
     public void begin() {
         source = new ClusterSessions(exchange);
         session = source.open();
-        asker = Daemons.start("deaf-session", this::ask);
+        sender = Daemons.start("deaf-session", this::sendQueries);
     }
 
-    private void ask() {
-        final CommandEncoder question = new CommandEncoder();
-        question.clusterTimeQuery();
+    private void sendQueries() {
+        final CommandEncoder query = new CommandEncoder();
+        query.clusterTimeQuery();
         Unchecked.await(() -> {
             while (!end.await(PAUSE_MS, TimeUnit.MILLISECONDS)) {
-                for (int i = 0; i < QUESTIONS; i++) {
-                    session.offer(question.buffer(), question.offset(), question.length());
+                for (int i = 0; i < QUERIES_PER_BURST; i++) {
+                    session.offer(query.buffer(), query.offset(), query.length());
                 }
             }
         });
@@ -50,7 +50,7 @@ public final class DeafSession implements Fault {
     @Override
     public void heal() {
         end.countDown();
-        Unchecked.await(asker::join);
+        Unchecked.await(sender::join);
         session.close();
         source.close();
     }

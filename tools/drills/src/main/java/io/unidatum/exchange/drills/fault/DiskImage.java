@@ -49,12 +49,12 @@ public final class DiskImage implements AutoCloseable {
     }
 
     /** Returns the reason that disk images are unsupported, or empty if they work. */
-    public static Optional<String> whyNot() {
+    public static Optional<String> unavailableReason() {
         try {
             final Path folder = Files.createTempDirectory("disk-image");
             try (DiskImage disk = mount(folder, 8)) {
                 stop(disk.folder);
-                goOn(disk.folder);
+                thaw(disk.folder);
                 return Optional.empty();
             } finally {
                 Files.deleteIfExists(folder);
@@ -70,7 +70,7 @@ public final class DiskImage implements AutoCloseable {
     }
 
     /** Thaws the file system, so that blocked writes proceed. */
-    static void goOn(final Path folder) {
+    static void thaw(final Path folder) {
         Commands.run("fsfreeze -u " + folder);
     }
 

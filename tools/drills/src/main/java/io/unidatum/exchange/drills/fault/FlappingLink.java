@@ -9,27 +9,27 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Takes one node's network link down and up at random intervals of 100 to 1,000 ms. */
 public final class FlappingLink implements Fault {
-    private static final int LEAST_MS = 100;
+    private static final int MIN_INTERVAL_MS = 100;
     private static final int SPREAD_MS = 900;
 
     private final NodeNetwork network;
     private final String node;
-    private final String who;
+    private final String role;
     private final Random random;
     private Thread thread;
     private volatile boolean running;
 
     /** Creates the fault; the seed determines the intervals. */
-    public FlappingLink(final NodeNetwork network, final String node, final String who, final long seed) {
+    public FlappingLink(final NodeNetwork network, final String node, final String role, final long seed) {
         this.network = network;
         this.node = node;
-        this.who = who;
+        this.role = role;
         this.random = new Random(seed);
     }
 
     @Override
     public String description() {
-        return "the cable of " + node + " (" + who + ") is pulled and plugged in repeatedly";
+        return "the cable of " + node + " (" + role + ") is pulled and plugged in repeatedly";
     }
 
     @Override
@@ -51,7 +51,7 @@ public final class FlappingLink implements Fault {
         while (running) {
             network.plug(member, in);
             in = !in;
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LEAST_MS + random.nextInt(SPREAD_MS)));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(MIN_INTERVAL_MS + random.nextInt(SPREAD_MS)));
         }
     }
 }

@@ -15,7 +15,7 @@ public final class GatewayPause implements Fault {
     private static final long ACCOUNT = 1_098;
 
     private static final int OK = 200;
-    private static final Duration BACK = Duration.ofSeconds(30);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
 
     private final RunningExchange exchange;
     private final int copy;
@@ -50,10 +50,10 @@ public final class GatewayPause implements Fault {
     public void checkHealed(final Verdict verdict) {
         String wrong = null;
         try {
-            Await.until(name + " is healthy", BACK, () -> "healthy"
+            Await.until(name + " is healthy", RECOVERY_TIMEOUT, () -> "healthy"
                     .equals(exchange.health(copy).path("status").asText()));
-            Await.until(name + " takes, shows and cancels an order", BACK, this::serves);
-            Await.until(name + " has fresh market data", BACK, this::hasMarketData);
+            Await.until(name + " takes, shows and cancels an order", RECOVERY_TIMEOUT, this::serves);
+            Await.until(name + " has fresh market data", RECOVERY_TIMEOUT, this::hasMarketData);
         } catch (final RuntimeException ex) {
             wrong = description() + ": " + ex.getMessage();
         }

@@ -11,20 +11,20 @@ import java.util.Map;
 public class Kill implements Fault {
     private static final Duration RESTARTED = Duration.ofSeconds(60);
 
-    private final String who;
+    private final String role;
     private final List<String> victims;
     private final Processes processes;
     private final Map<String, Long> pids = new LinkedHashMap<>();
 
-    public Kill(final RunningExchange exchange, final String who, final List<String> victims) {
-        this.who = who;
+    public Kill(final RunningExchange exchange, final String role, final List<String> victims) {
+        this.role = role;
         this.victims = List.copyOf(victims);
         this.processes = exchange.processes();
     }
 
     @Override
     public String description() {
-        return "kill -9 of " + String.join(", ", victims) + " (" + who + ")";
+        return "kill -9 of " + String.join(", ", victims) + " (" + role + ")";
     }
 
     @Override

@@ -28,7 +28,7 @@ public final class LowDisk implements Fault {
     private static final String REFUSAL = "ORDER_ENTRY_SUSPENDED";
     private static final int OK = 200;
     private static final int CREATED = 201;
-    private static final Duration NOTICED = Duration.ofSeconds(30);
+    private static final Duration DETECTION_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration TAKEN_AGAIN = Duration.ofSeconds(60);
 
     private final RunningExchange exchange;
@@ -71,15 +71,15 @@ public final class LowDisk implements Fault {
     @Override
     public void check(final Verdict verdict) {
         if (stopsService()) {
-            await("an order is refused as " + REFUSAL, NOTICED, () -> REFUSAL.equals(place().errorCode()));
+            await("an order is refused as " + REFUSAL, DETECTION_TIMEOUT, () -> REFUSAL.equals(place().errorCode()));
         }
         await(
                 "an order can be read",
-                NOTICED,
+                DETECTION_TIMEOUT,
                 () -> trader().get("/api/v1/orders/" + order).status() == OK);
-        await("an order can be cancelled", NOTICED, () -> trader().cancel(order).status() == OK);
+        await("an order can be cancelled", DETECTION_TIMEOUT, () -> trader().cancel(order).status() == OK);
         if (!stopsService()) {
-            await("orders are taken", NOTICED, this::isTaken);
+            await("orders are taken", DETECTION_TIMEOUT, this::isTaken);
         }
     }
 

@@ -13,13 +13,13 @@ public final class NoMajority extends Kill {
     private static final long ACCOUNT = 1_100;
 
     private static final int REFUSED = 503;
-    private static final Duration NOTICED = Duration.ofSeconds(30);
+    private static final Duration DETECTION_TIMEOUT = Duration.ofSeconds(30);
 
     private final RunningExchange exchange;
 
     /** Creates the fault for two or three nodes. */
-    public NoMajority(final RunningExchange exchange, final String who, final List<String> victims) {
-        super(exchange, who, victims);
+    public NoMajority(final RunningExchange exchange, final String role, final List<String> victims) {
+        super(exchange, role, victims);
         this.exchange = exchange;
     }
 
@@ -28,7 +28,7 @@ public final class NoMajority extends Kill {
         final String[] last = {"nothing"};
         String wrong = null;
         try {
-            Await.until("an order is refused", NOTICED, () -> {
+            Await.until("an order is refused", DETECTION_TIMEOUT, () -> {
                 final Trader.Answer answer = exchange.trader(ACCOUNT).place(Trader.limit("DEC/USD", "buy", "1", "90"));
                 last[0] = answer.status() + " " + answer.errorCode();
                 return answer.status() == REFUSED && !answer.errorCode().isEmpty();

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 public final class NodeNetwork implements AutoCloseable {
     private static final int OWN_NUMBER = 254;
     /** An unused MAC address; frames sent to it are dropped. */
-    private static final String NOWHERE = "02:00:00:00:00:99";
+    private static final String UNUSED_MAC = "02:00:00:00:00:99";
 
     private final String name =
             "x" + Integer.toString(ThreadLocalRandom.current().nextInt(1 << 20), 36);
@@ -42,7 +42,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     /** Returns the reason that network namespaces are unsupported, or empty if they work. */
-    public static Optional<String> whyNot() {
+    public static Optional<String> unavailableReason() {
         try {
             create().close();
             return Optional.empty();
@@ -76,7 +76,7 @@ public final class NodeNetwork implements AutoCloseable {
 
     /** Drops all packets from one node to another, in that direction only. */
     void cut(final int from, final int to) {
-        within(namespace(from), "ip neigh replace " + addressOf(to) + " lladdr " + NOWHERE + " nud permanent dev eth");
+        within(namespace(from), "ip neigh replace " + addressOf(to) + " lladdr " + UNUSED_MAC + " nud permanent dev eth");
     }
 
     /** Reverses {@link #cut}. */
@@ -93,8 +93,8 @@ public final class NodeNetwork implements AutoCloseable {
      * Limits a node's link to {@code kilobits} per second in both directions. Excess packets are queued, and dropped if
      * their delay would exceed {@code maxMillis}.
      */
-    void narrow(final int member, final int kilobits, final int mostMillis) {
-        final String filter = " root tbf rate " + kilobits + "kbit burst 16kb latency " + mostMillis + "ms";
+    void narrow(final int member, final int kilobits, final int maxMillis) {
+        final String filter = " root tbf rate " + kilobits + "kbit burst 16kb latency " + maxMillis + "ms";
         within(namespace(member), "tc qdisc replace dev eth" + filter);
         within(name + "-s", "tc qdisc replace dev " + name + member + filter);
     }

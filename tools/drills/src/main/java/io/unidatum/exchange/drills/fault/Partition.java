@@ -15,8 +15,8 @@ public final class Partition implements Fault {
     /** The direction in which packets are dropped. */
     public enum Lost {
         BOTH_WAYS,
-        WHAT_IT_SENDS,
-        WHAT_IT_IS_SENT
+        OUTBOUND,
+        INBOUND
     }
 
     private static final long ARRIVED_NS = TimeUnit.MILLISECONDS.toNanos(300);
@@ -43,11 +43,11 @@ public final class Partition implements Fault {
 
     @Override
     public String description() {
-        final String who = RunningExchange.NODES.get(member) + (isLeader ? " (leader)" : " (follower)");
+        final String role = RunningExchange.NODES.get(member) + (isLeader ? " (leader)" : " (follower)");
         return switch (lost) {
-            case BOTH_WAYS -> who + " is cut off from the others";
-            case WHAT_IT_SENDS -> "what " + who + " sends the others is lost";
-            case WHAT_IT_IS_SENT -> "what the others send " + who + " is lost";
+            case BOTH_WAYS -> role + " is cut off from the others";
+            case OUTBOUND -> "what " + role + " sends the others is lost";
+            case INBOUND -> "what the others send " + role + " is lost";
         };
     }
 
@@ -78,10 +78,10 @@ public final class Partition implements Fault {
 
     private void eachLostLink(final BiConsumer<Integer, Integer> fromTo) {
         for (int other = 0; other < RunningExchange.NODES.size(); other++) {
-            if (other != member && lost != Lost.WHAT_IT_IS_SENT) {
+            if (other != member && lost != Lost.INBOUND) {
                 fromTo.accept(member, other);
             }
-            if (other != member && lost != Lost.WHAT_IT_SENDS) {
+            if (other != member && lost != Lost.OUTBOUND) {
                 fromTo.accept(other, member);
             }
         }

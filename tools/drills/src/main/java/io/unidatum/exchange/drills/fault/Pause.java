@@ -5,20 +5,20 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 
 /** Suspends a process with SIGSTOP, as if its host had frozen, and resumes it when healed. */
 public final class Pause implements Fault {
-    private final String who;
+    private final String role;
     private final String victim;
     private final Processes processes;
     private long pid;
 
-    public Pause(final RunningExchange exchange, final String who, final String victim) {
-        this.who = who;
+    public Pause(final RunningExchange exchange, final String role, final String victim) {
+        this.role = role;
         this.victim = victim;
         this.processes = exchange.processes();
     }
 
     @Override
     public String description() {
-        return "SIGSTOP of " + victim + " (" + who + ")";
+        return "SIGSTOP of " + victim + " (" + role + ")";
     }
 
     @Override

@@ -8,24 +8,24 @@ import java.util.stream.Collectors;
 
 /** Simulates a simultaneous power failure: processes are killed, and their disks lose unflushed writes. */
 public final class PowerCut extends Kill {
-    private final String who;
+    private final String role;
     private final List<VolatileDisk> disks;
     private String loss = "";
 
     /** Creates the fault; {@code victims} must include every process that uses the disks. */
     public PowerCut(
             final RunningExchange exchange,
-            final String who,
+            final String role,
             final List<String> victims,
             final Collection<VolatileDisk> disks) {
-        super(exchange, who, victims);
-        this.who = who;
+        super(exchange, role, victims);
+        this.role = role;
         this.disks = List.copyOf(disks);
     }
 
     @Override
     public String description() {
-        return "power cut at " + who + loss;
+        return "power cut at " + role + loss;
     }
 
     /** Fails the disks first, because a process killed earlier would still complete its pending flush. */

@@ -28,7 +28,7 @@ record Preload(Path folder, String name, String variable) {
     }
 
     /** Returns the reason that the library cannot be built, or empty if it can. */
-    static Optional<String> whyNot() {
+    static Optional<String> unavailableReason() {
         try {
             Commands.run("cc --version");
             return Optional.empty();

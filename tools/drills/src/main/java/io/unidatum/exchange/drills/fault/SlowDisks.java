@@ -30,8 +30,8 @@ public final class SlowDisks {
     }
 
     /** Returns the reason that the library cannot be built, or empty if it can. */
-    public static Optional<String> whyNot() {
-        return Preload.whyNot().map(reason -> "disks cannot be slowed down without a C compiler: " + reason);
+    public static Optional<String> unavailableReason() {
+        return Preload.unavailableReason().map(reason -> "disks cannot be slowed down without a C compiler: " + reason);
     }
 
     /** Preloads the library into the exchange's nodes at their next start. */

@@ -27,7 +27,7 @@ public final class SmallDisk implements AutoCloseable {
     }
 
     /** Returns the reason that a tmpfs cannot be mounted, or empty if it can. */
-    public static Optional<String> whyNot() {
+    public static Optional<String> unavailableReason() {
         try {
             final Path folder = Files.createTempDirectory("small-disk");
             try {

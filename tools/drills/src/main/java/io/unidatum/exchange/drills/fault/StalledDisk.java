@@ -6,20 +6,20 @@ import java.util.List;
 
 /** Freezes the disks of some nodes, so that all writes block, including those to the Raft log and the journal. */
 public final class StalledDisk implements Fault {
-    private final String who;
+    private final String role;
     private final List<String> nodes;
     private final Path disks;
 
     /** Creates the fault; {@code disks} contains a mounted {@link DiskImage} named after each node. */
-    public StalledDisk(final String who, final List<String> nodes, final Path disks) {
-        this.who = who;
+    public StalledDisk(final String role, final List<String> nodes, final Path disks) {
+        this.role = role;
         this.nodes = List.copyOf(nodes);
         this.disks = disks;
     }
 
     @Override
     public String description() {
-        return "the disk of " + String.join(", ", nodes) + " hangs (" + who + ")";
+        return "the disk of " + String.join(", ", nodes) + " hangs (" + role + ")";
     }
 
     @Override
@@ -29,7 +29,7 @@ public final class StalledDisk implements Fault {
 
     @Override
     public void heal() {
-        nodes.forEach(node -> DiskImage.goOn(disks.resolve(node)));
+        nodes.forEach(node -> DiskImage.thaw(disks.resolve(node)));
     }
 
     @Override

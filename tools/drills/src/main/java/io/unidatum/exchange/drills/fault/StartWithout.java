@@ -15,7 +15,7 @@ import java.util.List;
 public final class StartWithout implements Fault {
     private static final Duration RESTARTED = Duration.ofSeconds(60);
     /** This matches the exchange's start timeout, because start-up speed is not under test. */
-    private static final Duration SERVES = Duration.ofSeconds(180);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(180);
 
     private final RunningExchange exchange;
     private final Pause silence;
@@ -55,7 +55,7 @@ public final class StartWithout implements Fault {
     public void check(final Verdict verdict) {
         final List<String> wrong = new ArrayList<>();
         for (final String name : started) {
-            Await.problems(name + " serves", SERVES, () -> serves(name))
+            Await.problems(name + " serves", READY_TIMEOUT, () -> serves(name))
                     .forEach(problem -> wrong.add(description() + ": " + problem));
         }
         verdict.check("processes that are started while a node does not answer find the others", wrong);

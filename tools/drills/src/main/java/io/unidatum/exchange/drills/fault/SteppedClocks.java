@@ -29,8 +29,8 @@ public final class SteppedClocks {
     }
 
     /** Returns the reason that the library cannot be built, or empty if it can. */
-    public static Optional<String> whyNot() {
-        return Preload.whyNot().map(reason -> "clocks cannot be stepped without a C compiler: " + reason);
+    public static Optional<String> unavailableReason() {
+        return Preload.unavailableReason().map(reason -> "clocks cannot be stepped without a C compiler: " + reason);
     }
 
     /** Preloads the library into the exchange's nodes at their next start. */

@@ -8,9 +8,9 @@ import java.util.List;
 public class Stop extends Kill {
     private final String description;
 
-    public Stop(final RunningExchange exchange, final String who, final String victim) {
-        super(exchange, who, List.of(victim));
-        description = "SIGTERM of " + victim + " (" + who + ")";
+    public Stop(final RunningExchange exchange, final String role, final String victim) {
+        super(exchange, role, List.of(victim));
+        description = "SIGTERM of " + victim + " (" + role + ")";
     }
 
     @Override

@@ -10,38 +10,38 @@ import java.util.concurrent.TimeUnit;
 
 /** Simulates CPU steal by repeatedly suspending and resuming a process. */
 public final class Stutter implements Fault {
-    private final String who;
+    private final String role;
     private final String victim;
-    private final Duration stands;
+    private final Duration pause;
     private final Duration runs;
     private final Processes processes;
     private final CountDownLatch end = new CountDownLatch(1);
-    private Thread thief;
+    private Thread thread;
 
     /** Creates a fault that alternates between pauses of {@code pause} and running periods of {@code runs}. */
     public Stutter(
             final RunningExchange exchange,
-            final String who,
+            final String role,
             final String victim,
-            final Duration stands,
+            final Duration pause,
             final Duration runs) {
-        this.who = who;
+        this.role = role;
         this.victim = victim;
-        this.stands = stands;
+        this.pause = pause;
         this.runs = runs;
         this.processes = exchange.processes();
     }
 
     @Override
     public String description() {
-        return victim + " (" + who + ") is frozen for " + stands.toMillis() + " ms every "
-                + stands.plus(runs).toMillis() + " ms";
+        return victim + " (" + role + ") is frozen for " + pause.toMillis() + " ms every "
+                + pause.plus(runs).toMillis() + " ms";
     }
 
     @Override
     public void begin() {
         final long pid = processes.pid(victim);
-        thief = Daemons.start("stutter", () -> steal(pid));
+        thread = Daemons.start("stutter", () -> steal(pid));
     }
 
     private void steal(final long pid) {
@@ -49,7 +49,7 @@ public final class Stutter implements Fault {
             do {
                 processes.freeze(pid, true);
                 try {
-                    end.await(stands.toMillis(), TimeUnit.MILLISECONDS);
+                    end.await(pause.toMillis(), TimeUnit.MILLISECONDS);
                 } finally {
                     processes.freeze(pid, false);
                 }
@@ -62,6 +62,6 @@ public final class Stutter implements Fault {
     @Override
     public void heal() {
         end.countDown();
-        Unchecked.await(thief::join);
+        Unchecked.await(thread::join);
     }
 }

@@ -67,11 +67,11 @@ public final class VolatileDisk implements AutoCloseable {
     }
 
     /** Describes a missing prerequisite, if any. The FUSE program is not run, so a bug in it cannot cause a skip. */
-    public static Optional<String> whyNot() {
+    public static Optional<String> unavailableReason() {
         if (!Files.exists(Path.of(FUSE_HEADERS, "fuse.h")) || !Files.isWritable(Path.of("/dev/fuse"))) {
             return Optional.of("a disk that loses power needs /dev/fuse and libfuse3-dev");
         }
-        return Preload.whyNot().or(DiskImage::whyNot);
+        return Preload.unavailableReason().or(DiskImage::unavailableReason);
     }
 
     /** Moves a folder, which must not be in use, to this disk and leaves a symbolic link in its place. */
@@ -90,10 +90,10 @@ public final class VolatileDisk implements AutoCloseable {
 
     /** Waits for the power cut. All I/O on the disk then blocks until {@link #switchOff}. */
     Loss awaitFailure() {
-        final BufferedReader said = cache.inputReader(StandardCharsets.US_ASCII);
+        final BufferedReader output = cache.inputReader(StandardCharsets.US_ASCII);
         return Unchecked.get(() -> {
-            Await.until("the disk of " + folder + " has lost its power", TIMEOUT, said::ready);
-            final String[] counts = said.readLine().split(" ");
+            Await.until("the disk of " + folder + " has lost its power", TIMEOUT, output::ready);
+            final String[] counts = output.readLine().split(" ");
             return new Loss(Long.parseLong(counts[0]), Long.parseLong(counts[1]));
         });
     }

@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 public final class Wipe extends Kill {
     private final Path folder;
 
-    public Wipe(final RunningExchange exchange, final String who, final String node) {
-        this(exchange, who, node, exchange.dataFolder().resolve(node));
+    public Wipe(final RunningExchange exchange, final String role, final String node) {
+        this(exchange, role, node, exchange.dataFolder().resolve(node));
     }
 
     /** Creates the fault for a node with a non-default data folder. */
-    public Wipe(final RunningExchange exchange, final String who, final String node, final Path folder) {
-        super(exchange, who + ", its folder deleted", List.of(node));
+    public Wipe(final RunningExchange exchange, final String role, final String node, final Path folder) {
+        super(exchange, role + ", its folder deleted", List.of(node));
         this.folder = folder;
     }
 

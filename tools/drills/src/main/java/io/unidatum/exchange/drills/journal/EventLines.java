@@ -5,7 +5,7 @@ import io.unidatum.exchange.drills.journal.JournalEvent.Half;
 
 /** Parses the output of {@code exchange journal dump}, whose field names follow the event schema. */
 final class EventLines {
-    private static final String NOBODY = "0".repeat(32);
+    private static final String NO_REQUEST_ID = "0".repeat(32);
 
     private EventLines() {}
 
@@ -14,7 +14,7 @@ final class EventLines {
         final long sequence = event.path("sequence").asLong();
         final JsonNode line = event.path("fields");
         final String origin = line.path("origin").path("requestId").asText();
-        final String requestId = NOBODY.equals(origin) ? "" : origin;
+        final String requestId = NO_REQUEST_ID.equals(origin) ? "" : origin;
         return switch (name) {
             case "AssetCreated" ->
                 new JournalEvent.AssetCreated(sequence, (int) number(line, "assetId"), text(line, "name"));

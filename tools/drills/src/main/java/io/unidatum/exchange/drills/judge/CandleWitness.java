@@ -25,7 +25,7 @@ public final class CandleWitness implements AutoCloseable {
         this.exchange = exchange;
         final long nowMs = System.currentTimeMillis();
         clock.scheduleAtFixedRate(
-                this::look, MINUTE_MS - nowMs % MINUTE_MS + AFTER_MS, MINUTE_MS, TimeUnit.MILLISECONDS);
+                this::poll, MINUTE_MS - nowMs % MINUTE_MS + AFTER_MS, MINUTE_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Compares the recorded candles with the journal. */
@@ -48,7 +48,7 @@ public final class CandleWitness implements AutoCloseable {
     }
 
     /** Samples every gateway, skipping those that return no candle because they are down or starting. */
-    private synchronized void look() {
+    private synchronized void poll() {
         final long minute = System.currentTimeMillis() / MINUTE_MS - 1;
         for (int gateway = 0; gateway < exchange.copies("GATEWAYS"); gateway++) {
             final JsonNode candle = exchange.getJson(

@@ -23,7 +23,7 @@ final class FeedJudge {
      * @throws IllegalStateException on timeout; the message names the subscriber.
      */
     void awaitUpdates(final String after) {
-        books.forEach(FollowedBook::beginAnew);
+        books.forEach(FollowedBook::resetUpdateCount);
         for (final FollowedBook book : books) {
             Await.until(book.subscriber() + " is sent updates after " + after, timeout, () -> book.laterUpdates() > 0);
         }
@@ -36,7 +36,7 @@ final class FeedJudge {
             try {
                 Await.until("it comes to " + last, timeout, () -> book.sequence() >= last);
             } catch (final IllegalStateException ex) {
-                wrong.add(book.subscriber() + " was told of the book up to " + book.sequence() + ", it is at " + last);
+                wrong.add(book.subscriber() + " received the book up to " + book.sequence() + ", it is at " + last);
             }
             if (book.laterUpdates() == 0) {
                 wrong.add(book.subscriber() + " was sent no update after the last fault");
@@ -44,7 +44,7 @@ final class FeedJudge {
             wrong.addAll(book.wrong());
         }
         verdict.check(
-                "WebSocket subscribers were told all of a book up to its end at " + last + ", and nothing twice ("
+                "WebSocket subscribers received every book update up to " + last + ", and nothing twice ("
                         + books.stream().map(FollowedBook::toString).collect(Collectors.joining("; ")) + ")",
                 wrong);
     }

@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class FixWitness {
     private static final long ACCOUNT = 1_089;
-    private static final Duration BACK = Duration.ofSeconds(60);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
     /** An IOC order far from the market, which neither trades nor rests. */
     private static final String ORDER = "55=DECUSD|54=1|40=2|38=1|44=1|59=3|";
@@ -41,7 +41,7 @@ public final class FixWitness {
         thread.join();
         line.close();
         final int[] first = new int[1];
-        Await.until("the FIX session goes on", BACK, () -> {
+        Await.until("the FIX session goes on", RECOVERY_TIMEOUT, () -> {
             try {
                 first[0] = number(line.logOnAgain());
                 return true;

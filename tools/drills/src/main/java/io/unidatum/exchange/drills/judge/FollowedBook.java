@@ -46,11 +46,11 @@ final class FollowedBook {
     }
 
     /** Resets the count that {@link #laterUpdates()} returns. */
-    synchronized void beginAnew() {
+    synchronized void resetUpdateCount() {
         updatesBefore = updates;
     }
 
-    /** The number of updates since {@link #beginAnew()}. */
+    /** The number of updates since {@link #resetUpdateCount()}. */
     synchronized long laterUpdates() {
         return updates - updatesBefore;
     }

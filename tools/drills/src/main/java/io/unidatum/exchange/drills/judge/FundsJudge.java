@@ -55,7 +55,7 @@ public final class FundsJudge {
             throws SQLException {
         final List<FundsLoad.Deposit> onChain = confirmed(before);
         verdict.check(
-                "every deposit of before the restore is credited once (" + onChain.size() + ")",
+                "every deposit from before the restore is credited once (" + onChain.size() + ")",
                 deposits(onChain, verdict));
         final List<String> wrong = new ArrayList<>();
         for (final FundsLoad.Withdrawal withdrawal : before.withdrawals().values()) {
@@ -69,7 +69,7 @@ public final class FundsJudge {
             }
         }
         verdict.check(
-                "no withdrawal of before the restore is paid twice ("
+                "no withdrawal from before the restore is paid twice ("
                         + before.withdrawals().size() + ")",
                 wrong);
     }

@@ -6,7 +6,7 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
 import io.unidatum.exchange.drills.history.Answer;
 import io.unidatum.exchange.drills.history.Kind;
-import io.unidatum.exchange.drills.history.RestAnswers;
+import io.unidatum.exchange.drills.history.RestResponses;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.journal.Balance;
 import io.unidatum.exchange.drills.journal.Replay;
@@ -43,7 +43,7 @@ record GatewayJudge(RunningExchange exchange, Duration timeout) {
 
     private void compareBalances(
             final Trader trader, final long sequence, final Replay replay, final List<String> wrong) {
-        final Answer answer = ask(trader, Kind.READ_BALANCE, "/api/v1/account/balance?min_sequence=" + sequence);
+        final Answer answer = fetch(trader, Kind.READ_BALANCE, "/api/v1/account/balance?min_sequence=" + sequence);
         final Map<String, Balance> seen = ReadCheck.balances(answer);
         final Map<String, Balance> journal = replay.balances(trader.account());
         if (!seen.equals(journal)) {
@@ -54,7 +54,7 @@ record GatewayJudge(RunningExchange exchange, Duration timeout) {
     private void compareOrders(
             final Trader trader, final long sequence, final Replay replay, final List<String> wrong) {
         final Answer answer =
-                ask(trader, Kind.READ_OPEN_ORDERS, "/api/v1/orders?status=open&limit=500&min_sequence=" + sequence);
+                fetch(trader, Kind.READ_OPEN_ORDERS, "/api/v1/orders?status=open&limit=500&min_sequence=" + sequence);
         final Map<Long, SeenOrder> seen = new TreeMap<>();
         answer.orders().forEach(order -> seen.put(order.orderId(), order));
         final Map<Long, SeenOrder> journal = new TreeMap<>();
@@ -64,13 +64,13 @@ record GatewayJudge(RunningExchange exchange, Duration timeout) {
         }
     }
 
-    private Answer ask(final Trader trader, final Kind kind, final String path) {
+    private Answer fetch(final Trader trader, final Kind kind, final String path) {
         final JsonNode[] body = new JsonNode[1];
         Await.until("REST answers " + path, timeout, () -> {
             final Trader.Answer answer = trader.get(path);
             body[0] = answer.body();
             return answer.status() == OK;
         });
-        return RestAnswers.answer(kind, body[0]);
+        return RestResponses.answer(kind, body[0]);
     }
 }

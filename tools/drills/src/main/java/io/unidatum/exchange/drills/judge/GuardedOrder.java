@@ -31,10 +31,10 @@ final class GuardedOrder implements WebSocket.Listener {
     private WebSocket socket;
     private boolean isConnecting;
     private boolean isAuthenticated;
-    private String lastHeard = "nothing";
+    private String lastMessage = "nothing";
     private String orderId = "";
     private boolean wasCutOff;
-    private long lastHeardNs;
+    private long lastPongNs;
     private int proofs;
 
     GuardedOrder(final RunningExchange exchange, final int copy, final long account, final Duration grace) {
@@ -45,7 +45,7 @@ final class GuardedOrder implements WebSocket.Listener {
     }
 
     /** Maintains the connection and places the order if necessary. Never throws. */
-    void tend() {
+    void maintain() {
         try {
             if (connection() != null) {
                 place();
@@ -61,7 +61,7 @@ final class GuardedOrder implements WebSocket.Listener {
      * @param sessionsEnded whether the cluster may have closed the gateway's session.
      * @return the violation, or empty if the order survived or could legitimately be cancelled.
      */
-    Optional<String> whatIsWrong(final boolean sessionsEnded) {
+    Optional<String> findViolation(final boolean sessionsEnded) {
         final String id;
         final boolean mayBeGone;
         synchronized (this) {
@@ -88,11 +88,11 @@ final class GuardedOrder implements WebSocket.Listener {
     }
 
     /** Describes why the client has not reconnected, or returns empty if it is authenticated. */
-    synchronized Optional<String> whyAway() {
+    synchronized Optional<String> disconnectReason() {
         return isAuthenticated
                 ? Optional.empty()
                 : Optional.of(
-                        "the client of account " + trader.account() + " is not back; he heard last: " + lastHeard);
+                        "the client of account " + trader.account() + " is disconnected; last message: " + lastMessage);
     }
 
     /** Returns the number of checks in which the order had to survive and did. */
@@ -108,7 +108,7 @@ final class GuardedOrder implements WebSocket.Listener {
 
     private synchronized WebSocket connection() {
         if (socket != null) {
-            wasCutOff |= System.nanoTime() - lastHeardNs > SILENCE_NS;
+            wasCutOff |= System.nanoTime() - lastPongNs > SILENCE_NS;
             socket.sendPing(ByteBuffer.allocate(0));
             return isAuthenticated ? socket : null;
         }
@@ -150,7 +150,7 @@ final class GuardedOrder implements WebSocket.Listener {
         socket = opened;
         isAuthenticated = false;
         partial.setLength(0);
-        lastHeardNs = System.nanoTime();
+        lastPongNs = System.nanoTime();
         opened.sendText(
                 "{\"type\":\"auth\",\"account\":\"" + trader.account()
                         + "\",\"cancel_on_disconnect\":true,\"connection_id\":\"" + trader.account()
@@ -171,7 +171,7 @@ final class GuardedOrder implements WebSocket.Listener {
     }
 
     private void take(final String text) {
-        lastHeard = text;
+        lastMessage = text;
         try {
             final JsonNode message = MAPPER.readTree(text);
             final String type = message.path("type").asText();
@@ -188,7 +188,7 @@ final class GuardedOrder implements WebSocket.Listener {
 
     @Override
     public synchronized CompletionStage<?> onPong(final WebSocket from, final ByteBuffer message) {
-        lastHeardNs = System.nanoTime();
+        lastPongNs = System.nanoTime();
         from.request(1);
         return null;
     }

@@ -19,11 +19,11 @@ public final class GuardedOrders implements AutoCloseable {
     private static final long FIRST_ACCOUNT = 1_090;
     private static final Duration AT_ONCE = Duration.ZERO;
     private static final Duration LATER = Duration.ofSeconds(60);
-    private static final long TEND_MS = 500;
-    private static final Duration BACK = Duration.ofSeconds(30);
+    private static final long MAINTENANCE_INTERVAL_MS = 500;
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
 
     private final List<GuardedOrder> orders = new ArrayList<>();
-    private final ScheduledExecutorService tending =
+    private final ScheduledExecutorService scheduler =
             Executors.newScheduledThreadPool(2, Daemons.named("guarded-orders"));
     private final List<String> wrong = new ArrayList<>();
 
@@ -34,7 +34,7 @@ public final class GuardedOrders implements AutoCloseable {
             orders.add(new GuardedOrder(exchange, copy, account++, AT_ONCE));
             orders.add(new GuardedOrder(exchange, copy, account++, LATER));
         }
-        orders.forEach(order -> tending.scheduleWithFixedDelay(order::tend, 0, TEND_MS, TimeUnit.MILLISECONDS));
+        orders.forEach(order -> scheduler.scheduleWithFixedDelay(order::maintain, 0, MAINTENANCE_INTERVAL_MS, TimeUnit.MILLISECONDS));
     }
 
     /**
@@ -44,7 +44,7 @@ public final class GuardedOrders implements AutoCloseable {
      */
     public void check(final String after, final boolean sessionsEnded) {
         for (final GuardedOrder order : orders) {
-            order.whatIsWrong(sessionsEnded).ifPresent(text -> wrong.add("after " + after + ": " + text));
+            order.findViolation(sessionsEnded).ifPresent(text -> wrong.add("after " + after + ": " + text));
         }
     }
 
@@ -53,9 +53,9 @@ public final class GuardedOrders implements AutoCloseable {
         // Wait for all clients to reconnect; otherwise a legitimate cancel could occur during the later checks.
         for (final GuardedOrder order : orders) {
             try {
-                Await.until("back", BACK, () -> order.whyAway().isEmpty());
+                Await.until("back", RECOVERY_TIMEOUT, () -> order.disconnectReason().isEmpty());
             } catch (final IllegalStateException ex) {
-                order.whyAway().ifPresent(wrong::add);
+                order.disconnectReason().ifPresent(wrong::add);
             }
         }
         check("the load", false);
@@ -71,7 +71,7 @@ public final class GuardedOrders implements AutoCloseable {
 
     @Override
     public void close() {
-        tending.shutdownNow();
+        scheduler.shutdownNow();
         orders.forEach(GuardedOrder::close);
     }
 }

@@ -30,7 +30,7 @@ record JournalJudge(RunningExchange exchange, Duration timeout) {
                 "the journal of member 0 was read from its first event to " + until,
                 journal.firstSequence() == 1 && journal.lastSequence() >= until,
                 "it goes from " + journal.firstSequence() + " to " + journal.lastSequence());
-        verdict.check("a state hash stands in the journal", hashes > 0, "there is none in it");
+        verdict.check("the journal contains a state hash", hashes > 0, "there is none in it");
         return journal;
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 final class OrderReadCheck {
     private final Replay replay;
     private final List<Violation> violations;
-    private final Promises promises;
+    private final ReadGuarantees promises;
     private final List<Operation> bySequence;
     private final List<Operation> byPromise;
     private int nextAt;
@@ -24,7 +24,7 @@ final class OrderReadCheck {
 
     OrderReadCheck(
             final List<Operation> operations,
-            final Promises promises,
+            final ReadGuarantees promises,
             final Replay replay,
             final List<Violation> violations) {
         this.replay = replay;
@@ -55,7 +55,7 @@ final class OrderReadCheck {
         for (final Operation read : bySequence) {
             final long first = bounds.firstAfter(read.completedNs());
             if (read.answer().sequence() >= first) {
-                add(Violation.Kind.FUTURE_READ, read, "what was sent after its answer has sequence " + first);
+                add(Violation.Kind.FUTURE_READ, read, "a write sent after its response has sequence " + first);
             }
         }
     }

@@ -20,14 +20,14 @@ import java.util.TreeMap;
 final class ReadCheck {
     private final Replay replay;
     private final List<Violation> violations;
-    private final Promises promises;
+    private final ReadGuarantees promises;
     private final List<Operation> atSequence;
     private final Map<Long, OrderState> seenNow = new TreeMap<>();
     private int nextAt;
 
     ReadCheck(
             final List<Operation> operations,
-            final Promises promises,
+            final ReadGuarantees promises,
             final Replay replay,
             final List<Violation> violations) {
         this.replay = replay;
@@ -48,7 +48,7 @@ final class ReadCheck {
                 add(
                         Violation.Kind.WRONG_READ,
                         read,
-                        "it stands within the command of sequences " + firstSequence + " to " + lastSequence);
+                        "it falls within the command of sequences " + firstSequence + " to " + lastSequence);
             } else {
                 compare(read);
             }
@@ -63,7 +63,7 @@ final class ReadCheck {
                 add(
                         Violation.Kind.FUTURE_READ,
                         read,
-                        "what was sent after its answer has sequence " + bounds.firstAfter(read.completedNs()));
+                        "a write sent after its response has sequence " + bounds.firstAfter(read.completedNs()));
             }
             if (sequence < promises.floor(read)) {
                 add(Violation.Kind.STALE_READ, read, "it was promised to see " + promises.floor(read));

@@ -17,15 +17,15 @@ public record Violation(Kind kind, String text) {
         /** An order traded or changed after it was closed. */
         RESURRECTED("no order traded or changed after its end"),
         /** A response disagrees with the journal. */
-        WRONG_ANSWER("every answer to a write says what the journal says"),
+        WRONG_ANSWER("every response to a write matches the journal"),
         /** The reason for a rejection did not hold at any time between request and response. */
-        WRONG_REFUSAL("every refusal held while it was given"),
+        WRONG_REFUSAL("every rejection had a valid reason"),
         /** The journal order contradicts the real-time order of two requests. */
-        OUT_OF_ORDER("the journal has what was done one after the other in that order"),
+        OUT_OF_ORDER("the journal order agrees with real time"),
         /** A read returned a state older than its guaranteed minimum sequence. */
         STALE_READ("no read is older than promised"),
         /** A read reflects a write that was sent after the read completed. */
-        FUTURE_READ("no read shows what was asked for after it"),
+        FUTURE_READ("no read reflects a later write"),
         /** A read returned a state that never existed. */
         WRONG_READ("every read shows the account as it was at its sequence"),
         /** Quantities or balances do not add up. */

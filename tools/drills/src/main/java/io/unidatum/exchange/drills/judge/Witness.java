@@ -30,7 +30,7 @@ public final class Witness {
 
     private Witness(final List<Operation> operations) {
         this.operations = operations;
-        final Promises promises = new Promises(operations);
+        final ReadGuarantees promises = new ReadGuarantees(operations);
         reads = new ReadCheck(operations, promises, replay, violations);
         orderReads = new OrderReadCheck(operations, promises, replay, violations);
         for (final Operation operation : operations) {
@@ -80,7 +80,7 @@ public final class Witness {
         final SequenceBounds bounds = new SequenceBounds(List.copyOf(effects.values()));
         reads.checkTimes(bounds);
         orderReads.checkTimes(bounds);
-        final AnswerCheck answers = new AnswerCheck(journal, replay, bounds, violations);
+        final ResponseCheck answers = new ResponseCheck(journal, replay, bounds, violations);
         for (final Operation operation : operations) {
             if (!operation.kind().isRead()) {
                 answers.check(operation, effects.get(operation.id()));

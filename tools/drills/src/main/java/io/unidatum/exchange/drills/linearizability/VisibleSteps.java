@@ -44,12 +44,12 @@ final class VisibleSteps {
     Bound bound(final int number, final int firstRead) {
         if (bounds == null) {
             bounds = new Bound[reads.size()];
-            workOut(firstRead);
+            computeBounds(firstRead);
         }
         return bounds[number];
     }
 
-    private void workOut(final int firstRead) {
+    private void computeBounds(final int firstRead) {
         final Step[] bySequence =
                 steps.stream().sorted(Comparator.comparingLong(Step::sequence)).toArray(Step[]::new);
         final Horizon[] demanded = new Horizon[reads.size()];
@@ -65,10 +65,10 @@ final class VisibleSteps {
         final Map<String, List<Step>> byGateway = new HashMap<>();
         steps.stream().filter(step -> step.gateway() != null).forEach(step -> group(byGateway, step));
         reads.forEach(read -> group(byGateway, read));
-        byGateway.values().forEach(group -> workOut(group, demanded, firstRead));
+        byGateway.values().forEach(group -> computeBounds(group, demanded, firstRead));
     }
 
-    private void workOut(final List<Step> group, final Horizon[] demanded, final int firstRead) {
+    private void computeBounds(final List<Step> group, final Horizon[] demanded, final int firstRead) {
         final List<Step> byCompletion = sorted(group, Comparator.comparingLong(Step::returnNs));
         final Horizon answered = new Horizon();
         int next = 0;

@@ -9,7 +9,7 @@ import java.util.Random;
  * makes the clients race on the same orders. Thread safe.
  */
 final class AccountOrders {
-    private static final int MOST = 200;
+    private static final int MAX_ORDERS = 200;
 
     /**
      * An order that was sent.
@@ -23,7 +23,7 @@ final class AccountOrders {
 
     /** Remembers an order that is sent and may rest. */
     synchronized Known sent(final String clientOrderId, final Market market) {
-        if (orders.size() >= MOST) {
+        if (orders.size() >= MAX_ORDERS) {
             orders.remove(0);
         }
         final Known known = new Known(clientOrderId, 0, market);
@@ -48,8 +48,8 @@ final class AccountOrders {
     }
 
     /** Records a sequence seen in a response. */
-    synchronized void seen(final long told) {
-        sequence = Math.max(sequence, told);
+    synchronized void seen(final long reported) {
+        sequence = Math.max(sequence, reported);
     }
 
     /** Returns the highest sequence seen in a response. */

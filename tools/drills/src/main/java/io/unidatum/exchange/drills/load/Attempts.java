@@ -81,9 +81,9 @@ final class Attempts {
             final int candidate = (first + i) % lines.size();
             final Line line = lines.get(candidate);
             if (isFit.test(line)
-                    && (restarts.isThere(line.gateway())
+                    && (restarts.isAvailable(line.gateway())
                             || !isFit.test(lines.get(fit))
-                            || !restarts.isThere(gateway(fit)))) {
+                            || !restarts.isAvailable(gateway(fit)))) {
                 fit = candidate;
             }
         }
@@ -102,8 +102,8 @@ final class Attempts {
             complete(attempt, reply);
             return;
         }
-        counts.askedAgain(reply.code());
-        if (System.nanoTime() - attempt.invokedNs() > lines.get(attempt.line()).askAgainNs()) {
+        counts.retried(reply.code());
+        if (System.nanoTime() - attempt.invokedNs() > lines.get(attempt.line()).retryWindowNs()) {
             complete(attempt, reply);
             return;
         }
@@ -116,7 +116,7 @@ final class Attempts {
 
     private void again(final Attempt attempt, final boolean inDoubt) {
         final Line line = lines.get(attempt.line());
-        final int next = restarts.isThere(line.gateway())
+        final int next = restarts.isAvailable(line.gateway())
                 ? attempt.line()
                 : lineFor(way -> way.repeats(line), (attempt.line() + 1) % lines.size());
         send(attempt.again(next, inDoubt));

@@ -31,7 +31,7 @@ final class BinaryLine implements Line {
 
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     /** Transient rejections, which the exchange does not remember, so that a retry may succeed. */
-    private static final Set<RejectReason> FOR_NOW = Set.of(
+    private static final Set<RejectReason> TRANSIENT_REASONS = Set.of(
             RejectReason.RATE_LIMITED,
             RejectReason.OVERLOADED,
             RejectReason.EXPIRED_COMMAND,
@@ -68,7 +68,7 @@ final class BinaryLine implements Line {
     }
 
     @Override
-    public long askAgainNs() {
+    public long retryWindowNs() {
         return 0;
     }
 
@@ -100,7 +100,7 @@ final class BinaryLine implements Line {
             final RejectReason reason = outcome.rejectReason();
             if (reason != RejectReason.NONE) {
                 reply.complete(Reply.without(
-                        FOR_NOW.contains(reason) ? Reply.Result.REFUSED : Reply.Result.REJECTED,
+                        TRANSIENT_REASONS.contains(reason) ? Reply.Result.REFUSED : Reply.Result.REJECTED,
                         "binary " + reason.name()));
                 return;
             }

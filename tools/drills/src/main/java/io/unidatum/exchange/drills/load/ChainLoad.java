@@ -103,7 +103,7 @@ public final class ChainLoad implements Callable<Void> {
     }
 
     /** Switches to a promoted site, resubmits the withdrawals that it lacks, and sends the remaining transfers. */
-    public void goOnAt(final RunningExchange site) throws IOException, InterruptedException, SQLException {
+    public void resumeAt(final RunningExchange site) throws IOException, InterruptedException, SQLException {
         exchange = site;
         final Map<String, String> known = new Database(site).pairs("SELECT lower(address), state FROM withdrawals");
         transfers.stream()
@@ -136,7 +136,7 @@ public final class ChainLoad implements Callable<Void> {
 
     /** Requests an account's deposit address. */
     public static String address(final RunningExchange exchange, final long account) {
-        return ask(() -> exchange.trader(account).get("/api/v1/account/deposit-address?asset=ETH"))
+        return retryUntilAccepted(() -> exchange.trader(account).get("/api/v1/account/deposit-address?asset=ETH"))
                 .text("address");
     }
 
@@ -146,14 +146,14 @@ public final class ChainLoad implements Callable<Void> {
                 .put("asset", transfer.asset())
                 .put("amount", BigDecimal.valueOf(transfer.amount(), 8).toPlainString())
                 .put("address", transfer.outside());
-        ask(() -> exchange.trader(transfer.account()).post("/api/v1/account/withdrawals", body, transfer.outside()));
+        retryUntilAccepted(() -> exchange.trader(transfer.account()).post("/api/v1/account/withdrawals", body, transfer.outside()));
     }
 
-    private static Trader.Answer ask(final Supplier<Trader.Answer> question) {
+    private static Trader.Answer retryUntilAccepted(final Supplier<Trader.Answer> query) {
         final AtomicReference<Trader.Answer> answer = new AtomicReference<>();
         final List<String> problems = Await.problems("a request is answered", TIMEOUT, () -> {
             try {
-                answer.set(question.get());
+                answer.set(query.get());
             } catch (final UncheckedIOException ex) {
                 return false;
             }

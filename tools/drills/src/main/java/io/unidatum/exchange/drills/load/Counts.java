@@ -81,7 +81,7 @@ public final class Counts {
         inFlight.incrementAndGet();
     }
 
-    void askedAgain(final String code) {
+    void retried(final String code) {
         attempts.merge(code, 1, Integer::sum);
         errors.merge("had to be sent again after " + code, 1, Integer::sum);
     }

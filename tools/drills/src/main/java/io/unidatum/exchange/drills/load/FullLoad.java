@@ -55,7 +55,7 @@ public final class FullLoad {
     }
 
     /** Describes the rate before the faults and the cause of any shortfall; empty if nothing was recorded. */
-    public String inWords() {
+    public String describe() {
         if (paces.isEmpty()) {
             return "";
         }
@@ -69,7 +69,7 @@ public final class FullLoad {
                 + (heldBack
                         ? "the answers took too long for " + settings.clients() + " clients with " + settings.inFlight()
                                 + " requests in flight each"
-                        : "the load's own process had too little of the processor");
+                        : "the load's own process was short of CPU time");
     }
 
     private boolean isFull(final Pace pace) {

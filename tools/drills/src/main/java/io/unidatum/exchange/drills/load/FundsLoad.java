@@ -91,11 +91,11 @@ public final class FundsLoad implements AutoCloseable {
         clock.shutdown();
         Unchecked.await(() -> {
             if (!clock.awaitTermination(60, TimeUnit.SECONDS)) {
-                throw new IllegalStateException("a request for funds has no end");
+                throw new IllegalStateException("a deposit or withdrawal request did not finish");
             }
         });
         if (unanswered != null) {
-            askAgain();
+            sendPendingWithdrawal();
         }
     }
 
@@ -123,7 +123,7 @@ public final class FundsLoad implements AutoCloseable {
     private void next() {
         try {
             if (unanswered != null) {
-                askAgain();
+                sendPendingWithdrawal();
             } else if (random.nextBoolean()) {
                 deposit(firstAccount + random.nextInt(accounts));
             } else {
@@ -167,10 +167,10 @@ public final class FundsLoad implements AutoCloseable {
         unansweredKey = "drill-" + count++;
         unansweredAccount = account;
         unansweredSinceNs = System.nanoTime();
-        askAgain();
+        sendPendingWithdrawal();
     }
 
-    private void askAgain() {
+    private void sendPendingWithdrawal() {
         if (System.nanoTime() - unansweredSinceNs > REMEMBERED_NS) {
             lookFor();
             return;

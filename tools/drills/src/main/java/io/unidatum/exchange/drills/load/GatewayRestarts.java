@@ -15,7 +15,7 @@ final class GatewayRestarts {
     private final RunningExchange exchange;
     private final int copies;
     private final Map<String, Long> pids = new HashMap<>();
-    private final Map<String, Integer> lives = new HashMap<>();
+    private final Map<String, Integer> incarnations = new HashMap<>();
     private final Set<String> serving = new HashSet<>();
 
     GatewayRestarts(final RunningExchange exchange) {
@@ -24,7 +24,7 @@ final class GatewayRestarts {
         final Map<String, Long> running = exchange.processes().all();
         for (int copy = 0; copy < copies; copy++) {
             pids.put(name(copy), running.getOrDefault(name(copy), 0L));
-            lives.put(name(copy), 1);
+            incarnations.put(name(copy), 1);
             serving.add(name(copy));
         }
     }
@@ -35,12 +35,12 @@ final class GatewayRestarts {
     }
 
     /** Detects restarted gateways and those that are serving again. Must not be called concurrently. */
-    void look() {
+    void poll() {
         final Map<String, Long> running = exchange.processes().all();
         for (int copy = 0; copy < copies; copy++) {
             final long pid = running.getOrDefault(name(copy), 0L);
             noteProcess(name(copy), pid);
-            if (pid != 0 && !isThere(name(copy)) && serves(exchange.health(copy))) {
+            if (pid != 0 && !isAvailable(name(copy)) && serves(exchange.health(copy))) {
                 noteServing(name(copy));
             }
         }
@@ -49,9 +49,9 @@ final class GatewayRestarts {
     /**
      * Takes gateways that are shutting down out of rotation, as a load balancer does. Call from one thread at a time.
      */
-    void lookWhoLeaves() {
+    void pollStopping() {
         for (int copy = 0; copy < copies; copy++) {
-            if (isThere(name(copy)) && exchange.health(copy).path("stopping").asBoolean()) {
+            if (isAvailable(name(copy)) && exchange.health(copy).path("stopping").asBoolean()) {
                 noteLeaving(name(copy));
             }
         }
@@ -59,12 +59,12 @@ final class GatewayRestarts {
 
     /** Returns a gateway's name and incarnation, such as {@code gateway-1#2}. Other names are returned unchanged. */
     synchronized String label(final String gateway) {
-        return lives.containsKey(gateway) ? gateway + "#" + lives.get(gateway) : gateway;
+        return incarnations.containsKey(gateway) ? gateway + "#" + incarnations.get(gateway) : gateway;
     }
 
     /** Returns whether a gateway's current incarnation is known to be serving. */
-    synchronized boolean isThere(final String gateway) {
-        return serving.contains(gateway) || !lives.containsKey(gateway);
+    synchronized boolean isAvailable(final String gateway) {
+        return serving.contains(gateway) || !incarnations.containsKey(gateway);
     }
 
     /** Mirrors a load balancer's health check, which fails on no response or on the 503 of an unhealthy gateway. */
@@ -76,7 +76,7 @@ final class GatewayRestarts {
     private synchronized void noteProcess(final String gateway, final long pid) {
         final long oldPid = pids.put(gateway, pid);
         if (pid != oldPid && oldPid != 0) {
-            lives.merge(gateway, 1, Integer::sum);
+            incarnations.merge(gateway, 1, Integer::sum);
             serving.remove(gateway);
         }
     }

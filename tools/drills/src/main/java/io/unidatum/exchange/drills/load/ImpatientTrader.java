@@ -21,9 +21,9 @@ import java.util.concurrent.Callable;
  * timeouts are so short that most orders are sent more than once. Runs on its own thread.
  */
 public final class ImpatientTrader implements Callable<Map<String, String>> {
-    private static final int MOST_FIRST_MS = 12;
-    private static final int MOST_SECOND_MS = 200;
-    private static final Duration THEN = Duration.ofSeconds(3);
+    private static final int MAX_FIRST_TIMEOUT_MS = 12;
+    private static final int MAX_SECOND_TIMEOUT_MS = 200;
+    private static final Duration LATER_TIMEOUT = Duration.ofSeconds(3);
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int TOO_MANY = 429;
@@ -84,14 +84,14 @@ public final class ImpatientTrader implements Callable<Map<String, String>> {
 
     private String place(final String order) {
         final long startNs = System.nanoTime();
-        Duration timeout = Duration.ofMillis(1 + random.nextInt(MOST_FIRST_MS));
+        Duration timeout = Duration.ofMillis(1 + random.nextInt(MAX_FIRST_TIMEOUT_MS));
         for (int attempt = 1; System.nanoTime() - startNs < TIMEOUT_NS; attempt++) {
             requests++;
             final Optional<JsonNode> answer = send(order, timeout);
             if (answer.isPresent()) {
                 return answer.get().path("orderId").asText();
             }
-            timeout = attempt == 1 ? Duration.ofMillis(1 + random.nextInt(MOST_SECOND_MS)) : THEN;
+            timeout = attempt == 1 ? Duration.ofMillis(1 + random.nextInt(MAX_SECOND_TIMEOUT_MS)) : LATER_TIMEOUT;
         }
         return "";
     }

@@ -23,7 +23,7 @@ interface Line extends AutoCloseable {
      *
      * @return the window in ns from the first attempt, or 0 if the line retries internally.
      */
-    long askAgainNs();
+    long retryWindowNs();
 
     /** Returns the process name of the target gateway. */
     String gateway();

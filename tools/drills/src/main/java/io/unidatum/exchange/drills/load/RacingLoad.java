@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
  * idempotency key.
  */
 public final class RacingLoad implements AutoCloseable {
-    private static final long LOOK_MS = 150;
+    private static final long POLL_MS = 150;
     private static final long HEALTH_MS = 500;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -34,7 +34,7 @@ public final class RacingLoad implements AutoCloseable {
     private final HistoryRecorder history;
     private final GatewayRestarts restarts;
     private final ScheduledExecutorService again = Executors.newSingleThreadScheduledExecutor();
-    private final ScheduledExecutorService looks = Executors.newScheduledThreadPool(2);
+    private final ScheduledExecutorService pollers = Executors.newScheduledThreadPool(2);
     private final Thread pacer = new Thread(this::pace, "load");
     private volatile boolean running = true;
 
@@ -69,8 +69,8 @@ public final class RacingLoad implements AutoCloseable {
 
     /** Starts the load. If the rate has to be measured, blocks until it has been chosen. */
     public void start() {
-        looks.scheduleWithFixedDelay(this::look, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
-        looks.scheduleWithFixedDelay(restarts::lookWhoLeaves, HEALTH_MS, HEALTH_MS, TimeUnit.MILLISECONDS);
+        pollers.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+        pollers.scheduleWithFixedDelay(restarts::pollStopping, HEALTH_MS, HEALTH_MS, TimeUnit.MILLISECONDS);
         pacer.setDaemon(true);
         pacer.start();
         if (settings.rate() == LoadSettings.MEASURED_RATE) {
@@ -98,7 +98,7 @@ public final class RacingLoad implements AutoCloseable {
     }
 
     /** Waits for all requests to complete, and closes the history. */
-    public void awaitAnswers(final Duration atMost) throws IOException {
+    public void awaitResponses(final Duration atMost) throws IOException {
         Await.until("all requests are answered", atMost, () -> counts().inFlight() == 0);
         history.close();
     }
@@ -127,13 +127,13 @@ public final class RacingLoad implements AutoCloseable {
     public void close() {
         stop();
         again.shutdownNow();
-        looks.shutdownNow();
+        pollers.shutdownNow();
         lines.forEach(Line::close);
     }
 
-    private void look() {
+    private void poll() {
         try {
-            restarts.look();
+            restarts.poll();
         } catch (final RuntimeException ex) {
             // The pid file is being replaced; retry on the next poll.
         }

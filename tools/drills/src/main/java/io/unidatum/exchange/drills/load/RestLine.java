@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.history.Answer;
 import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.Request;
-import io.unidatum.exchange.drills.history.RestAnswers;
+import io.unidatum.exchange.drills.history.RestResponses;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 final class RestLine implements Line {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     /** The retry window. Ids are remembered for 25 s of cluster time, which also passes while there is no leader. */
-    private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(16);
+    private static final long RETRY_WINDOW_NS = TimeUnit.SECONDS.toNanos(16);
     /** This exceeds the gateway's own response deadline of 8 s. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -60,8 +60,8 @@ final class RestLine implements Line {
     }
 
     @Override
-    public long askAgainNs() {
-        return ASK_AGAIN_NS;
+    public long retryWindowNs() {
+        return RETRY_WINDOW_NS;
     }
 
     @Override
@@ -144,7 +144,7 @@ final class RestLine implements Line {
             return Reply.without(Reply.Result.IN_DOUBT, status + " not JSON");
         }
         if (status == OK || status == CREATED) {
-            return Reply.accepted(RestAnswers.answer(kind, body));
+            return Reply.accepted(RestResponses.answer(kind, body));
         }
         if (kind == Kind.READ_ORDER && status == NOT_FOUND) {
             return Reply.accepted(Answer.orders(0, List.of()));

@@ -23,20 +23,20 @@ class DiskImageTest {
 
     @Test
     void shouldHaveWritersWaitWhileItStandsStill() throws Exception {
-        assumeTrue(DiskImage.whyNot().isEmpty(), () -> DiskImage.whyNot().get());
+        assumeTrue(DiskImage.unavailableReason().isEmpty(), () -> DiskImage.unavailableReason().get());
         final Path mounted = folder.resolve("disk");
         try (DiskImage disk = DiskImage.mount(mounted, MEGABYTES)) {
             DiskImage.stop(mounted);
             final CompletableFuture<Void> written = CompletableFuture.runAsync(() -> write(mounted.resolve("file")));
             assertThat(written).as(disk.toString()).failsWithin(1, TimeUnit.SECONDS);
-            DiskImage.goOn(mounted);
+            DiskImage.thaw(mounted);
             assertThat(written).succeedsWithin(30, TimeUnit.SECONDS);
         }
     }
 
     @Test
     void shouldLeaveLittleRoom() throws Exception {
-        assumeTrue(DiskImage.whyNot().isEmpty(), () -> DiskImage.whyNot().get());
+        assumeTrue(DiskImage.unavailableReason().isEmpty(), () -> DiskImage.unavailableReason().get());
         final Path mounted = folder.resolve("disk");
         try (DiskImage disk = DiskImage.mount(mounted, MEGABYTES)) {
             final Path filler = DiskImage.fill(mounted, 4);

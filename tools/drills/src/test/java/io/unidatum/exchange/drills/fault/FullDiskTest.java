@@ -16,7 +16,7 @@ class FullDiskTest {
 
     @Test
     void shouldFillADiskToTheLastByte() throws IOException {
-        assumeTrue(SmallDisk.whyNot().isEmpty(), () -> SmallDisk.whyNot().orElse(""));
+        assumeTrue(SmallDisk.unavailableReason().isEmpty(), () -> SmallDisk.unavailableReason().orElse(""));
         try (SmallDisk disk = SmallDisk.mount(folder.resolve("disk"), 1)) {
             FullDisk.fill(folder.resolve("disk").resolve("filler"));
 

@@ -23,8 +23,8 @@ class VolatileDiskTest {
 
     @Test
     void shouldKeepWhatWasFlushedAndTearWhatWasNot(@TempDir final Path folder) throws IOException {
-        final Optional<String> whyNot = VolatileDisk.whyNot();
-        assumeTrue(whyNot.isEmpty(), whyNot::get);
+        final Optional<String> unavailableReason = VolatileDisk.unavailableReason();
+        assumeTrue(unavailableReason.isEmpty(), unavailableReason::get);
         final Path file = folder.resolve("disk/file");
         final Set<Byte> found = new HashSet<>();
         try (VolatileDisk disk = VolatileDisk.mount(folder.resolve("disk"), 64, 38)) {

@@ -50,7 +50,7 @@ class FeedJudgeTest {
 
         judge.judge(9, verdict);
 
-        assertThat(verdict.violations()).containsExactly("the second was told of the book up to 7, it is at 9");
+        assertThat(verdict.violations()).containsExactly("the second received the book up to 7, it is at 9");
     }
 
     @Test
@@ -80,7 +80,7 @@ class FeedJudgeTest {
 
         judge.judge(6, verdict);
 
-        assertThat(verdict.violations()).containsExactly("the second was told of the book up to -1, it is at 6");
+        assertThat(verdict.violations()).containsExactly("the second received the book up to -1, it is at 6");
     }
 
     @Test

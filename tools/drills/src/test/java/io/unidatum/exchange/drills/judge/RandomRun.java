@@ -90,7 +90,7 @@ public final class RandomRun {
             return;
         }
         final boolean isUnknown = fate < 3 * PENDING_PERCENT;
-        final SmallMarket.Result result = market.carryOut(account, request);
+        final SmallMarket.Result result = market.execute(account, request);
         if (isUnknown) {
             add(id, account, gateway, request, invokedNs, Long.MAX_VALUE, Outcome.UNKNOWN, "timeout", null);
         } else if (result.reject() != null) {

@@ -98,7 +98,7 @@ final class SmallMarket {
         return List.of(new SeenBalance("DEC", at[0], at[1]), new SeenBalance("USD", at[2], at[3]));
     }
 
-    Result carryOut(final long account, final Request request) {
+    Result execute(final long account, final Request request) {
         requestId = request.requestId();
         final long first = sequence + 1;
         final List<SeenTrade> trades = new ArrayList<>();

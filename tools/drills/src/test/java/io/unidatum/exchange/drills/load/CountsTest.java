@@ -13,7 +13,7 @@ class CountsTest {
         counts.clearErrors();
         complete(Reply.Result.REFUSED, "503 NO_LEADER");
         complete(Reply.Result.REJECTED, "409 ORDER_CLOSED");
-        counts.askedAgain("504 IN_DOUBT");
+        counts.retried("504 IN_DOUBT");
         complete(Reply.Result.IN_DOUBT, "504 IN_DOUBT");
 
         assertThat(counts.errors())

@@ -12,7 +12,7 @@ class FullLoadTest {
 
     @Test
     void shouldSayNothingWhereNobodyLooked() {
-        assertThat(load.inWords()).isEmpty();
+        assertThat(load.describe()).isEmpty();
         assertThat(load.lowest()).isZero();
     }
 
@@ -21,7 +21,7 @@ class FullLoadTest {
         load.note(new Pace(1_001, false));
         load.note(new Pace(962, true));
 
-        assertThat(load.inWords()).isEqualTo("each fault struck under full load, 962 requests/s at least");
+        assertThat(load.describe()).isEqualTo("each fault struck under full load, 962 requests/s at least");
     }
 
     @Test
@@ -30,7 +30,7 @@ class FullLoadTest {
         load.note(new Pace(697, true));
 
         assertThat(load.lowest()).isEqualTo(697);
-        assertThat(load.inWords())
+        assertThat(load.describe())
                 .isEqualTo("THE LOAD FELL SHORT of 1000 requests/s before 1 of 2 faults, 697 at worst: the answers took"
                         + " too long for 60 clients with 4 requests in flight each");
     }
@@ -41,7 +41,7 @@ class FullLoadTest {
 
         load.await(Duration.ZERO);
 
-        assertThat(load.inWords())
-                .contains("FELL SHORT", "0 at worst", "the load's own process had too little of the processor");
+        assertThat(load.describe())
+                .contains("FELL SHORT", "0 at worst", "the load's own process was short of CPU time");
     }
 }

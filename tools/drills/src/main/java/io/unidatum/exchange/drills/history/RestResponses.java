@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Parses the REST responses specified in docs/rest-api.md. */
-public final class RestAnswers {
-    private RestAnswers() {}
+public final class RestResponses {
+    private RestResponses() {}
 
     /** Parses the body of a 200 or 201 response. */
     public static Answer answer(final Kind kind, final JsonNode body) {

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param body the JSON body, or an empty object if there was none.
  * @param retryAfterSeconds the {@code Retry-After} header, or 0 if absent.
  */
-public record RestAnswer(int status, JsonNode body, int retryAfterSeconds) {
+public record RestResponse(int status, JsonNode body, int retryAfterSeconds) {
     public static final int TOO_MANY = 429;
 
     /** The exchange is temporarily not accepting requests. */

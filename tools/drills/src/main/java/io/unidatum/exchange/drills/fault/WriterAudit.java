@@ -8,7 +8,7 @@ import java.util.List;
  * Uses triggers to record which ledger adapter writes to the ledger and settlement tables, since the rows do not
  * identify their writer. Only committed writes are recorded.
  */
-final class WriterNotes {
+final class WriterAudit {
     /** Every ledger batch updates the first table. Settlement writes the others before and after each transfer. */
     private static final List<String> TABLES =
             List.of("journal_position", "settlement_batches", "settlement_transfers", "settlement_wallets");
@@ -31,7 +31,7 @@ final class WriterNotes {
 
     private final Database database;
 
-    WriterNotes(final Database database) {
+    WriterAudit(final Database database) {
         this.database = database;
     }
 

@@ -3,7 +3,7 @@ package io.unidatum.exchange.drills.alarm;
 import java.util.concurrent.TimeUnit;
 
 /** Records when one alert fired and resolved. Not thread safe. */
-public final class Sighting {
+public final class AlertObservation {
     private final String alarm;
     private final long causedNs;
     private long firedNs;
@@ -13,7 +13,7 @@ public final class Sighting {
     private long lastStepNs;
     private long goneNs;
 
-    Sighting(final String alarm, final long causedNs) {
+    AlertObservation(final String alarm, final long causedNs) {
         this.alarm = alarm;
         this.causedNs = causedNs;
     }

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Map;
 
 /** Compares the responses to writes with their effects in the journal. */
-final class AnswerCheck {
+final class ResponseCheck {
     private final Map<Long, JournalEvent.Traded> trades = new HashMap<>();
     private final Map<String, List<OrderState>> byClientId = new HashMap<>();
     private final Replay replay;
     private final SequenceBounds bounds;
     private final List<Violation> violations;
 
-    AnswerCheck(
+    ResponseCheck(
             final Journal journal, final Replay replay, final SequenceBounds bounds, final List<Violation> violations) {
         this.replay = replay;
         this.bounds = bounds;
@@ -46,7 +46,7 @@ final class AnswerCheck {
             add(
                     Violation.Kind.OUT_OF_ORDER,
                     operation,
-                    "its first event is " + effect.firstSequence() + ", but before it was sent an answer had told of "
+                    "its first event is " + effect.firstSequence() + ", but an earlier response had already reported "
                             + bounds.reachedBefore(operation.invokedNs()));
         }
         switch (operation.outcome()) {
@@ -58,7 +58,7 @@ final class AnswerCheck {
 
     private void checkAcknowledged(final Operation operation, final Effect effect) {
         if (effect == null) {
-            add(Violation.Kind.LOST, operation, "the journal has nothing of it");
+            add(Violation.Kind.LOST, operation, "it is missing from the journal");
             return;
         }
         if (effect.order() == null) {

@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes a successful outcome for every command, in the format that the cluster client expects. */
-final class EchoAnswers {
+final class EchoResponses {
     private static final int MAX_COMMANDS = 64;
     private static final int OUTCOME_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + CommandOutcomeEncoder.BLOCK_LENGTH;
     private static final int REQUEST_ID_LOW = CommandHeaderDecoder.requestIdLowEncodingOffset();

@@ -13,11 +13,11 @@ import java.util.PriorityQueue;
  * read's {@code min_sequence} and the sequences of all responses that the same gateway incarnation had returned to the
  * account before the read was sent.
  */
-final class Promises {
+final class ReadGuarantees {
     private final Map<Long, Long> floors = new HashMap<>();
 
     /** Computes the minimum sequences for a complete history. */
-    Promises(final List<Operation> operations) {
+    ReadGuarantees(final List<Operation> operations) {
         final Map<String, List<Operation>> groups = new HashMap<>();
         for (final Operation operation : operations) {
             if (operation.isOk()) {

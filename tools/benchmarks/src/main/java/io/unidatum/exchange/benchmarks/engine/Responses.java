@@ -7,11 +7,11 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.nio.ByteOrder;
 
 /** Decodes a state machine's most recent response. */
-final class Answers {
+final class Responses {
     private static final int REASON =
             MessageHeaderDecoder.ENCODED_LENGTH + CommandOutcomeDecoder.rejectReasonEncodingOffset();
 
-    private Answers() {}
+    private Responses() {}
 
     static boolean isReject(final ExchangeStateMachine machine) {
         return reason(machine) != RejectReason.NONE;
