@@ -7,9 +7,10 @@ import java.sql.SQLException;
 import java.util.Set;
 
 /**
- * What the records say about a deposit's address up to a block, apart from that deposit, in the asset's smallest units.
+ * The recorded activity of a deposit address up to a block, excluding the deposit being verified, in the asset's
+ * smallest units.
  *
- * @param sent what the exchange's own transactions took from the address, with fees, less the gas they brought.
+ * @param sent the amount that the exchange's own transactions removed, including fees, less gas funding.
  * @param committed other deposits that are credited, on their way to the cluster, or refused and left at the address.
  * @param pending other deposits that are still open.
  */
@@ -21,8 +22,8 @@ record AddressHistory(BigInteger sent, BigInteger committed, BigInteger pending)
             LIMIT 1""";
 
     /**
-     * If transactions from the address's lifetime are unknown, counting starts when the address was found swept after
-     * the last of them, or else when it was last found swept.
+     * If some transactions during the address's lifetime could not be attributed, the sums start at the first sweep
+     * after the last such transaction or, failing that, at the latest sweep.
      */
     private static final String SUMS = """
             WITH here AS (SELECT ?::text AS network, ?::bigint AS account_id, ?::text AS address, ?::text AS asset,
@@ -55,9 +56,9 @@ record AddressHistory(BigInteger sent, BigInteger committed, BigInteger pending)
     }
 
     /**
-     * Reads it.
+     * Reads the history of a deposit's address.
      *
-     * @param inFlight ids of the deposits that were sent to the cluster and may not be in the books yet.
+     * @param inFlight ids of the deposits that were sent to the cluster and may not be in the ledger yet.
      */
     static AddressHistory read(
             final NetworkSession session, final OpenDeposit deposit, final long height, final Set<String> inFlight)
@@ -66,7 +67,7 @@ record AddressHistory(BigInteger sent, BigInteger committed, BigInteger pending)
         return read(session, deposit.account(), asset, height, inFlight, deposit.id());
     }
 
-    /** By how much an address's committed deposits exceed what has arrived there; 0 while its history is incomplete. */
+    /** Returns the excess of an address's committed deposits over its receipts; 0 while its history is incomplete. */
     static BigInteger shortfall(
             final NetworkSession session,
             final long account,
@@ -107,7 +108,9 @@ record AddressHistory(BigInteger sent, BigInteger committed, BigInteger pending)
                 .get(0);
     }
 
-    /** What has arrived and is not committed, given the balance after the same block. No credit may exceed it. */
+    /**
+     * Returns the amount received but not committed, given the balance after the same block. No credit may exceed it.
+     */
     BigInteger uncommitted(final BigInteger balance) {
         return balance.add(sent).subtract(committed);
     }

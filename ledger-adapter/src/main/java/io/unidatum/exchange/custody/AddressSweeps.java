@@ -17,23 +17,23 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Brings credited deposits from their addresses into the wallets, on networks like Ethereum. An address that has tokens
- * gets ether for its fee first. Not thread safe.
+ * Sweeps credited deposits from their addresses into the hot wallets on EVM networks. An address that holds tokens is
+ * first funded with ether for gas. Not thread safe.
  */
 final class AddressSweeps {
     /** The coin is swept once it is worth this many times the maximum fee. */
     private static final BigInteger MIN_FEES = BigInteger.TEN;
 
-    /** The pause after a setback doubles up to 2 to the power of this many rounds: five minutes. */
+    /** The back-off starts at one round and doubles at most this many times, to about five minutes. */
     private static final int MAX_DOUBLINGS = 5;
 
-    /** The same after a sweep that has cost gas and moved nothing: a day. */
+    /** The limit on doublings after a sweep that cost gas but moved nothing: about a day. */
     private static final int MAX_COSTLY_DOUBLINGS = 13;
 
-    /** Rollups take a fee besides gas, which no estimate tells: this part of {@code fee_limit} is left for it. */
+    /** Rollups charge a fee that gas estimates omit. {@code fee_limit} divided by this number is reserved for it. */
     private static final BigInteger PARTS_OF_LIMIT = BigInteger.valueOf(1_000);
 
-    /** What is not certain yet, or was refused, stays where it is. */
+    /** Sums the pending and refused deposits, which must not be swept. */
     private static final String STAYS = """
             SELECT coalesce(sum(units - missing_units), 0) FROM network_deposits
             WHERE network = ? AND account_id = ? AND asset = ? AND state IN ('seen', 'small', 'due', 'unclaimed')""";
@@ -42,7 +42,7 @@ final class AddressSweeps {
             UPDATE network_deposits SET swept_height = s.height FROM (SELECT ?::text AS name, ?::bigint AS height) s
             WHERE network = s.name AND account_id = ? AND asset = ? AND state = 'credited' AND swept_height IS NULL""";
 
-    /** Such a deposit may be invented, so that the balance does not show what has been swept. */
+    /** Finds an unverified deposit. It may be false, in which case the balance does not show how much was swept. */
     private static final String UNCHECKED = """
             SELECT 1 FROM network_deposits
             WHERE network = ? AND account_id = ? AND asset = ? AND state IN ('seen', 'due') LIMIT 1""";
@@ -59,7 +59,7 @@ final class AddressSweeps {
     /** Sends a deposit address ether for its fee. */
     @FunctionalInterface
     interface Fees {
-        /** Returns why not; null if it is on its way. */
+        /** Returns null if the funding was sent, or else the reason for the failure. */
         String send(int account, BigInteger units) throws SQLException, NodeException;
     }
 
@@ -72,12 +72,12 @@ final class AddressSweeps {
         failures = new ItemFailures(session);
     }
 
-    /** Whether some addresses have not had their turn in this round. */
+    /** Whether addresses remain to be processed in this round. */
     boolean isUnderWay() {
         return queue.isUnderWay();
     }
 
-    /** Has small deposits swept too, as far as a withdrawal lacks them. */
+    /** Requests sweeps of small deposits too, to cover the amount that a withdrawal lacks. */
     void need(final NetworkAsset asset, final BigInteger units) {
         queue.need(asset, units);
     }
@@ -109,11 +109,12 @@ final class AddressSweeps {
         if (node.nonce(session.own().deposit(deposits.account()), head.height()) > sweep.nonce()) {
             sent.remove(deposits.account());
             queue.onSwept(settings.asset(deposits.asset()));
-            // What it has left of the fee stays: otherwise the next one would take away the fee of a token.
+            // Leave the unused part of the fee: sweeping it could remove the gas funding for a token sweep.
             if (isEmpty(deposits, sweep.fee(), head)) {
                 markSwept(deposits, head);
             } else {
-                // If a new deposit is the cause, the address returns with another sum, which this does not delay.
+                // If a new deposit is the cause, the unswept sum changes, and this back-off does not apply to the new
+                // sum.
                 setBack(
                         deposits,
                         setbacks.containsKey(deposits) ? "its sweep has left it there" : null,
@@ -154,7 +155,7 @@ final class AddressSweeps {
                 setBack(deposits, obstacle, MAX_DOUBLINGS);
             }
         } else if (hasLeft && isEmpty(deposits, BigInteger.ZERO, head)) {
-            // A sweep from before a restart, unless the money is missing.
+            // Either the address was swept before a restart, or the funds are missing.
             markSwept(deposits, head);
         } else {
             setBack(deposits, null, MAX_DOUBLINGS);
@@ -176,14 +177,14 @@ final class AddressSweeps {
         }
     }
 
-    /** Whether the address's last sweep may still get into a block, or ether for its fee is on its way. */
+    /** Whether the address's last sweep is too recent to replace, or its gas funding is not yet mined. */
     private boolean isWaiting(final String address, final Sent before, final long nowMs) {
         return before != null && nowMs - before.timeMs() < TimeUnit.SECONDS.toMillis(settings.replaceAfterS())
                 || payments.unmined().stream()
                         .anyMatch(payment -> payment.outputs().get(0).address().equals(address));
     }
 
-    /** For all that can be moved, without a price yet. */
+    /** Builds a request to sweep the movable balance. The gas price is not yet set. */
     private PaymentRequest request(final int account, final NetworkAsset asset, final long nonce, final Head head)
             throws SQLException, NodeException {
         final PaymentRequest request = payments.request();
@@ -199,7 +200,7 @@ final class AddressSweeps {
         return request.price.total().add(settings.feeLimitUnits().divide(PARTS_OF_LIMIT));
     }
 
-    /** The coin pays for its own sweep; a token cannot. */
+    /** Returns the amount withheld for the fee: zero for a token, whose fee is paid in the native coin. */
     private BigInteger heldBack(final PaymentRequest request, final NetworkAsset asset) {
         return asset.contract() == null ? fee(request) : BigInteger.ZERO;
     }
@@ -211,7 +212,7 @@ final class AddressSweeps {
         return request.units.signum() > 0 && (asset.contract() != null || request.units.compareTo(minimum) >= 0);
     }
 
-    /** Sends the sweep, or first the ether that a token lacks for it; returns why not, or null. */
+    /** Sends the sweep, or first the gas funding that a token needs. Returns the reason for a failure, or null. */
     private String send(final PaymentRequest request, final Unswept deposits, final Head head, final Fees fees)
             throws SQLException, NodeException {
         final NetworkAsset asset = settings.asset(deposits.asset());
@@ -225,7 +226,7 @@ final class AddressSweeps {
                 return "the address has less of the coin than its open deposits claim";
             }
             final BigInteger missing = fee(request).subtract(coin);
-            // Surplus funding would be stranded here. The offer has room instead for a price that has risen a little.
+            // Surplus funding would be stranded at the address, so absorb a small price rise by lowering the fee cap.
             final BigInteger room = sent.containsKey(request.account) ? BigInteger.ZERO : total.shiftRight(2);
             if (missing.compareTo(room) > 0) {
                 return fees.send(request.account, missing.min(settings.feeLimitUnits()));
@@ -246,14 +247,16 @@ final class AddressSweeps {
         return obstacle;
     }
 
-    /** Whether the address has nothing left but some of a fee: a sweep can fail, or miss a deposit. */
+    /** Whether less than a minimum deposit remains, apart from the unused fee. A sweep can fail or miss a deposit. */
     private boolean isEmpty(final Unswept deposits, final BigInteger fee, final Head head)
             throws SQLException, NodeException {
         final NetworkAsset asset = settings.asset(deposits.asset());
         return movable(deposits.account(), asset, head).subtract(fee).compareTo(asset.units(asset.minimum())) < 0;
     }
 
-    /** An empty address is swept only if the exchange's own transactions have taken all that was credited. */
+    /**
+     * Marks an empty address as swept, provided that the exchange's own transactions account for all credited funds.
+     */
     private void markSwept(final Unswept deposits, final Head head) throws SQLException, NodeException {
         final NetworkAsset asset = settings.asset(deposits.asset());
         final long account = deposits.account();
@@ -281,9 +284,9 @@ final class AddressSweeps {
                 .subtract(stays.toBigInteger());
     }
 
-    /** A pause after attempts that have moved nothing. The obstacle is null if operators need not know. */
+    /** The back-off after attempts that moved nothing. {@code obstacle} is null if there is nothing to report. */
     private record Setback(int count, long untilRound, String obstacle) {}
 
-    /** A sweep that is on its way, and what was held back of the asset for its fee. */
+    /** A sweep in flight. {@code fee} is the amount of the swept asset that was withheld for gas. */
     private record Sent(long nonce, Unswept deposits, Price price, BigInteger fee, long timeMs) {}
 }

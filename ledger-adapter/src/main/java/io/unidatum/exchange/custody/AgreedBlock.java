@@ -19,16 +19,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the nodes' versions of a block say about the exchange's addresses. Nodes of different makers may tell the rest
- * in different ways.
+ * The result of comparing the nodes' versions of a block. Only transfers that affect the exchange's addresses are
+ * compared, since node implementations may report others differently.
  *
  * @param block the first node's version.
  * @param accounts by deposit address.
  * @param changes that every node reports, and those that make up the disputed deposits.
  * @param deposits that every node reports.
- * @param disputed deposits that the nodes differ about, with the lowest amount that any of them names. They are
- *     recorded so that customers and operators see them, and are held because not every node confirms them.
- * @param doubts why transactions are set aside, by id.
+ * @param disputed deposits on which the nodes disagree, each with the lowest reported amount. They are recorded so that
+ *     customers and operators can see them, but are held.
+ * @param doubts the reason for each transaction that is set aside, by id.
  */
 record AgreedBlock(
         Block block,
@@ -41,8 +41,8 @@ record AgreedBlock(
      * Compares the versions.
      *
      * @param wallets the exchange's addresses that belong to no account.
-     * @return empty if the nodes have different blocks, or do not agree on what the exchange itself has paid. No
-     *     stranger can cause that, and payments could not be followed past it.
+     * @return empty if the nodes have different blocks, or do not agree on what the exchange itself has paid. A third
+     *     party cannot cause that, and payments could not be tracked beyond such a block.
      */
     static Optional<AgreedBlock> of(
             final List<Block> versions, final Map<String, Long> accounts, final List<String> wallets) {
@@ -86,7 +86,7 @@ record AgreedBlock(
                 new AgreedBlock(first, accounts, List.copyOf(recorded), deposits.unanimous(), disputed, doubts));
     }
 
-    /** The part that concerns some transactions. */
+    /** Returns a copy restricted to the given transactions. */
     AgreedBlock only(final Set<String> ids) {
         final Map<String, String> remaining = new LinkedHashMap<>(doubts);
         remaining.keySet().retainAll(ids);
@@ -150,7 +150,7 @@ record AgreedBlock(
         return List.copyOf(lowest.values());
     }
 
-    /** Facts that all versions have, and those that only some have. */
+    /** Items that every node reports, and items that only some report. */
     private record Votes<T>(List<T> unanimous, List<T> others) {
         static <T> Votes<T> of(final List<Block> versions, final Function<Block, Collection<T>> facts) {
             final Map<T, Integer> counts = new LinkedHashMap<>();

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Records what a block means for the exchange: deposits, flows, coins, and the transactions that are set aside. */
+/** Records a block's deposits, flows and coins, and the transactions that are set aside. */
 final class BlockRecords {
     private static final String DISPROVED = """
             UPDATE network_deposits SET state = 'gone'
@@ -75,7 +75,7 @@ final class BlockRecords {
         return isRecorded;
     }
 
-    /** Takes back what only some nodes had claimed of transactions on which all agree now. */
+    /** Retracts disputed deposits and flows that proved false once the nodes agreed on their transactions. */
     private void retract(final Connection connection, final AgreedBlock agreed, final String[] ids)
             throws SQLException {
         final String[] proven = agreed.deposits().stream()

@@ -16,16 +16,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a network's blocks, in order and each once, and records what concerns the exchange in the same transaction as
- * how far it is. When the network has replaced blocks, goes back to the last one that is still there. Not thread safe.
+ * Scans a network's blocks in order. Not thread safe.
+ *
+ * <p>A block's records and the scan height are committed in one transaction, so each block is recorded exactly once. A
+ * reorg shows as a mismatch with the stored block hashes, and the scanner then rolls back to the common ancestor.
  */
 final class BlockScanner {
     private static final Logger LOGGER = LoggerFactory.getLogger(BlockScanner.class);
 
-    /** In one step, while there is much to read. */
+    /** The number of blocks per step while catching up. */
     private static final int MAX_BLOCKS = 32;
 
-    /** How many blocks can be replaced before an operator has to look: more than Ethereum takes to call one final. */
+    /** A reorg this deep needs an operator. The depth exceeds Ethereum's time to finality. */
     private static final int MAX_REPLACED = 1_000;
 
     /** A step ends after this time, so that health is updated while blocks are slow to read. */
@@ -49,7 +51,7 @@ final class BlockScanner {
     private long nextHeight;
     private boolean upToDate;
 
-    /** Goes on where the records end; begins behind the newest block, or with the one that the settings name. */
+    /** Resumes at the recorded height. A new scan starts at {@code first_block} if set, or else after the tip. */
     BlockScanner(final NetworkSession session) throws SQLException, NodeException {
         this.session = session;
         name = session.name();
@@ -83,7 +85,7 @@ final class BlockScanner {
         return nextHeight;
     }
 
-    /** Whether all blocks have been read that there were at the last step. */
+    /** Whether the last step reached the chain tip. */
     boolean isUpToDate() {
         return upToDate;
     }
@@ -139,7 +141,7 @@ final class BlockScanner {
             return false;
         }
         if (!session.database().transact(connection -> record(connection, versions))) {
-            // For a moment this is how every reorganisation looks.
+            // Nodes disagree briefly during any reorg.
             session.waits(DISAGREE, "the nodes disagree about block " + nextHeight + ": if it stays, one is wrong");
             return false;
         }
@@ -149,7 +151,7 @@ final class BlockScanner {
         return true;
     }
 
-    /** A chain that was replaced by one of the same length shows no new block. */
+    /** Checks the tip's hash, to detect a reorg that leaves the height unchanged. */
     private boolean isSame(final Head head) throws SQLException, NodeException {
         final String known = hashes.get(head.height());
         if (known == null || known.equals(head.hash()) || isStillThere(head.height())) {
@@ -192,7 +194,7 @@ final class BlockScanner {
         hashes.tailMap(from, true).clear();
     }
 
-    /** Returns false, and records nothing, if the nodes differ about the block as a whole. */
+    /** Returns false, and records nothing, if the nodes disagree on the block as a whole. */
     private boolean record(final Connection connection, final List<Block> versions) throws SQLException {
         final Optional<AgreedBlock> agreed = records.compare(connection, versions);
         if (agreed.isEmpty()) {

@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The coins that the exchange has on a network such as Bitcoin, as blocks make and spend them. Others have none. */
+/** Maintains the exchange's Bitcoin outputs as blocks create and spend them. Does nothing on EVM networks. */
 final class CoinRecords {
     static final long WALLET = 0;
     static final long COLD = -1;
@@ -28,7 +28,8 @@ final class CoinRecords {
     private CoinRecords() {}
 
     /**
-     * Records what a block has changed, and tells the flows what it has spent, which the block does not say.
+     * Records the coins that a block creates and spends. Adds the spent amounts to the flows, since the block itself
+     * does not contain them.
      *
      * @param accounts by deposit address.
      */
@@ -84,7 +85,7 @@ final class CoinRecords {
             final long units = -changes.stream()
                     .mapToLong(change -> change.units().longValue())
                     .sum();
-            // The fee is a part of what was spent.
+            // Split the fee out of the spent total.
             final BigInteger fee = BigInteger.valueOf(Math.max(0, units - outputs.getOrDefault(transaction, 0L)));
             final String payer = changes.get(0).address();
             changes.add(new Change(transaction, payer, asset, fee, false));
@@ -93,7 +94,7 @@ final class CoinRecords {
         });
     }
 
-    /** Forgets what blocks from a height on have changed. */
+    /** Rolls back the changes of all blocks at or above a height. */
     static void goBack(final Connection connection, final String network, final long height) throws SQLException {
         Sql.change(connection, "DELETE FROM network_coins WHERE network = ? AND block_height >= ?", network, height);
         Sql.change(

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Chooses the coins for a Bitcoin payment. Change is locked until it is confirmed, so large coins are spared. */
+/**
+ * Chooses the coins for a Bitcoin payment. Change is locked until it is confirmed, so large coins are avoided where
+ * possible.
+ */
 final class CoinSelection {
     /** Change is split, and small coins are merged, so that about this many payments can be in flight. */
     private static final int ENOUGH_COINS = 8;
@@ -13,7 +16,7 @@ final class CoinSelection {
     private static final int MAX_CHANGE = 4;
     private static final int MAX_COINS = 500;
 
-    /** Up to this rate, payments take small coins along. */
+    /** At or below this rate in sat/vB, payments also consolidate small coins. */
     private static final long LOW_RATE = 5;
 
     private static final int MAX_MERGED = 20;
@@ -27,7 +30,7 @@ final class CoinSelection {
     private final List<Spent> coins;
     private final long rate;
 
-    /** Selects among those of the free coins that are worth more than spending them costs at a rate in sat/vB. */
+    /** Considers only the free coins whose value exceeds the cost of spending them at the given rate in sat/vB. */
     CoinSelection(final List<Spent> free, final long rate) {
         this.rate = rate;
         coins = free.stream()

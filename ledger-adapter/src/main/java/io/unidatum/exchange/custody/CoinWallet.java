@@ -23,23 +23,20 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Pays on Bitcoin, several withdrawals in a transaction, with the coins that customers have deposited and that came
- * back as change.
- */
+/** Pays Bitcoin withdrawals in batches, spending customers' deposits and earlier change. */
 final class CoinWallet implements Wallets {
     private static final Logger LOGGER = LoggerFactory.getLogger(CoinWallet.class);
 
-    /** Withdrawals in one transaction. */
+    /** The maximum number of withdrawals per transaction. */
     private static final int BATCH = 200;
 
-    /** What Bitcoin's nodes do not pass on, because it costs more to spend than it is worth. */
+    /** The dust limit in satoshis. Nodes do not relay smaller outputs, which cost more to spend than they are worth. */
     private static final long SMALLEST_COIN = 546;
 
-    /** Versions that are tried, one a round, to find the minimum of a pool that does not report it. */
+    /** The maximum number of versions tried, one per round, to find a mempool's unreported minimum fee rate. */
     private static final int MAX_PROBES = 8;
 
-    /** Those of the wallet, and of deposits that were credited. */
+    /** Selects the unspent coins of the hot wallet and of credited deposits. */
     private static final String UNSPENT = """
             SELECT coin_id, account_id, units, block_height, is_mined FROM network_coins c
             WHERE network = ? AND spent_height IS NULL AND (account_id = 0 OR EXISTS (SELECT FROM network_deposits d
@@ -90,14 +87,14 @@ final class CoinWallet implements Wallets {
         if (!withdrawals.isEmpty() && nowMs >= nextMs) {
             nextMs = nowMs + session.context().batchMs;
             final long rate = feeRates().offer();
-            // Those that the vault has refused before must not claim the coins that the others need.
+            // Withdrawals that the vault refused before go last, so that they do not take coins that the others need.
             final Map<Boolean, List<Due>> byRefusal = withdrawals.stream()
                     .sorted(Comparator.comparing(Due::units))
                     .collect(Collectors.partitioningBy(Due::wasRefused));
             payTogether(byRefusal.get(false), rate, head, nowMs);
             payTogether(byRefusal.get(true), rate, head, nowMs);
         }
-        // Those that are left wait for the next batch anyway.
+        // Any remaining withdrawals wait for the next batch.
         return 0;
     }
 
@@ -148,7 +145,7 @@ final class CoinWallet implements Wallets {
                 .isEmpty();
     }
 
-    /** Out of its change, or with another coin. */
+    /** Pays the higher fee from the change, or adds inputs if that fails. */
     @Override
     public String raise(final Payment payment, final Cause cause, final Head head) throws SQLException, NodeException {
         final long before = payment.price().maxFee().longValue();
@@ -192,7 +189,9 @@ final class CoinWallet implements Wallets {
         return Map.of(asset.asset(), asset.text(sum));
     }
 
-    /** A payment keeps its coins for good, so the node has to confirm what PostgreSQL says of them. */
+    /**
+     * The vault binds coins to a payment permanently, so verify PostgreSQL's records against the node before signing.
+     */
     private String sign(final String action, final PaymentRequest request, final List<Spent> coins, final long rate)
             throws SQLException, NodeException {
         if (!verify(coins)) {
@@ -244,7 +243,7 @@ final class CoinWallet implements Wallets {
         return coins.stream().filter(coin -> !doubted.containsKey(coin.id())).toList();
     }
 
-    /** Coins that no payment has, and that no reorganisation takes away; the largest first. */
+    /** Returns the confirmed, mature coins that no open payment spends, largest first. */
     private List<Spent> unspent(final Head head) throws SQLException {
         final Set<String> taken = payments.all().stream()
                 .flatMap(payment -> payment.coins().stream())

@@ -18,26 +18,26 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** Brings money back from the cold address, whose key is not here. Blocks. */
+/** Returns funds from the cold address to a hot wallet, with a transaction that is signed externally. Calls block. */
 public final class ColdReturn {
     private static final String COINS = """
             SELECT coin_id, units FROM network_coins
             WHERE network = ? AND account_id = ? AND spent_height IS NULL AND NOT is_mined
             ORDER BY units DESC LIMIT 500""";
 
-    /** Bytes that each coin takes besides, in case it needs several signatures. */
+    /** Extra vB allowed per input, in case the cold address is multisig. */
     private static final int MORE_SIGNATURES = 40;
 
     private static final long DUST = 1_000;
 
-    /** Signing elsewhere takes a while, and what is not needed of an offer on Ethereum is not charged. */
+    /** Multiplies the fee cap, since external signing takes time. Ethereum does not charge the unused part. */
     private static final BigInteger LEEWAY = BigInteger.valueOf(3);
 
     private final NetworkSettings settings;
     private final Addresses own;
 
     /**
-     * Constructs it.
+     * Derives the network's addresses.
      *
      * @throws IllegalArgumentException if the network has no cold address, or no wallets.
      */
@@ -49,16 +49,16 @@ public final class ColdReturn {
         }
     }
 
-    /** The wallet that gets it. */
+    /** Returns the address of the receiving hot wallet. */
     public String recipient() {
         return own.wallets().get(0);
     }
 
     /**
-     * A transaction for a wallet program to sign: a PSBT on Bitcoin, hex otherwise.
+     * Builds a transaction for an external wallet to sign: a PSBT on Bitcoin, hex otherwise.
      *
-     * @param database that knows the cold address's coins, on Bitcoin.
-     * @throws IllegalArgumentException if the cold address does not have that much.
+     * @param database the source of the cold address's coins, on Bitcoin.
+     * @throws IllegalArgumentException if the cold address has insufficient funds.
      */
     public String unsigned(final NetworkAsset asset, final BigInteger units, final DataSource database)
             throws NodeException, SQLException {
@@ -79,7 +79,7 @@ public final class ColdReturn {
                 .unsigned();
     }
 
-    /** Hands a signed transaction, in hex, to the nodes. */
+    /** Broadcasts a signed transaction, given in hex. */
     public void send(final String signed) throws NodeException {
         final String digits = signed.replaceAll("\\s", "").replaceFirst("^0[xX]", "");
         if (!digits.matches("[0-9a-fA-F]+") || digits.startsWith("70736274")) {

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** How far the ledger's tables reach, for reads that must see what was just answered. Thread safe. */
+/** The last sequence committed to the ledger. Readers wait on it to see their own writes. Thread safe. */
 final class CommittedSequence {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced = lock.newCondition();
@@ -20,7 +20,7 @@ final class CommittedSequence {
         }
     }
 
-    /** Waits until the tables reach a sequence; returns false if they do not in time. */
+    /** Waits until the ledger reaches a sequence; returns false on timeout. */
     boolean await(final long wanted, final long timeoutMs) throws InterruptedException {
         if (sequence >= wanted) {
             return true;

@@ -27,13 +27,15 @@ final class ConfirmedBalances {
     private final NetworkSettings settings;
     private final Nodes nodes;
 
-    /** By deposit, the oldest first. */
+    /** Early readings by deposit id, oldest first. */
     private final Map<String, Reading> readings = new LinkedHashMap<>();
 
     /** The lowest balance that any node reports after a block. */
     record Balance(long height, BigInteger units) {}
 
-    /** It is awaited if the nodes have no state of a confirmed block, so that nothing else is left to try. */
+    /**
+     * An early reading. {@code isAwaited} means that the nodes lack confirmed state, so only this reading can be used.
+     */
     private record Reading(Balance balance, String blockHash, boolean isAwaited) {}
 
     ConfirmedBalances(final NetworkSettings settings, final Nodes nodes) {
@@ -57,7 +59,7 @@ final class ConfirmedBalances {
         }
     }
 
-    /** Empty while a reading waits for its confirmations. */
+    /** Returns the confirmed balance; empty while an early reading awaits confirmation. */
     Optional<Balance> confirmed(final OpenDeposit deposit, final Head head) throws NodeException {
         final NetworkAsset asset = asset(deposit);
         final long confirmed = settings.confirmations(asset).confirmedHeight(head, deposit.amountIn(asset));
@@ -66,7 +68,7 @@ final class ConfirmedBalances {
         if (isPending && early.isAwaited()) {
             return Optional.empty();
         }
-        // Its own block tells a deposit from later ones best. A retry looks for what has changed since.
+        // The deposit's own block best separates it from later deposits. A retry uses a later block, to see changes.
         Optional<Balance> balance = deposit.hold() == null ? ifKept(deposit, deposit.height()) : Optional.empty();
         if (balance.isEmpty() && early != null && !isPending && isValid(early, deposit)) {
             balance = Optional.of(early.balance());
@@ -112,7 +114,7 @@ final class ConfirmedBalances {
         }
     }
 
-    /** A reorganisation can replace the reading's block, or move the deposit behind it. */
+    /** A reorg can replace the reading's block, or move the deposit to a later one. */
     private boolean isValid(final Reading reading, final OpenDeposit deposit) throws NodeException {
         final long height = reading.balance().height();
         return height >= deposit.height() && nodes.hash(height).equals(Optional.of(reading.blockHash()));

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The operator's own custody, such as a bank, over HTTP on the status port: {@code /custodian/deposits} and {@code
- * /custodian/withdrawals}. Whoever asks signs with the secret. Thread safe.
+ * The HTTP API for an external custodian, such as a bank, on the status port: {@code /custodian/deposits} and
+ * {@code /custodian/withdrawals}. Requests are signed with a shared secret. Thread safe.
  */
 final class CustodianApi implements HttpHandler {
     static final String PATH = "/custodian/";
@@ -108,7 +108,7 @@ final class CustodianApi implements HttpHandler {
                 return object;
             }
         } catch (final IOException ex) {
-            // Said below, as for JSON that is no object.
+            // Reported below, like JSON that is not an object.
         }
         throw new IllegalArgumentException("the body must be a JSON object of at most 16 KiB");
     }

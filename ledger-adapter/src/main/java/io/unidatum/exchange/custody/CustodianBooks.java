@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Books what the operator's own custody reports. Each request can be sent again and again: a deposit is credited once
- * under its id, and a withdrawal ends once. Thread safe.
+ * Applies an external custodian's requests. They are idempotent: a deposit is credited once per id, and a withdrawal
+ * ends once. Thread safe.
  */
 final class CustodianBooks {
     private static final int PAGE = 100;
@@ -41,7 +41,7 @@ final class CustodianBooks {
                 WHERE h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text AND h.state <> 'released')
             ORDER BY w.withdrawal_id LIMIT\s""" + PAGE;
 
-    /** {@link WithdrawalChecks} then gives the money back. */
+    /** Marks withdrawals that operators rejected as refused, so that {@link WithdrawalChecks} refunds them. */
     private static final String REFUSE_REJECTED = """
             UPDATE withdrawal_checks c
             SET state = 'refused', reason = h.reason, decided_by = h.approved_by, decided_at = now()
@@ -60,10 +60,10 @@ final class CustodianBooks {
     private final long timeoutNs;
 
     /**
-     * Constructs it.
+     * Creates the handler.
      *
      * @param paidHere assets whose withdrawals the exchange pays itself.
-     * @param creditedHere assets whose deposits it sees itself, all of them.
+     * @param creditedHere assets whose deposits are all detected by the exchange itself.
      */
     CustodianBooks(
             final CommandGateway gateway,
@@ -78,7 +78,7 @@ final class CustodianBooks {
         timeoutNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     }
 
-    /** Credits a deposit, once under its id. */
+    /** Credits a deposit, at most once per id. */
     JsonAnswer deposit(final JsonNode request) throws SQLException {
         final String id = text(request, "id", "[ -~]{1,100}");
         final long account = Long.parseLong(text(request, "account", "[1-9]\\d{0,18}"));

@@ -29,7 +29,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The networks beside the ledger, each on a thread of its own, and the endpoints of all deposits. Thread safe. */
+/** Runs one thread per network alongside the ledger, and serves the deposit and withdrawal endpoints. Thread safe. */
 public final class Custody implements LedgerCompanion {
     private static final Logger LOGGER = LoggerFactory.getLogger(Custody.class);
     private static final String UP = "UP";
@@ -51,7 +51,7 @@ public final class Custody implements LedgerCompanion {
     private CommandGateway gateway;
     private Terms terms = Terms.always();
 
-    /** Prepares; nothing runs yet. */
+    /** Creates the agents without starting them. */
     public Custody(final CustodyContext context) {
         this(context, SystemNanoClock.INSTANCE);
     }
@@ -122,7 +122,7 @@ public final class Custody implements LedgerCompanion {
         }
     }
 
-    /** Names the networks whose records have all payments that the vault has signed. */
+    /** Returns the names of the networks whose records include every payment that the vault has signed. */
     public Set<String> recoveredNetworks() {
         return watches.stream()
                 .filter(NetworkWatch::hasRecoveredPayments)

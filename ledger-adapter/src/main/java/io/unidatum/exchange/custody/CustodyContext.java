@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What {@link Custody} needs to know. Not to be changed afterwards. */
+/** The configuration of {@link Custody}. It must not be modified once in use. */
 public final class CustodyContext {
     public List<NetworkSettings> networks = List.of();
 
@@ -31,33 +31,33 @@ public final class CustodyContext {
                     + "serves /custodian/ on its status port; see 'exchange manual networks#your-own-custody'")
     public Path custodianSecretFile = Path.of("DATA_DIR/secrets/custodian.secret");
 
-    /** Its content; empty without one. */
+    /** The content of {@link #custodianSecretFile}; empty if there is no custodian. */
     public String custodianSecret = "";
 
-    /** The operator's own checks of withdrawals, asked before one is paid. */
+    /** The operator's screening program, which is called before a withdrawal is paid or a deposit is credited. */
     public OperatorChecks checks = OperatorChecks.none();
 
-    /** Ways to pay in that are not among {@link #networks}. */
+    /** Deposit routes in addition to those of {@link #networks}. */
     public final List<DepositRoute> routes = new ArrayList<>();
 
-    /** How often nodes are asked for new blocks. */
+    /** The interval at which nodes are polled for new blocks. */
     public long pollMs = 250;
 
-    /** The pause before something that failed is tried again. */
+    /** The delay before a failed operation is retried. */
     public long retryMs = 2_000;
 
     public long commandTimeoutMs = 10_000;
 
-    /** How often withdrawals are paid on networks where several share a transaction. */
+    /** The interval between withdrawal batches on Bitcoin. */
     public long batchMs = 10_000;
 
-    /** How often deposits are brought from their addresses, and what waits is tried again. */
+    /** The length of a round, in which deposits are swept and waiting items are retried. */
     public long roundMs = 10_000;
 
-    /** How long a trouble is told after it was last found: some rounds, in which it is found again. */
+    /** The time after which an alert expires. It spans several rounds, so a persistent problem renews it in time. */
     public long troubleMs = 30_000;
 
-    /** How long a read waits for the sequence that it is to see. */
+    /** The maximum time that a read waits for the ledger to reach its minimum sequence. */
     public long readWaitMs = 2_000;
 
     private byte[] sealKey;
@@ -75,7 +75,7 @@ public final class CustodyContext {
         return sealKey;
     }
 
-    /** The cluster for everybody but the networks' own threads. */
+    /** Wraps the gateway so that refunds are cleared with the vault first. The network threads do that themselves. */
     public CommandGateway guard(final CommandGateway cluster) {
         return cluster == null || vaultAssets().isEmpty()
                 ? cluster

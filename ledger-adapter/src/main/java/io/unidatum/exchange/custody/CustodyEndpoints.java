@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What the exchange's other processes may ask over HTTP on the status port: {@code /internal/networks}, {@code
- * /internal/deposit-address}, {@code /internal/deposits} and {@code /internal/withdrawals}. Whoever reaches them is
- * trusted to ask for any account; they are for the inner network only. Thread safe.
+ * Internal HTTP endpoints on the status port: {@code /internal/networks}, {@code /internal/deposit-address},
+ * {@code /internal/deposits} and {@code /internal/withdrawals}. Callers may query any account, so the endpoints must be
+ * reachable only from the internal network. Thread safe.
  */
 final class CustodyEndpoints {
     private static final int DEFAULT_LIMIT = 100;
@@ -124,7 +124,7 @@ final class CustodyEndpoints {
         return JsonAnswer.ok(answer);
     }
 
-    /** Null if there is no such account. */
+    /** Returns the deposit address, or null if the account does not exist. */
     private static String address(final Connection connection, final DepositRoute route, final int account)
             throws SQLException {
         if (Sql.number(connection, "SELECT count(*) FROM accounts WHERE account_id = ?", (long) account) == 0) {
@@ -206,7 +206,7 @@ final class CustodyEndpoints {
                 return id;
             }
         } catch (final NumberFormatException ex) {
-            // Said below, as for a number out of range.
+            // Reported below, like a number that is out of range.
         }
         throw new IllegalArgumentException("a withdrawal's id is a whole number above 0");
     }
@@ -221,8 +221,8 @@ final class CustodyEndpoints {
     }
 
     /**
-     * Waits until the tables hold an event. Returns null once they do, and otherwise the answer that says why not. An
-     * adapter that is no longer active hears no more of what is committed, so it does not wait in vain.
+     * Waits until the ledger has committed a sequence. Returns null on success, or else an error response. A standby
+     * adapter is not notified of commits, so it fails immediately.
      */
     private JsonAnswer refusal(final long minSequence) throws SQLException, InterruptedException {
         if (terms.current().isEmpty()) {

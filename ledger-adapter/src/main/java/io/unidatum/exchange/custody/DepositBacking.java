@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Measures a reported deposit against its address's balance on a network like Ethereum. Neither traces nor strangers'
- * events can raise the result: it follows from balances and from the exchange's own transactions.
+ * Measures a reported deposit against its address's balance on an EVM network. Neither traces nor third-party events
+ * can raise the result: it follows from balances and from the exchange's own transactions.
  */
 final class DepositBacking {
     private final NetworkSession session;
@@ -21,9 +21,9 @@ final class DepositBacking {
     private final List<TransferSimulation> simulations;
 
     /**
-     * What the chain has for a deposit.
+     * The on-chain funds that back a deposit.
      *
-     * @param units at most the reported ones.
+     * @param units the backed amount, at most the reported amount.
      * @param obstacle why they cannot be moved; null if they can.
      */
     record Backing(BigInteger units, String obstacle) {}
@@ -35,7 +35,7 @@ final class DepositBacking {
                 session.settings().nodes().stream().map(TransferSimulation::new).toList();
     }
 
-    /** Empty if it cannot be measured yet. The chain must have been read up to the head. */
+    /** Returns the backing; empty if it cannot be measured yet. The chain must have been scanned up to the tip. */
     Optional<Backing> measure(
             final OpenDeposit deposit, final NetworkAsset asset, final Head head, final Set<String> inFlight)
             throws SQLException, NodeException {
@@ -58,7 +58,7 @@ final class DepositBacking {
         return Optional.of(new Backing(units, obstacle(deposit, asset, units.min(balance), head)));
     }
 
-    /** Leaves the address's other open deposits their part, so that a true one does not back a false one. */
+    /** Excludes the address's other open deposits, so that a real deposit cannot back a false one. */
     private BigInteger share(
             final OpenDeposit deposit,
             final NetworkAsset asset,
@@ -72,20 +72,20 @@ final class DepositBacking {
             return rest;
         }
         if (deposit.missing().signum() > 0) {
-            // It was measured before, so any further shortfall belongs to the newer ones.
+            // This deposit was measured before, so any further shortfall is attributed to newer deposits.
             return rest.max(deposit.units().subtract(deposit.missing())).min(all);
         }
         return asset.contract() == null && isPlainTransfer(deposit) ? all : rest;
     }
 
-    /** A transaction's own value does not come from a tracer, so another deposit must be the false one. */
+    /** Whether the deposit is visible without traces. If so, a tracer cannot have invented it. */
     private boolean isPlainTransfer(final OpenDeposit deposit) throws NodeException {
         return deposit.arrival().transaction().startsWith("0x")
                 && session.nodes().confirm(deposit.height(), true, block -> block.arrivals()
                         .contains(deposit.arrival()));
     }
 
-    /** Simulates the sweep. Nobody can stop the network's own coin from moving. */
+    /** Simulates a token sweep, and returns the reason for a failure or null. The native coin cannot be frozen. */
     private String obstacle(
             final OpenDeposit deposit, final NetworkAsset asset, final BigInteger units, final Head head)
             throws NodeException {
@@ -93,7 +93,7 @@ final class DepositBacking {
             return null;
         }
         final List<String> wallets = session.own().wallets();
-        // An exchange that pays by hand has no wallet. There is no account 0, so that address is ours and unused.
+        // With manual payouts there is no hot wallet. There is no account 0, so that address is ours and unused.
         final String recipient =
                 wallets.isEmpty() ? session.own().deposit(0) : wallets.get((int) (deposit.account() % wallets.size()));
         final List<Optional<String>> obstacles = Overlapped.each(

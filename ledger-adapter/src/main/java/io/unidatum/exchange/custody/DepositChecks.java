@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks the operator's own program whether deposits may be credited, without waiting for it. Not thread safe. */
+/** Submits deposits asynchronously to the operator's screening program. Not thread safe. */
 final class DepositChecks {
     private static final int MAX_IN_FLIGHT = 16;
     private static final String DECIDED = """
@@ -28,7 +28,7 @@ final class DepositChecks {
         return deposit.decision() == null && session.context().checks.isOn();
     }
 
-    /** Whether the deposit waits for a response, or for its turn. */
+    /** Whether the deposit is waiting for a response or for a free request slot. */
     boolean isWaiting(final OpenDeposit deposit) {
         return areNeeded(deposit) && (inFlight.containsKey(deposit.id()) || inFlight.size() >= MAX_IN_FLIGHT);
     }
@@ -46,7 +46,7 @@ final class DepositChecks {
         inFlight.put(deposit.id(), session.context().checks.ask(facts));
     }
 
-    /** Records the responses that have come. */
+    /** Records the responses received so far. */
     void collect() throws SQLException {
         for (final String id : List.copyOf(inFlight.keySet())) {
             if (inFlight.get(id).isDone()) {

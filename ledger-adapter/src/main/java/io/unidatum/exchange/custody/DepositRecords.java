@@ -13,14 +13,14 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes down what arrives for accounts. */
+/** Records incoming deposits in {@code network_deposits}. */
 final class DepositRecords {
     private static final Logger LOGGER = LoggerFactory.getLogger(DepositRecords.class);
 
-    /** What is less is not worth its row: anybody can send a thousand of them. */
+    /** Arrivals below the minimum deposit divided by this number are ignored, so that dust cannot flood the table. */
     private static final int PARTS_OF_MINIMUM = 100;
 
-    /** What was credited and comes again with the same amount is due, until it is found in the books. */
+    /** A credited deposit that reappears with the same amount after a reorg is due until it is found in the ledger. */
     private static final String FOUND = """
             INSERT INTO network_deposits AS d (deposit_id, network, transaction_id, address, account_id, asset, units,
               amount, is_mined, block_height, state, reason) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?::bigint, ?, ?)
@@ -31,7 +31,7 @@ final class DepositRecords {
                 WHEN d.state IN ('lost', 'written_off') THEN 'due' ELSE d.state END
             WHERE d.state IN ('gone', 'waiting') OR excluded.block_height IS NOT NULL AND d.units = excluded.units""";
 
-    /** A deposit that is due may be on its way to the books, unless it is held. */
+    /** After a reorg, a due deposit counts as lost unless it is held, since its credit may already be in flight. */
     private static final String REPLACED = """
             UPDATE network_deposits SET state = CASE WHEN state = 'credited' OR state = 'due' AND NOT EXISTS
                 (SELECT FROM held_items_open WHERE kind = 'deposit' AND item = encode(deposit_id, 'hex'))
@@ -43,7 +43,9 @@ final class DepositRecords {
 
     private DepositRecords() {}
 
-    /** The id under which a deposit is credited, once and for ever: it stays when its transaction changes blocks. */
+    /**
+     * Returns the id that makes the credit idempotent. It does not change if the transaction moves to another block.
+     */
     static byte[] id(final NetworkSettings network, final Arrival arrival) {
         return Secp256k1.sha256(
                 String.join("\0", network.id(), arrival.transaction(), arrival.address(), arrival.asset())
@@ -53,8 +55,8 @@ final class DepositRecords {
     /**
      * Records an arrival.
      *
-     * @param height of its block; null while it is in none.
-     * @return false if it is too little for that.
+     * @param height its block height; null while it is in the mempool.
+     * @return false if the amount is too small to record.
      */
     static boolean record(
             final Connection connection,
@@ -94,7 +96,7 @@ final class DepositRecords {
         return true;
     }
 
-    /** Takes back what blocks from a height on have brought, and returns how many deposits that are. */
+    /** Rolls back the deposits and sweeps at or above a height, and returns the number of deposits affected. */
     static int goBack(final Connection connection, final String network, final long height) throws SQLException {
         Sql.change(connection, NOT_SWEPT, network, height);
         return Sql.change(connection, REPLACED, network, height);

@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Asks the nodes about a recorded deposit again, in the ways that are left once they have pruned its block. */
+/** Verifies a recorded deposit against the nodes again, with fallbacks for nodes that have pruned its block. */
 final class DepositReports {
     private static final String COINS = """
             SELECT coin_id FROM network_coins
@@ -41,7 +41,7 @@ final class DepositReports {
         }
     }
 
-    /** A node that can no longer trace the transaction does not contradict the deposit, and is reported as such. */
+    /** Checks the traced block. Throws if a node can no longer trace the transaction, since that disproves nothing. */
     private boolean isTraced(final long height, final Arrival deposit, final Predicate<Block> hasIt)
             throws NodeException {
         for (final Block block : session.nodes().blocks(height, false)) {

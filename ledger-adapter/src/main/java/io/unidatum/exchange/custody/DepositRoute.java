@@ -6,39 +6,39 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 
-/** An asset on a network, where customers pay it in. Thread safe. */
+/** An asset on a network through which customers can deposit it. Thread safe. */
 public interface DepositRoute {
     String network();
 
     String asset();
 
     /**
-     * What holds for deposits, ready for JSON: {@code minimum}, the smallest one, and {@code confirmations}, the number
-     * of blocks that it takes; null for as many as the network itself asks for.
+     * Returns the deposit terms for JSON output, including {@code minimum} and {@code confirmations}. The latter is
+     * null if a finalized block is required.
      */
     Map<String, Object> terms();
 
-    /** The blocks that a deposit of an amount takes; null for as many as the network itself asks for. */
+    /** Returns the confirmations required for an amount; null if a finalized block is required. */
     Integer confirmations(long amount);
 
     default boolean takesDeposits() {
         return true;
     }
 
-    /** Whether a withdrawal of the asset can go there by this network. */
+    /** Whether this route can pay a withdrawal to the destination. */
     default boolean pays(final Destination destination) {
         return true;
     }
 
-    /** Where people can see a transaction; null if nowhere. */
+    /** Returns a transaction's block explorer URL; null if no explorer is configured. */
     default String link(final String transaction) {
         return null;
     }
 
     /**
-     * The address of an account that exists, recorded before it is handed out.
+     * Records and returns the deposit address of an existing account.
      *
-     * @throws IOException if the keys are not there.
+     * @throws IOException if the keys are unavailable.
      */
     String address(Connection connection, int account) throws SQLException, IOException;
 }

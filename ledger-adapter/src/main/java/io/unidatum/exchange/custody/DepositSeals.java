@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Authenticates the rows of deposits that a node has reported. Operators can release a deposit that the nodes no longer
- * confirm, and their decision is a row too: without a seal, whoever can write to PostgreSQL could create money.
+ * confirm, and their decision is a row too: without a seal, write access to PostgreSQL would be enough to create money.
  */
 final class DepositSeals {
     private static final String SEAL = "UPDATE network_deposits SET seal = ? WHERE deposit_id = ? AND units = ?";

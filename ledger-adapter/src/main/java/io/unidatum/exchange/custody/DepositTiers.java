@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decides when a deposit has enough confirmations, and enough company to reach the minimum. */
+/** Decides when a deposit has enough confirmations, and when small deposits add up to the minimum. */
 final class DepositTiers {
     private static final String TOGETHER = "together with other recent deposits, it needs more confirmations";
     private static final String SEEN = OpenDeposit.SELECT + "AND d.state = 'seen' ORDER BY d.block_height";
@@ -67,7 +67,7 @@ final class DepositTiers {
                 && (!deposit.arrival().mined() || Confirmations.isMature(head, deposit.height()));
     }
 
-    /** A tier limits what a customer gets from blocks that do not meet it yet, however that sum is split. */
+    /** Applies the tiers to the sum of a firm's recent deposits, so that splitting a deposit does not avoid them. */
     private boolean isPartOfALargerSum(final OpenDeposit deposit, final NetworkAsset asset, final Head head)
             throws SQLException {
         final Confirmations confirmations = session.settings().confirmations(asset);

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides what may be credited for a deposit. That takes two facts: every node reports the transfer, and the address
- * has the money and can move it. On Bitcoin the second fact is the output, which is read from the raw block.
+ * Decides how much of a deposit may be credited. Two conditions must hold: every node reports the transfer, and the
+ * address holds the funds and can move them. On Bitcoin, the output in the raw block proves the second.
  *
- * <p>A release by two operators accepts a transfer that only some nodes reported, or the part of it that has arrived.
- * It never replaces the second fact.
+ * <p>A release by two operators accepts a transfer that only some nodes reported, or the part of it that arrived. It
+ * never waives the second condition.
  */
 final class DepositVerifier {
     static final String WRONG_RECORD = "the exchange has to check its record of it";
@@ -45,7 +45,7 @@ final class DepositVerifier {
         backing = new DepositBacking(session, balances);
     }
 
-    /** Empty if the deposit has to wait for more blocks, or for its address's history. */
+    /** Returns the verdict; empty if the deposit must wait for more blocks or for its address's history. */
     Optional<Verdict> verify(
             final OpenDeposit deposit, final NetworkAsset asset, final Head head, final Set<String> inFlight)
             throws SQLException, NodeException {

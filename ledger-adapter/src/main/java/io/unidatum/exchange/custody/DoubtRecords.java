@@ -10,7 +10,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The transactions that are set aside, with one row for each block, so that strangers cannot multiply the rows. */
+/** Stores the transactions that are set aside, in one row per block so that third parties cannot flood the table. */
 final class DoubtRecords {
     private static final Logger LOGGER = LoggerFactory.getLogger(DoubtRecords.class);
     private static final String OF_BLOCK = " FROM network_doubts WHERE network = ? AND block_height = ?";
@@ -36,7 +36,7 @@ final class DoubtRecords {
     }
 
     /**
-     * Replaces what is set aside of a block.
+     * Replaces the list of a block's transactions that are set aside.
      *
      * @param doubts reasons by transaction.
      */
@@ -62,7 +62,7 @@ final class DoubtRecords {
                 reason);
     }
 
-    /** Forgets the blocks from a height on. */
+    /** Deletes the rows of all blocks at or above a height. */
     static void goBack(final Connection connection, final String network, final long height) throws SQLException {
         Sql.change(connection, "DELETE FROM network_doubts WHERE network = ? AND block_height >= ?", network, height);
     }

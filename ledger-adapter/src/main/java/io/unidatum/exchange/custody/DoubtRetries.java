@@ -14,21 +14,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the transactions that are set aside, and reads their blocks again with growing pauses. Reading runs in the
- * background, one block at a time, since these are the blocks on which nodes time out. Not thread safe.
+ * Reports the transactions that are set aside, and reads their blocks again with exponential back-off. Reading runs in
+ * the background, one block at a time, since these are the blocks on which nodes time out. Not thread safe.
  */
 final class DoubtRetries implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(DoubtRetries.class);
     private static final String TROUBLE = "set aside";
 
-    /** Each pause is half as long again as the last: from 10 s on, these attempts take about a day. */
+    /** The delay starts at 10 s and grows by 50% each time, so these attempts take about a day. */
     private static final int MAX_ATTEMPTS = 22;
 
     private static final String OLDEST = """
             SELECT transaction_ids[1], block_height, reason, count(*) OVER () FROM network_doubts
             WHERE network = ? AND dismissed_by IS NULL ORDER BY block_height LIMIT 1""";
 
-    /** The newest first: nodes may still have the state that its traces need. */
+    /** Retries the newest block first, since nodes may still have the state needed to trace it. */
     private static final String NEXT = """
             UPDATE network_doubts
             SET attempts = attempts + 1, retry_at = clock_timestamp() + ? * 1.5 ^ attempts * interval '1 ms'
@@ -47,7 +47,7 @@ final class DoubtRetries implements AutoCloseable {
         records = new BlockRecords(session);
     }
 
-    /** Returns 1 if it has recorded a block again, which may have brought deposits. */
+    /** Returns 1 if a block was recorded again, which may have added deposits. */
     int doWork(final long nowMs) throws SQLException {
         final int work = reading != null && reading.isDone() ? collect() : 0;
         if (nowMs >= nextMs) {

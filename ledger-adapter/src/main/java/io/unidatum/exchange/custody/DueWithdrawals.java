@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The withdrawals that a network has to pay. One that has to wait holds up no other. Not thread safe. */
+/** Selects the withdrawals that a network must pay. A delayed withdrawal does not block others. Not thread safe. */
 final class DueWithdrawals {
     /** A held withdrawal waits one round longer after each attempt, up to this many. */
     private static final int MAX_HELD_ROUNDS = 30;
@@ -53,7 +53,7 @@ final class DueWithdrawals {
     }
 
     /**
-     * A withdrawal that can be paid here, as the books have it.
+     * A withdrawal from the ledger that this network can pay.
      *
      * @param wasRefused whether the last attempt ended without the vault's signature.
      */
@@ -80,12 +80,12 @@ final class DueWithdrawals {
         }
     }
 
-    /** The number of withdrawals that could not be paid when they were last looked at. */
+    /** Returns the number of withdrawals that could not be paid at their last attempt. */
     int waiting() {
         return waiting.size();
     }
 
-    /** Some of those whose turn it is. Gives back the money of those that can never be paid. */
+    /** Returns the next batch of withdrawals to pay, and refunds those that can never be paid. */
     List<Due> next(final Wallets wallets, final long nowMs) throws SQLException, NodeException {
         final NetworkSettings settings = session.settings();
         final List<Row> rows = session.database()
@@ -115,7 +115,7 @@ final class DueWithdrawals {
                 notBeforeMs.remove(row.id());
             }
         }
-        // Those that were never tried come first, then those that have waited longest for their turn.
+        // New withdrawals come first, then retries in the order in which they became due.
         rows.sort(Comparator.comparing(row -> notBeforeMs.getOrDefault(row.id(), Long.MIN_VALUE)));
         owed.clear();
         final Map<Long, Integer> inFlight = inFlightByAccount();
@@ -140,8 +140,8 @@ final class DueWithdrawals {
     }
 
     /**
-     * What goes to the cold address of what the wallets have: nothing that withdrawals wait for, and otherwise down to
-     * half of the maximum, so that not each deposit costs a fee.
+     * Returns the amount to move to the cold address. Funds for pending withdrawals are kept. If the rest exceeds the
+     * maximum, it is reduced to half the maximum, so that not every deposit triggers a transfer and its fee.
      */
     BigInteger tooMuch(final NetworkAsset asset, final BigInteger units) {
         if (asset.hotMaximum() == null || session.own().cold() == null) {
@@ -152,7 +152,7 @@ final class DueWithdrawals {
         return spare.compareTo(maximum) > 0 ? spare.subtract(maximum.shiftRight(1)) : BigInteger.ZERO;
     }
 
-    /** Has it tried again in the next round. */
+    /** Records why a withdrawal is delayed, and schedules a retry for the next round. */
     void waits(final Due withdrawal, final WaitReason reason, final String detail, final long nowMs)
             throws SQLException {
         clearHold(withdrawal);
@@ -160,13 +160,13 @@ final class DueWithdrawals {
         waits(withdrawal.id(), amount(withdrawal) + " waits: " + detail, nowMs);
     }
 
-    /** Lets the others go first after a request for it had no response. */
+    /** Postpones a withdrawal whose request got no response, so that others are tried first. */
     void postpone(final Due withdrawal, final long nowMs) throws SQLException {
         WaitReason.NETWORK.record(session.database(), withdrawal.id());
         notBeforeMs.put(withdrawal.id(), nowMs + session.context().roundMs);
     }
 
-    /** Holds it until a later attempt succeeds, or two operators decide. */
+    /** Holds a withdrawal until a later attempt succeeds, or two operators decide. */
     void hold(final Due withdrawal, final String reason, final String detail, final long nowMs) throws SQLException {
         session.database().transact(connection -> {
             if (!withdrawal.isHeld()) {
@@ -187,13 +187,13 @@ final class DueWithdrawals {
                         pauseMs + session.context().troubleMs);
     }
 
-    /** Ends its hold, if any. Returns false if operators have decided meanwhile, so that it must not be signed. */
+    /** Clears any hold. Returns false if operators have decided meanwhile, in which case nothing must be signed. */
     boolean clearHold(final Due withdrawal) throws SQLException {
         return !withdrawal.isHeld()
                 || session.database().transact(connection -> HeldItems.clear(connection, item(withdrawal)));
     }
 
-    /** Gives the money back, unless something was signed: a crash or a restore can hide that from PostgreSQL. */
+    /** Refunds a withdrawal unless the vault signed a payment, which PostgreSQL may lack after a crash or a restore. */
     void fail(final long id, final long account, final String why, final long nowMs)
             throws SQLException, NodeException {
         final String doubt = payments.mayBePaid(id);

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The part of {@link NetworkTrial} that tests a node of a network like Ethereum against its own recent blocks. */
+/** The part of {@link NetworkTrial} that tests an EVM node against its own recent blocks. */
 final class EthereumTrial {
     private static final int BLOCKS = 16;
     private static final int ADDRESSES_PER_BLOCK = 4;
@@ -68,7 +68,7 @@ final class EthereumTrial {
         checkGasPrice();
         checkTracer(head);
         checkBudget(head);
-        // The oldest first, before the node prunes its state.
+        // Read the oldest block first, before the node prunes its state.
         final long newest = node.head().height();
         for (long height = Math.max(1, newest - BLOCKS + 1); height <= newest; height++) {
             final Block block = node.block(height).orElseThrow(() -> new NodeException("it lacks a recent block"));
@@ -92,7 +92,7 @@ final class EthereumTrial {
         }
     }
 
-    /** Also works on a chain whose newest blocks are empty. Other errors show up as transactions that are set aside. */
+    /** Checks that the trace method exists, even if blocks are empty. Other errors show as transactions set aside. */
     private void checkTracer(final Head head) {
         if (!isTraced()) {
             return;
@@ -130,8 +130,8 @@ final class EthereumTrial {
     }
 
     /**
-     * An address without code that sends nothing must gain at least what it is said to receive. The last arrivals are
-     * sampled too, since validators' withdrawals are there.
+     * An address without code that sends nothing must gain at least the reported amount. The last arrivals are sampled
+     * too, since validators' withdrawals are there.
      */
     private void compareWithBalances(final Block block) throws NodeException {
         final NetworkAsset coin = settings.coin();
@@ -184,7 +184,7 @@ final class EthereumTrial {
         }
     }
 
-    /** Wrong decimals would credit a millionth, or a million times as much. */
+    /** Checks a token's decimals. A wrong setting would make credits wrong by orders of magnitude. */
     private void checkToken(final NetworkAsset asset) throws NodeException {
         final JsonNode answer = rpc.call("eth_call", Map.of("to", asset.contract(), "data", "0x313ce567"), "latest");
         final String digits = answer.asText().replaceFirst("^0x", "");

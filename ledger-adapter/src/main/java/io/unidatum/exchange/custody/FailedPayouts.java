@@ -15,7 +15,7 @@ final class FailedPayouts {
     /** The part of {@code hourly_limit} that an account's failures may use up. */
     private static final BigDecimal MAX_SHARE = new BigDecimal("0.1");
 
-    /** A failure counts from its block on: many more could follow before it is confirmed. */
+    /** A failure counts as soon as it is mined, since many more could follow before it is confirmed. */
     private static final String RECENT = """
             SELECT count(*),
               coalesce(sum(amount) FILTER (WHERE name = asked AND at > now() - interval '1 hour'), 0) / 1e8

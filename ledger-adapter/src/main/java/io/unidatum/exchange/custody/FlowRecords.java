@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Writes down what transactions do to the exchange's addresses: what the operator puts in, what leaves, and what fees
- * take. Payments are followed by it, and wallets reconciled.
+ * Records each transaction's effect on the exchange's addresses: operator funding, payouts and fees. Payment tracking
+ * and reconciliation read these rows.
  */
 final class FlowRecords {
     private static final String RECORD = """
@@ -32,12 +32,12 @@ final class FlowRecords {
     private final NetworkSession session;
     private final Map<List<String>, Flow> flows = new HashMap<>();
 
-    /** Begins a block. */
+    /** Creates an accumulator for one block. */
     FlowRecords(final NetworkSession session) {
         this.session = session;
     }
 
-    /** What the wallets have where reading begins counts as put in by the operator. */
+    /** Returns the wallets' balances at the start of the scan, which count as operator funding. */
     static List<Change> opening(final NetworkSession session, final long height) {
         final List<Change> changes = new ArrayList<>();
         if (session.settings().isBitcoin() || height < 0) {
@@ -53,7 +53,7 @@ final class FlowRecords {
                 }
             }
         } catch (final NodeException ex) {
-            // Nodes forget old balances. Reconciliation shows what is missing here as a surplus.
+            // Nodes prune old balances. Reconciliation reports the omitted amount as a surplus.
             session.waits(
                     "opening", "what the wallets had before first_block is not in the reserve: " + ex.getMessage());
         }
@@ -61,7 +61,7 @@ final class FlowRecords {
     }
 
     /**
-     * Takes those of the changes that concern the exchange.
+     * Adds the changes that affect the exchange's addresses.
      *
      * @param accounts by deposit address.
      */
@@ -89,9 +89,9 @@ final class FlowRecords {
     }
 
     /**
-     * Sets apart what a customer has sent.
+     * Excludes a customer's deposit from the exchange's own flows.
      *
-     * @param isRecorded false if it was too little for that: then it counts nowhere.
+     * @param isRecorded false if the deposit was too small to record, in which case it is not counted at all.
      */
     void deposit(final Arrival arrival, final boolean isRecorded) {
         final Flow flow = flow(arrival.transaction(), arrival.asset());
@@ -126,7 +126,7 @@ final class FlowRecords {
     }
 
     private static final class Flow {
-        /** What all of the exchange's addresses together have gained, without deposits and the fee. */
+        /** The net change across all of the exchange's addresses, excluding deposits and the fee. */
         private BigInteger net = BigInteger.ZERO;
 
         private BigInteger atAddresses = BigInteger.ZERO;
@@ -136,7 +136,7 @@ final class FlowRecords {
         /** The deposit address that has sent the transaction; null if none has. */
         private String sender;
 
-        /** Deposit addresses that gained something that is no deposit. */
+        /** Deposit addresses that received something other than a deposit, such as gas funding. */
         private final Set<String> funded = new HashSet<>();
 
         String depositAddress() {

@@ -15,10 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the endpoints read of deposits and withdrawals. Each read is one snapshot. */
+/** The queries of the deposit and withdrawal endpoints. Each query reads a consistent snapshot. */
 final class FundsQueries {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'");
-    /** Each half by its own index. The id of a deposit on DeCoin is that of its transaction. */
+    /** Each branch of the union uses its own index. A DeCoin deposit's id is its transaction id. */
     private static final String DEPOSITS = """
             WITH point AS (
               SELECT seen_at, tx_id AS id FROM chain_deposits WHERE tx_id = ? AND account_id = ?
@@ -184,7 +184,7 @@ final class FundsQueries {
         return withdrawal;
     }
 
-    /** Null if the operator has taken the network away since. */
+    /** Returns the route, or null if it is no longer configured. */
     private static DepositRoute route(final List<DepositRoute> routes, final String network, final String asset) {
         return routes.stream()
                 .filter(route ->
@@ -205,7 +205,7 @@ final class FundsQueries {
     }
 
     /**
-     * Which withdrawals.
+     * The criteria of a withdrawal query.
      *
      * @param after only ids above this one.
      * @param before only ids below this one.

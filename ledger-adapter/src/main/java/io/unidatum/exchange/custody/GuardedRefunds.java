@@ -17,8 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cluster for whoever gives withdrawals back by PostgreSQL's word. A changed row could pass off one that the vault
- * has paid as one of another asset, so the vault is asked first. Thread safe.
+ * A gateway that clears each refund with the vault, for callers that rely on PostgreSQL alone. Otherwise, changing a
+ * row's asset could get a withdrawal refunded that the vault has already paid. Thread safe.
  */
 record GuardedRefunds(CommandGateway cluster, VaultClient vault) implements CommandGateway {
     private static final int MAX_COMMAND = 512;

@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Puts the blocks whose transactions are set aside before the operators. A release starts the retries of a block again,
- * and a rejection ends them. Neither credits anything.
+ * Lists blocks with transactions that are set aside as held items for the operators. A release restarts a block's
+ * retries, and a rejection stops them. Neither credits anything.
  */
 final class HeldBlocks {
     private static final String SAME = "h.kind = 'block' AND h.item = d.network || ':' || d.block_hash";

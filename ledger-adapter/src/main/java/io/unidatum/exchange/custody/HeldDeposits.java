@@ -8,7 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Set;
 
-/** Holds and clears a network's deposits, and lists the held ones among its troubles. Not thread safe. */
+/** Holds and clears a network's deposits, and raises an alert for the held ones. Not thread safe. */
 final class HeldDeposits {
     private static final String MISSING = """
             UPDATE network_deposits SET missing_units = ? WHERE deposit_id = decode(?, 'hex')""";
@@ -33,7 +33,7 @@ final class HeldDeposits {
         final HeldItem item = deposit.item(session.name());
         return session.database().transact(connection -> {
             if (HeldItems.state(connection, item).orElse(null) != deposit.hold()) {
-                // Operators have decided while the nodes were being asked.
+                // Operators made a decision while the nodes were being queried.
                 return false;
             }
             Sql.change(connection, MISSING, new BigDecimal(verdict.missing()), deposit.id());

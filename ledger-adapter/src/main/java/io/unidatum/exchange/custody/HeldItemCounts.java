@@ -23,7 +23,7 @@ final class HeldItemCounts implements Agent {
     private Database database;
     private long nextMs = Long.MIN_VALUE;
 
-    /** By kind; null while unknown. */
+    /** The counts by kind; null while unknown. */
     private volatile Map<String, Double> counts;
 
     HeldItemCounts(final long intervalMs) {
@@ -35,7 +35,7 @@ final class HeldItemCounts implements Agent {
         database = new Database(dataSource);
     }
 
-    /** Pauses have an alert of their own. */
+    /** Registers a gauge for each kind except pauses, which have their own alert. */
     void measure(final Metrics metrics) {
         for (final HeldItem.Kind kind : EnumSet.complementOf(EnumSet.of(HeldItem.Kind.PAUSE))) {
             metrics.gauge(

@@ -23,11 +23,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Pays on networks like Ethereum, where each payment takes a nonce of a wallet. Every wallet keeps {@code fee_limit} of
- * the coin for its fees.
+ * Pays withdrawals on EVM networks, where each payment uses one nonce of one wallet. Every wallet reserves
+ * {@code fee_limit} of the native coin for gas.
  */
 final class HotWallets implements Wallets {
-    /** Withdrawals in one step, so that deposits do not wait long for their turn. */
+    /** The maximum number of withdrawals per step, so that deposit processing is not delayed for long. */
     private static final int PAGE = 16;
 
     /** This many of an account's payouts can fail before {@link FailedPayouts} sees the first. */
@@ -95,7 +95,7 @@ final class HotWallets implements Wallets {
 
     @Override
     public boolean isOvertaken(final Payment payment, final Head head) throws NodeException {
-        // The nonce may be that of a chain that has replaced the one that was read.
+        // Check the block hash too: after a reorg, the nonce may come from a chain that has not been scanned.
         return nonce(payment.wallet(), head) > payment.nonce()
                 && session.nodes().first().hash(head.height()).equals(Optional.of(head.hash()));
     }
@@ -110,7 +110,7 @@ final class HotWallets implements Wallets {
         if (offered.covers(now)
                 && (cause == Cause.REJECTED
                         || cause == Cause.OVERDUE && payment.nonce() > nonce(payment.wallet(), head))) {
-            // Its price is not what holds it up.
+            // The price is not the cause of the delay.
             return null;
         }
         final Price affordable = now.within(settings.feeLimitUnits());
@@ -118,7 +118,7 @@ final class HotWallets implements Wallets {
         request.number = payment.number();
         request.price = affordable.orAbove(offered);
         if (gas > offered.gas() && payments.notTaken(payment) != null && exceedsFeeLimit(request.price)) {
-            // A version that no pool has need not be outbid.
+            // The previous version is in no mempool, so it need not be outbid.
             request.price = affordable;
         }
         return payments.sign("raise", request);
@@ -138,7 +138,7 @@ final class HotWallets implements Wallets {
         return balances;
     }
 
-    /** Sends an asset's excess to the cold address, and returns what the wallets had. */
+    /** Sends an asset's excess to the cold address, and returns the wallets' free balance before the transfer. */
     private BigInteger store(final NetworkAsset asset, final Head head) throws SQLException, NodeException {
         BigInteger sum = BigInteger.ZERO;
         for (int wallet = 0; wallet < wallets.size(); wallet++) {
@@ -247,7 +247,7 @@ final class HotWallets implements Wallets {
         return payers;
     }
 
-    /** Brings the richest wallet what it lacks for a payment, one transfer at a time; returns what is going on. */
+    /** Consolidates funds for a payment in the richest wallet, one transfer at a time. Returns a status message. */
     private String gather(final NetworkAsset asset, final BigInteger units, final Head head)
             throws SQLException, NodeException {
         final String gathering = "it is being brought together in one wallet";
@@ -300,7 +300,7 @@ final class HotWallets implements Wallets {
         return payments.sign("move", request);
     }
 
-    /** Nothing behind a nonce that no transaction has gets into a block. */
+    /** Fills skipped nonces, which would prevent all later transactions from being mined. */
     private void fillGaps(final int wallet, final Head head) throws SQLException, NodeException {
         final TreeSet<Long> taken =
                 unmined(wallet).stream().map(Payment::nonce).collect(Collectors.toCollection(TreeSet::new));
@@ -344,13 +344,13 @@ final class HotWallets implements Wallets {
         return spare(wallet, settings.coin(), head).signum() >= 0;
     }
 
-    /** What a wallet can give away. */
+    /** Returns a wallet's free balance, less its gas reserve. */
     private BigInteger spare(final int wallet, final NetworkAsset asset, final Head head) throws NodeException {
         return free(wallet, asset, head)
                 .subtract(asset.contract() == null ? settings.feeLimitUnits() : BigInteger.ZERO);
     }
 
-    /** What a wallet has, less what is on its way out. */
+    /** Returns a wallet's balance, less its unmined payments and their fees. */
     private BigInteger free(final int wallet, final NetworkAsset asset, final Head head) throws NodeException {
         final String key = wallet + " " + asset.asset();
         if (!known(head).containsKey(key)) {
@@ -365,7 +365,7 @@ final class HotWallets implements Wallets {
         return free;
     }
 
-    /** The lowest that any node tells: one that is too high would leave a gap. */
+    /** Returns the lowest nonce that any node reports, since one that is too high would leave a gap. */
     private long nonce(final int wallet, final Head head) throws NodeException {
         final String key = wallet + " nonce";
         if (!known(head).containsKey(key)) {

@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Sets an item aside when a request for it fails, so that the items behind it get their turn. Not thread safe. */
+/** Skips an item for a while after its request fails, so that it does not block later items. Not thread safe. */
 final class ItemFailures {
-    /** More than one, or an item that is tried once a round would come first every time. */
+    /** Must exceed one, or a failing item that is tried once per round would never be skipped. */
     private static final int PAUSE_ROUNDS = 2;
 
     private final NetworkSession session;

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whose an address is. The table {@code network_addresses} is only an index: before an address is shown or credited, it
- * is derived anew, so that nobody who can write to PostgreSQL redirects a deposit. Thread safe.
+ * Maps deposit addresses to accounts. The table {@code network_addresses} is only an index: an address is derived again
+ * before it is shown or credited, so write access to PostgreSQL cannot redirect a deposit. Thread safe.
  */
 final class NetworkAddresses {
-    /** Long enough for an alert: the row itself is corrected at once. */
+    /** The row is corrected immediately, so the alarm is kept long enough for an alert to fire. */
     private static final long ALARM_MS = TimeUnit.MINUTES.toMillis(15);
 
     private static final String RECORD = """
@@ -43,7 +43,7 @@ final class NetworkAddresses {
         return own;
     }
 
-    /** The address of an account that exists, recorded so that its deposits are found. */
+    /** Returns an existing account's deposit address, after recording it so that the scanner finds its deposits. */
     String handOut(final Connection connection, final int account) throws SQLException {
         final String address = own.deposit(account);
         if (Sql.change(connection, RECORD, name, address, (long) account) == 0) {
@@ -52,7 +52,7 @@ final class NetworkAddresses {
         return address;
     }
 
-    /** Records some of the accounts' addresses that are not there, and returns how many. */
+    /** Records a batch of missing addresses, and returns their number. */
     int complete(final Connection connection) throws SQLException {
         final List<Long> accounts = Sql.list(
                 connection,
@@ -68,9 +68,9 @@ final class NetworkAddresses {
     }
 
     /**
-     * Derives the addresses of some accounts anew: a row with another address would match no deposit.
+     * Derives a batch of addresses again and repairs their rows, since a wrong row would cause missed deposits.
      *
-     * @return the account to go on behind next time.
+     * @return the value of {@code after} for the next call.
      */
     long audit(final Connection connection, final long after) throws SQLException {
         final List<Long> accounts =
@@ -81,7 +81,7 @@ final class NetworkAddresses {
         return accounts.isEmpty() ? 0 : accounts.get(accounts.size() - 1);
     }
 
-    /** Accounts by deposit address, for those of the addresses that are some. */
+    /** Maps the deposit addresses among the given addresses to their accounts. */
     Map<String, Long> accounts(final Connection connection, final List<String> addresses) throws SQLException {
         final Map<String, Long> accounts = recorded(connection, addresses);
         if (accounts.entrySet().stream().allMatch(entry -> belongs(entry.getKey(), entry.getValue()))) {
@@ -98,7 +98,7 @@ final class NetworkAddresses {
             }
         }
         while (complete(connection) > 0) {
-            // The owners of the wrong rows are among those that have none now.
+            // Recreates the deleted rows with the correct accounts.
         }
         return recorded(connection, addresses);
     }
@@ -116,14 +116,14 @@ final class NetworkAddresses {
         return accounts;
     }
 
-    /** Whether an address really is an account's. */
+    /** Checks by derivation that an address belongs to an account. */
     boolean belongs(final String address, final long account) {
         return account == (int) account
                 && account > 0
                 && own.deposit((int) account).equals(address);
     }
 
-    /** The row that was in the way: the account's own, or one that somebody has changed. */
+    /** Handles an insert conflict. If the existing row is wrong, replaces it and raises an alarm. */
     private void repair(final Connection connection, final String address, final int account) throws SQLException {
         final int wrong = Sql.change(
                 connection,

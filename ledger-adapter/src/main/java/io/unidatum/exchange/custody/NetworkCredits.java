@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Credits a network's confirmed deposits, each under an id that the cluster accepts once, for ever. A deposit that does
- * not pass {@link DepositVerifier} is held and retried, while the others go on. Not thread safe.
+ * Credits a network's confirmed deposits, each under an id that the cluster never accepts twice. A deposit that does
+ * not pass {@link DepositVerifier} is held and retried, while the others proceed. Not thread safe.
  */
 final class NetworkCredits {
     private static final Logger LOGGER = LoggerFactory.getLogger(NetworkCredits.class);
@@ -38,13 +38,15 @@ final class NetworkCredits {
     /** Payouts share the thread, so a step takes up no further deposit after this time. */
     private static final long MAX_STEP_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** Held deposits come last, so that no number of them delays the others. */
+    /** Held deposits come last, so that they cannot delay the others. */
     private static final String DUE = OpenDeposit.SELECT + """
             AND d.state = 'due' AND d.decision IS DISTINCT FROM 'waiting' AND d.asset = ANY (?) AND %s
             ORDER BY CASE h.state WHEN 'held' THEN h.checked_at END NULLS FIRST, d.block_height
             LIMIT 1000""".formatted(HeldItems.IS_DUE);
 
-    /** The books say how much was credited: a restored database may not know that only a part was released. */
+    /**
+     * Takes the credited amount from the ledger, since a restored database may lack the record of a partial release.
+     */
     private static final String BOOKED = """
             UPDATE network_deposits d SET state = 'credited', reason = NULL, amount = least(d.amount, l.amount),
               missing_units = CASE WHEN d.missing_units = 0 AND l.amount < d.amount
@@ -60,7 +62,7 @@ final class NetworkCredits {
             FROM (SELECT ?::text AS name, ?::text AS why) u
             WHERE network = u.name AND deposit_id = decode(?, 'hex') AND state = 'due'""";
 
-    /** What will not become otherwise by asking again. */
+    /** Rejections that a retry cannot resolve. */
     private static final Set<RejectReason> FINAL =
             EnumSet.of(RejectReason.UNKNOWN_ACCOUNT, RejectReason.RESERVED_ACCOUNT, RejectReason.BALANCE_OVERFLOW);
 
@@ -75,7 +77,7 @@ final class NetworkCredits {
     private final FlowAttribution attribution;
     private final Map<String, String> unclaimed = new HashMap<>();
 
-    /** Commands that were sent and are not in the books yet. They are repeated as they are, and never held. */
+    /** Commands that were sent but are not in the ledger yet. They are retried unchanged, and never held. */
     private final Map<String, AdapterCommand> inFlight = new HashMap<>();
 
     private final Map<String, Long> postponedUntilMs = new HashMap<>();
@@ -99,7 +101,9 @@ final class NetworkCredits {
         return due;
     }
 
-    /** One step, once the chain was read to its end; it is news if blocks were read since the last one. */
+    /**
+     * Runs one step after the scan reaches the tip. {@code news} is true if blocks were recorded since the last step.
+     */
     int doWork(final Head head, final boolean news, final long nowMs) throws SQLException {
         int work = commands.collect(this::onOutcome);
         checks.collect();
@@ -121,7 +125,7 @@ final class NetworkCredits {
         return work;
     }
 
-    /** Catches up with the books, and returns whether deposits are due and none is lost. */
+    /** Marks deposits found in the ledger as credited. Returns true if some are due and none was lost to a reorg. */
     private boolean mayCredit() throws SQLException {
         final long[] open = session.database().byIndex(connection -> {
             Sql.each(connection, BOOKED, row -> inFlight.remove(row.getString(1)), settings.name());
@@ -134,7 +138,7 @@ final class NetworkCredits {
                     open[1] + " deposits that were credited are no longer on the chain, which has replaced their"
                             + " blocks: nothing is credited until they are there again. See "
                             + "'exchange manual networks#troubleshooting'");
-            // What was verified on the replaced chain has to be verified again.
+            // Deposits verified before the reorg must be verified again.
             inFlight.clear();
             return false;
         }
@@ -220,7 +224,7 @@ final class NetworkCredits {
         return Optional.empty();
     }
 
-    /** A node's failure says nothing about the deposit, so it does not undo a release. */
+    /** A node failure is not evidence against the deposit, so it does not undo a release. */
     private void onNodeFailure(final OpenDeposit deposit, final NodeException failure, final long nowMs)
             throws SQLException {
         if (deposit.hold() == State.RELEASED) {

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What all parts of a network's thread work with, for one term of the adapter. */
+/** The dependencies shared by the components on a network's thread, valid for one term of the adapter. */
 record NetworkSession(
         NetworkSettings settings,
         Nodes nodes,
@@ -40,12 +40,12 @@ record NetworkSession(
         return new DepositReports(this).areUnanimous(height, deposit);
     }
 
-    /** Runs a statement whose first value is the network's name. */
+    /** Runs a statement whose first parameter is the network's name. */
     int change(final String sql, final Object... values) throws SQLException {
         return database.transact(connection -> Sql.change(connection, sql, withName(values)));
     }
 
-    /** Runs a query whose first value is the network's name. */
+    /** Runs a query whose first parameter is the network's name. */
     <T> List<T> list(final String sql, final Sql.Row<T> row, final Object... values) throws SQLException {
         return database.byIndex(connection -> Sql.list(connection, sql, row, withName(values)));
     }

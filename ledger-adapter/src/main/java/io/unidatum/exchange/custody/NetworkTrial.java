@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Finds out whether the nodes of a network do what the exchange relies on. Only reads; blocks. */
+/** Checks that a network's nodes support everything that the exchange needs. The checks are read-only and blocking. */
 public final class NetworkTrial {
     private static final int BLOCKS = 5;
     private static final int OLD_BLOCKS = 1_000;
@@ -32,9 +32,10 @@ public final class NetworkTrial {
     }
 
     /**
-     * Looks at a node that no file needs to name yet.
+     * Checks a node, which need not be configured yet.
      *
-     * @param networks of which the one on the node's chain says what is asked of it; without, what is usual is.
+     * @param networks the configured networks. The one on the node's chain sets the requirements; if there is none,
+     *     defaults apply.
      */
     public static void run(final URI node, final List<NetworkSettings> networks, final Consumer<Finding> findings) {
         try {
@@ -49,7 +50,7 @@ public final class NetworkTrial {
         }
     }
 
-    /** Looks at each node. */
+    /** Checks each configured node, then compares their chains. */
     public void run() {
         settings.nodes().forEach(this::run);
         if (settings.nodes().size() == 1) {
@@ -62,7 +63,7 @@ public final class NetworkTrial {
         }
     }
 
-    /** A fork keeps the id of the chain that it came from. */
+    /** Compares block hashes, since a fork has the same chain id as its origin. */
     private void compareNodes() {
         try {
             final Nodes nodes = new Nodes(settings);

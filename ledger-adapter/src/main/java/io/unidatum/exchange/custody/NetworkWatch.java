@@ -24,9 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows one network: reads its blocks, has deposits credited and withdrawals paid. All that it knows follows from
- * PostgreSQL, the vault and the chain, so that it begins anew after whatever fails, and under each term of the adapter.
- * It may block, since it has a thread of its own; {@link #health()} and {@link #routes()} are for any thread.
+ * The agent for one network: it scans blocks, credits deposits and pays withdrawals.
+ *
+ * <p>Its state can be rebuilt from PostgreSQL, the vault and the chain, so it opens a new session after a failure and
+ * in each term of the adapter. It has its own thread and may block. {@link #health()} and {@link #routes()} are thread
+ * safe.
  */
 final class NetworkWatch implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(NetworkWatch.class);
@@ -35,7 +37,7 @@ final class NetworkWatch implements Agent {
     private static final String UNCONFIRMED =
             "SELECT FROM network_deposits WHERE network = ? AND state = 'seen' LIMIT 1";
 
-    /** Hosted nodes charge for each request, so only one poll in this many happens while no money moves. */
+    /** Hosted nodes charge per request, so the poll interval is multiplied by this factor while idle. */
     static final int POLLS_AT_REST = 4;
 
     private final NetworkSettings settings;
@@ -66,7 +68,6 @@ final class NetworkWatch implements Agent {
     private volatile Term paymentsRecoveredIn;
     private volatile Map<String, Object> health = Map.of("status", "DOWN", "message", "PostgreSQL is not there yet");
 
-    /** Constructs it; nothing runs yet. */
     NetworkWatch(final NetworkSettings settings, final CustodyContext context, final CommittedSequence committed) {
         this.settings = settings;
         this.context = context;
@@ -83,7 +84,7 @@ final class NetworkWatch implements Agent {
         return settings.name();
     }
 
-    /** The ways on which customers pay in. */
+    /** Returns a deposit route for each asset. */
     List<DepositRoute> routes() {
         return settings.assets().stream()
                 .map(asset -> (DepositRoute) new NetworkRoute(settings, asset, addresses, vault != null))
@@ -97,7 +98,7 @@ final class NetworkWatch implements Agent {
         gateway = newGateway;
     }
 
-    /** JSON-ready facts. */
+    /** Returns the latest health report, for JSON output. */
     Map<String, Object> health() {
         return health;
     }
@@ -151,7 +152,7 @@ final class NetworkWatch implements Agent {
         if (gateway == null) {
             throw new IllegalStateException("the adapter has no key for the cluster: set ADAPTER_KEY_FILE");
         }
-        // After a restore, the ledger first learns from the journal of the accounts and withdrawals since the backup.
+        // After a restore, the ledger must first replay the accounts and withdrawals created since the backup.
         final long wanted = gateway.balances(0, TimeUnit.MILLISECONDS.toNanos(context.commandTimeoutMs))
                 .sequence();
         if (!committed.await(wanted, context.commandTimeoutMs)) {
@@ -204,13 +205,13 @@ final class NetworkWatch implements Agent {
         return blocks + work;
     }
 
-    /** A customer who waits for confirmations is served promptly, unless the operator has to save requests. */
+    /** Whether polling may slow down: either no deposit awaits confirmation, or a request budget is configured. */
     private boolean mayRest() throws SQLException {
         return settings.requestsPerSecond() > 0
                 || session.list(UNCONFIRMED, row -> true).isEmpty();
     }
 
-    /** A node that stands still may be cut off on a chain of its own. */
+    /** Checks the age of the tip. A stalled node may be isolated on a fork. */
     private boolean isCurrent(final Head head) {
         final long ageS = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()) - head.timeS();
         if (settings.staleAfterS() > 0 && ageS > settings.staleAfterS()) {
@@ -221,7 +222,7 @@ final class NetworkWatch implements Agent {
         return true;
     }
 
-    /** Deposits do not wait for the vault, nor for a node that takes no payments. */
+    /** Runs the payouts. A vault or node failure is caught here so that it does not delay deposits. */
     private int pay(final Head head, final long nowMs) throws SQLException {
         if (payouts == null || nowMs < nextPayoutMs) {
             return 0;

@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** The nodes of a network, of which none is believed alone. Not thread safe. */
+/** Queries all nodes of a network, so that no single node has to be trusted. Not thread safe. */
 final class Nodes {
-    /** Deposits that are remembered between being read and being credited. */
+    /** The maximum number of deposits cached between scanning and crediting. */
     private static final int MAX_AGREED = 10_000;
 
     private final NetworkSettings settings;
@@ -45,7 +45,7 @@ final class Nodes {
         return all.get(0);
     }
 
-    /** Makes sure that all are on the right chain, and returns what {@link Network#chain} does. */
+    /** Checks that all nodes are on the configured chain, and returns their {@link Network#chain} result. */
     String chain() throws NodeException {
         final List<String> firstHashes = Overlapped.each(all, Network::chain).stream()
                 .filter(chain -> !chain.equals(settings.id()))
@@ -57,14 +57,14 @@ final class Nodes {
         return firstHashes.isEmpty() ? settings.id() : firstHashes.get(0);
     }
 
-    /** How far all of them are. Begins a step: blocks are read anew from now on. */
+    /** Returns the lowest tip among the nodes. This starts a new step and clears the block caches. */
     Head head() throws NodeException {
         read.clear();
         hashes.clear();
         return Overlapped.each(all, Network::head).stream().reduce(Head::and).orElseThrow();
     }
 
-    /** The balance of an address after a recent block, from each node of a network like Ethereum. */
+    /** The balance of an address after a recent block, from each node of an EVM network. */
     List<BigInteger> balances(final String address, final NetworkAsset asset, final long height) throws NodeException {
         return Overlapped.each(balances, node -> node.at(address, asset, height));
     }
@@ -110,14 +110,14 @@ final class Nodes {
     }
 
     /**
-     * A block as each node has it; none if one of them lacks it.
+     * Returns each node's version of a block; empty if any node lacks it.
      *
      * @param isPlain whether {@link Network#plainBlock} is enough.
      */
     List<Block> blocks(final long height, final boolean isPlain) throws NodeException {
         final List<Object> key = List.of(height, isPlain);
         if (!read.containsKey(key)) {
-            // Callers go block by block, and blocks are large.
+            // Cache only one height: callers work in height order, and blocks are large.
             read.keySet().removeIf(other -> !other.get(0).equals(height));
             final List<Block> blocks =
                     Overlapped.each(all, node -> isPlain ? node.plainBlock(height) : node.block(height)).stream()
@@ -128,16 +128,16 @@ final class Nodes {
         return read.get(key);
     }
 
-    /** Whether something holds for a block by the word of every node. */
+    /** Whether every node's version of a block satisfies the predicate. */
     boolean confirm(final long height, final boolean isPlain, final Predicate<Block> fact) throws NodeException {
         final List<Block> blocks = blocks(height, isPlain);
         return !blocks.isEmpty() && blocks.stream().allMatch(fact);
     }
 
     /**
-     * Hands a signed transaction to every node, since one could keep it to itself.
+     * Broadcasts a signed transaction to every node, since a single node could withhold it.
      *
-     * @return why none has taken it; null if one has.
+     * @return null if any node accepted it, or else the last error.
      */
     String post(final String transaction) {
         String refusal = null;

@@ -12,7 +12,7 @@ import java.sql.SQLException;
  * A recorded deposit that is not credited yet.
  *
  * @param amount as reported, in units of 10<sup>-8</sup>.
- * @param decision of the operator's checks; null before they were asked.
+ * @param decision the result of the operator's checks; null until they respond.
  * @param missing the units that the balance did not back at the last check.
  * @param hold null if it is not held.
  */
@@ -26,7 +26,7 @@ record OpenDeposit(
         int assetId,
         BigInteger missing,
         State hold) {
-    /** Further conditions may follow. */
+    /** A query prefix to which callers append further conditions. */
     static final String SELECT = """
             SELECT encode(d.deposit_id, 'hex'), d.account_id, d.block_height, d.transaction_id, d.address, d.asset,
               d.units, d.is_mined, d.amount, d.decision, (SELECT asset_id FROM assets WHERE name = d.asset),
@@ -61,7 +61,7 @@ record OpenDeposit(
         return arrival.units();
     }
 
-    /** Derived from the units, which the nodes confirm, and not taken from PostgreSQL. */
+    /** Computes the amount from the units, which the nodes confirm, instead of trusting the stored amount. */
     long amountIn(final NetworkAsset asset) {
         return asset.amount(units()).orElse(Long.MAX_VALUE);
     }

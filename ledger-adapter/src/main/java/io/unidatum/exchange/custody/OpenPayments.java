@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the vault has signed, until it is certain and in the books. The vault's file is the record: PostgreSQL keeps
- * only where to begin reading it, so that a restored database finds all that was signed since. Not thread safe.
+ * Tracks signed payments until they are confirmed and recorded in the ledger. The vault's file is authoritative.
+ * PostgreSQL stores the position from which to read it, so a restored database finds every payment signed since the
+ * backup. Not thread safe.
  */
 final class OpenPayments {
     private static final Logger LOGGER = LoggerFactory.getLogger(OpenPayments.class);
@@ -55,7 +56,7 @@ final class OpenPayments {
     private long recorded;
     private boolean isComplete;
 
-    /** The version of a payment that a block has. */
+    /** The version of a payment that was mined. */
     record Mined(String transaction, long height) {}
 
     OpenPayments(final NetworkSession session, final VaultClient vault) throws SQLException {
@@ -66,9 +67,10 @@ final class OpenPayments {
     }
 
     /**
-     * Looks which payments are in blocks.
+     * Updates which payments have been mined.
      *
-     * @param askVault whether to ask for new ones, too; that happens anyway after an answer may have been lost.
+     * @param askVault whether to fetch new payments from the vault. They are always fetched if a response may have been
+     *     lost.
      */
     void look(final Head head, final boolean askVault) throws SQLException, NodeException {
         if (askVault || !isComplete) {
@@ -101,17 +103,17 @@ final class OpenPayments {
         }
     }
 
-    /** How messages refer to a payment, whichever version is the newest. */
+    /** Returns a name for messages that stays the same when the payment is replaced. */
     static String name(final Payment payment) {
         return "payment " + payment.ids().get(0);
     }
 
-    /** The oldest first. */
+    /** Returns all open payments, oldest first. */
     List<Payment> all() {
         return List.copyOf(open.values());
     }
 
-    /** Those that are in no block, the oldest first. */
+    /** Returns the payments that are not yet mined, oldest first. */
     List<Payment> unmined() {
         return open.values().stream()
                 .filter(payment -> mined(payment).isEmpty())
@@ -122,7 +124,7 @@ final class OpenPayments {
         return payment.ids().stream().map(mined::get).filter(Objects::nonNull).findFirst();
     }
 
-    /** Why no node has taken a payment when it was last sent; null if one has. */
+    /** Returns the error of a payment's last broadcast; null if a node accepted it. */
     String notTaken(final Payment payment) {
         return notTaken.get(payment.number());
     }
@@ -133,7 +135,7 @@ final class OpenPayments {
         takenIds.remove(payment.number());
     }
 
-    /** For this network, and as of what the books know. */
+    /** Creates a vault request for this network at the ledger's current sequence. */
     PaymentRequest request() throws SQLException {
         final PaymentRequest request = new PaymentRequest();
         request.network = session.name();
@@ -142,10 +144,10 @@ final class OpenPayments {
     }
 
     /**
-     * Has the vault sign, and sends what it has signed.
+     * Requests a signature from the vault and broadcasts the transaction.
      *
-     * @return why it refuses; null if it has signed.
-     * @throws NodeException if it does not answer.
+     * @return the reason if the vault refuses, or else null.
+     * @throws NodeException if the vault is unavailable.
      */
     String sign(final String action, final PaymentRequest request) throws SQLException, NodeException {
         final Payment payment;
@@ -173,7 +175,7 @@ final class OpenPayments {
         return null;
     }
 
-    /** Has a deposit address's transaction signed and sends it; returns why not, or null. */
+    /** Signs a sweep through the vault and broadcasts it. Returns the reason for a failure, or null. */
     String sweep(final PaymentRequest request) throws NodeException {
         try {
             return session.nodes()
@@ -183,7 +185,7 @@ final class OpenPayments {
         }
     }
 
-    /** Why a withdrawal's money cannot be given back; null if nothing was ever signed for it. */
+    /** Releases a withdrawal at the vault. Returns null if it can be refunded, or else the reason why it cannot. */
     String mayBePaid(final long withdrawal) throws SQLException, NodeException {
         final PaymentRequest request = request();
         request.number = withdrawal;
@@ -200,12 +202,14 @@ final class OpenPayments {
         }
     }
 
-    /** Whether the vault has just said that it will never pay a withdrawal: its refund was begun, and has not ended. */
+    /**
+     * Whether the vault just reported the withdrawal as released, meaning its refund is unfinished. Clears the flag.
+     */
     boolean isReleased(final long withdrawal) {
         return released.remove(withdrawal);
     }
 
-    /** What other networks' payments pay, as far as these are not certain and in the books. */
+    /** Returns the withdrawals in other networks' payments, starting at each network's oldest open payment. */
     List<Payment.Withdrawal> ofOtherNetworks() throws SQLException, NodeException {
         final List<Payment.Withdrawal> withdrawals = new ArrayList<>();
         for (final NetworkSettings other : session.context().networks) {
@@ -235,7 +239,7 @@ final class OpenPayments {
         }
     }
 
-    /** Customers see a transaction's id only once the network knows it. */
+    /** Records the transaction id for customers, who see it only after a node has accepted the transaction. */
     private void onTaken(final Payment payment, final String id) throws SQLException {
         if (!payment.withdrawals().isEmpty() && !id.equals(takenIds.get(payment.number()))) {
             session.change(

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks withdrawals of all assets but DEC, on a thread of its own: no network that is away holds them up. While the
- * exchange settles on DeCoin, DEC waits for what that says of payments that the records may have lost.
+ * Screens withdrawals on a dedicated thread, so that a network outage does not delay them. DEC is excluded while DeCoin
+ * settlement is enabled, because it must first be checked on chain for payments missing from the records.
  */
 final class OtherChecks implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(OtherChecks.class);
@@ -35,7 +35,7 @@ final class OtherChecks implements Agent {
                 context.checks,
                 commands,
                 context.routes.isEmpty() ? "true" : "a.name <> 'DEC'",
-                // Only the vault knows whether it has signed for one: the network's own thread asks it.
+                // Assets that the vault pays are refunded by their network's thread, which checks with the vault first.
                 "a.name <> ALL ('{" + String.join(",", context.vaultAssets()) + "}')",
                 (id, address, nowMs) -> true,
                 context.pollMs);

@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends withdrawals in the books once their payments are certain. What a payment was for is the vault's word, and what
- * it did is that of every node: PostgreSQL only says in which block to look. Not thread safe.
+ * Completes or fails withdrawals once their payments are confirmed. The vault states which withdrawals a payment
+ * covers, and all nodes must agree on its outcome. PostgreSQL only supplies the block to check. Not thread safe.
  */
 final class PaymentEnds {
     static final String FAILED_ON_NETWORK = "the payment has failed on the network";
@@ -84,12 +84,14 @@ final class PaymentEnds {
         return outcomes + open - payments.all().size();
     }
 
-    /** Whether the books have a withdrawal as open. */
+    /** Whether the withdrawal is open in the ledger. */
     boolean isOpen(final Payment.Withdrawal withdrawal) {
         return state(withdrawal) == OPEN;
     }
 
-    /** Whether the books say that a payment has paid somebody: then it is owed, whatever became of its block. */
+    /**
+     * Whether the ledger shows a withdrawal as completed by this payment. If so, it must be paid even after a reorg.
+     */
     boolean isBooked(final Payment payment) {
         return payment.withdrawals().stream()
                 .map(withdrawal -> states.getOrDefault(key(withdrawal), Booked.NOT))
@@ -97,9 +99,9 @@ final class PaymentEnds {
                         && payment.ids().stream().anyMatch(id -> id.endsWith(String.valueOf(booked.transaction()))));
     }
 
-    /** Whether something may have been paid that is still in somebody's balance, on whichever network. */
+    /** Whether a payment on any network may have been made without being debited from the customer's balance. */
     boolean lackPayments() throws SQLException, NodeException {
-        // Only a restore makes the books forget, and the adapter starts anew after one.
+        // Only a restore loses withdrawals, and the adapter restarts after one, so one successful check is enough.
         if (!areOthersKnown) {
             final List<Payment.Withdrawal> others = payments.ofOtherNetworks();
             areOthersKnown = states(others).size() == others.size();
@@ -109,7 +111,7 @@ final class PaymentEnds {
                 || session.database().transact(connection -> Sql.number(connection, NOT_TAKEN_OFF)) > 0;
     }
 
-    /** Gives the money back. */
+    /** Fails a withdrawal, which refunds it. */
     void fail(final long id, final long account, final String why, final long nowMs) {
         final String reason = why.substring(0, Math.min(MAX_REASON, why.length()));
         send(id, AdapterCommands.failWithdrawal(account, id, reason), "fail-withdrawal", nowMs);
@@ -121,7 +123,7 @@ final class PaymentEnds {
                 .toList();
     }
 
-    /** Of those that the books have. */
+    /** Reads the withdrawals' states, omitting those that are not in the ledger. */
     private Map<List<Long>, Booked> states(final List<Payment.Withdrawal> withdrawals) throws SQLException {
         final Map<List<Long>, Booked> found = new HashMap<>();
         if (!withdrawals.isEmpty()) {
@@ -149,7 +151,7 @@ final class PaymentEnds {
         }
     }
 
-    /** Returns whether there is nothing more to do for it. */
+    /** Processes one output of a mined payment, and returns whether it is finished. */
     private boolean follow(final Output output, final Mined mined, final Head head, final long nowMs)
             throws SQLException, NodeException {
         final NetworkSettings settings = session.settings();

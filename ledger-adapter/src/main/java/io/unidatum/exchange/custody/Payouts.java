@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Pays a network's withdrawals, and sees every payment into a block. The vault keeps one payment for each withdrawal,
- * so that nothing here can pay one twice, whatever PostgreSQL says or has forgotten. Not thread safe.
+ * Pays a network's withdrawals and tracks each payment until it is mined. The vault signs only one payment per
+ * withdrawal, so wrong or missing rows in PostgreSQL cannot cause a double payment. Not thread safe.
  */
 final class Payouts {
     private static final String FORGOTTEN = "forgotten";
     private static final String RESERVE = "reserve";
 
-    /** Adding up all flows takes a while. */
+    /** The number of rounds between checks of the fee reserve. Summing all flows is expensive. */
     private static final int ROUNDS_FOR_RESERVE = 2;
 
     private final NetworkSession session;
@@ -43,14 +43,14 @@ final class Payouts {
         failures = new ItemFailures(session);
     }
 
-    /** For {@code /health}. */
+    /** Returns the payout fields of {@code /health}. */
     Map<String, Object> facts() {
         facts.put("waitingWithdrawals", due.waiting());
         facts.put("walletAddresses", session.own().wallets());
         return facts;
     }
 
-    /** One step, once the chain was read to its end. */
+    /** Runs one step. The scan must have reached the chain tip. */
     int doWork(final Head head, final long nowMs) throws SQLException, NodeException {
         if (nowMs < nextMs) {
             return 0;
@@ -82,7 +82,7 @@ final class Payouts {
         return work;
     }
 
-    /** Nodes forget what waits for long, fees rise, and a crash can come between signing and sending. */
+    /** Rebroadcasts or replaces a payment: mempools evict, fees rise, and a crash may have prevented the broadcast. */
     private void push(final Payment payment, final Head head) throws SQLException, NodeException {
         final String about = OpenPayments.name(payment);
         if (wallets.isOvertaken(payment, head)) {
@@ -95,7 +95,7 @@ final class Payouts {
                             + " signs with the vault's keys, or earlier blocks have to be read");
             return;
         }
-        // The vault would leave out of a new version what has ended, also if it has ended by this payment.
+        // A replacement would omit all ended withdrawals, including those that this payment completed before a reorg.
         final boolean isBooked = ends.isBooked(payment);
         final boolean isUrgent = !isBooked
                 && payment.outputs().stream()

@@ -20,8 +20,8 @@ final class SweepQueue {
     private static final BigDecimal TOKEN_MINIMUMS = BigDecimal.valueOf(20);
 
     /**
-     * From an address's third sweep within a day on, each one doubles its threshold. What withdrawals lack comes from
-     * the largest balances, but only if all of them together would cover it.
+     * Starting with an address's third sweep in a day, each sweep doubles its threshold. A withdrawal's shortfall is
+     * taken from the largest balances, but only if all balances together would cover it.
      */
     private static final String DUE = """
             WITH unswept AS (
@@ -41,7 +41,7 @@ final class SweepQueue {
 
     private static final Unswept FIRST = new Unswept(0, "", BigInteger.ZERO, false);
 
-    /** Withdrawals repeat their need once a round, but not in step with the rounds here. */
+    /** The rounds after which a need expires. Withdrawals renew it every round, but on a different schedule. */
     private static final int NEED_ROUNDS = 3;
 
     private final NetworkSession session;
@@ -58,7 +58,7 @@ final class SweepQueue {
         this.session = session;
     }
 
-    /** Whether some addresses have not had their turn in this round. */
+    /** Whether addresses remain to be processed in this round. */
     boolean isUnderWay() {
         return !last.equals(FIRST);
     }
@@ -67,7 +67,7 @@ final class SweepQueue {
         return round;
     }
 
-    /** Notes what the wallets lack for a withdrawal. The smallest need is served first. */
+    /** Records the hot wallets' shortfall for a withdrawal. The smallest shortfall is served first. */
     void need(final NetworkAsset asset, final BigInteger units) {
         needs.merge(
                 asset.asset(),
@@ -75,12 +75,12 @@ final class SweepQueue {
                 (old, next) -> old.units().compareTo(units) < 0 ? old : next);
     }
 
-    /** Forgets a need after a sweep has arrived. A withdrawal that still lacks funds repeats it. */
+    /** Clears the shortfall after a sweep is mined. A withdrawal that still lacks funds records it again. */
     void onSwept(final NetworkAsset asset) {
         needs.remove(asset.asset());
     }
 
-    /** Continues after the last page, so that an address that is frozen holds up no other. */
+    /** Continues after the previous page, so that a frozen address does not block the others. */
     List<Unswept> nextPage() throws SQLException {
         if (!isUnderWay()) {
             round++;

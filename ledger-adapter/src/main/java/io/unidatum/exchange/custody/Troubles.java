@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * What an operator should know of a network, by what it is about. Whoever finds a trouble again and again says so each
- * time; one that nobody repeats is over. Thread safe.
+ * A network's active alerts, keyed by subject. An alert expires unless it is raised again, so callers raise it each
+ * time they detect the problem. Thread safe.
  */
 final class Troubles {
     private static final Logger LOGGER = LoggerFactory.getLogger(Troubles.class);
@@ -24,12 +24,12 @@ final class Troubles {
         this.network = network;
     }
 
-    /** Tells that something waits, for a time. */
+    /** Raises a warning that work is delayed. It expires after {@code forMs}. */
     void waits(final String about, final String message, final long forMs) {
         tell(about, new Trouble(message, false, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(forMs)));
     }
 
-    /** Tells that money is in danger, for a time. */
+    /** Raises an alarm that funds are at risk. It expires after {@code forMs}. */
     void alarm(final String about, final String message, final long forMs) {
         tell(about, new Trouble(message, true, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(forMs)));
     }
@@ -38,7 +38,7 @@ final class Troubles {
         all.remove(about);
     }
 
-    /** Alarms first, then the other troubles, each from the oldest on. */
+    /** Returns the active alerts: alarms before warnings, and otherwise oldest first. */
     synchronized List<Trouble> all() {
         all.values().removeIf(trouble -> System.nanoTime() - trouble.untilNs() > 0);
         return all.values().stream()

@@ -11,7 +11,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 
-/** Asks the vault. Blocks for a bounded time; thread safe. */
+/** The HTTP client for the vault. Calls block for a bounded time. Thread safe. */
 public final class VaultClient {
     private static final ObjectMapper MAPPER =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -35,9 +35,9 @@ public final class VaultClient {
     }
 
     /**
-     * Has an action carried out.
+     * Executes an action at the vault.
      *
-     * @throws NodeException if the vault does not answer, or refuses ({@link NodeException#isRefusal}).
+     * @throws NodeException if the vault does not respond, or refuses ({@link NodeException#isRefusal}).
      */
     public <T> List<T> ask(final String action, final Object request, final Class<T> type) throws NodeException {
         try {

@@ -4,7 +4,7 @@ import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.SQLException;
 
-/** Why an accepted withdrawal is not paid yet, for the customer. Operators' messages name nodes and balances. */
+/** The reason shown to a customer for a delayed withdrawal. Unlike operators' alerts, it names no nodes or balances. */
 public enum WaitReason {
     FUNDS("waiting for funds to reach the paying wallet"),
     FEES("waiting for the network's fees to fall"),
@@ -25,7 +25,7 @@ public enum WaitReason {
         return text;
     }
 
-    /** Shows it as a withdrawal's reason until that is signed or has ended. */
+    /** Stores this reason, which is shown until the withdrawal is signed or ends. */
     public void record(final Database database, final long withdrawal) throws SQLException {
         database.transact(connection -> Sql.change(connection, RECORD, text, withdrawal, text));
     }

@@ -18,11 +18,15 @@ import org.agrona.collections.LongHashSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Shows customers payments that are in no block yet, and takes them away when others replace them. Not thread safe. */
+/**
+ * Records mempool deposits for display to customers, and removes those that are dropped or replaced. Not thread safe.
+ */
 final class WaitingDeposits {
     private static final Logger LOGGER = LoggerFactory.getLogger(WaitingDeposits.class);
 
-    /** In one step. A node can have a hundred thousand, and blocks must not wait for them. */
+    /**
+     * The maximum number of transactions read per step. A mempool can hold 100,000, and must not delay block scanning.
+     */
     private static final int MAX_READ = 32;
 
     /** A deposit that falls outside these limits is shown once it is in a block. */
@@ -30,7 +34,7 @@ final class WaitingDeposits {
 
     private static final int MAX_KNOWN = 500_000;
 
-    /** Nodes only offer the whole list of ids, which takes megabytes. */
+    /** The rounds between mempool polls. Nodes return only the full list of ids, which can be megabytes long. */
     private static final int ROUNDS_PER_LOOK = 3;
 
     private static final String GONE = """
@@ -49,7 +53,7 @@ final class WaitingDeposits {
         this.session = session;
     }
 
-    /** One step, once the chain was read to its end. */
+    /** Runs one step. The scan must have reached the chain tip. */
     void doWork(final Head head, final long nowMs) throws SQLException {
         try {
             if (nowMs >= nextMs) {
@@ -93,7 +97,7 @@ final class WaitingDeposits {
         });
         unread.removeIf(id -> !now.contains(prefix(id)));
         known = now;
-        // They may be in a block that has just come.
+        // If the tip has moved, the missing transactions may just have been mined.
         if (!missing.isEmpty() && node.head().height() == head.height()) {
             for (final String id : missing) {
                 session.change(GONE, id);

@@ -8,51 +8,51 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
-/** How payments are made on one kind of network. Not thread safe. */
+/** Makes payments on one type of network. Not thread safe. */
 interface Wallets {
-    /** Why a payment that is in no block may need a new version. */
+    /** The reason why an unmined payment may need replacing. */
     enum Cause {
-        /** It pays a withdrawal that has ended otherwise. */
+        /** The payment includes a withdrawal that was ended by other means. */
         CANCELLED,
-        /** It has waited for {@code replace_after_s}. */
+        /** The payment is still unmined after {@code replace_after_s}. */
         OVERDUE,
-        /** No node takes it. */
+        /** No node accepts the payment. */
         REJECTED
     }
 
-    /** The wallets of the session's kind of network. */
+    /** Creates the implementation for the session's network type. */
     static Wallets of(final NetworkSession session, final OpenPayments payments, final DueWithdrawals due) {
         return session.settings().isBitcoin()
                 ? new CoinWallet(session, payments, due)
                 : new HotWallets(session, payments, due);
     }
 
-    /** The most withdrawals that {@link #pay} takes at once. */
+    /** The maximum number of withdrawals per call to {@link #pay}. */
     int maxWithdrawals();
 
     /** The maximum number of one account's payouts that may wait for a block. */
     int maxInFlight();
 
-    /** Whether the network would not pass on a payment of an amount, in units of 10<sup>-8</sup>. */
+    /** Whether an amount, in units of 10<sup>-8</sup>, is too small for the network to relay. */
     boolean isTooSmall(long amount);
 
     /**
-     * Has withdrawals signed; tells {@link DueWithdrawals} of those that have to wait, or can never be paid.
+     * Pays withdrawals, and reports delayed or unpayable ones to {@link DueWithdrawals}.
      *
      * @return the work done; 0 if the next step need not follow at once.
      */
     int pay(List<Due> withdrawals, Head head, long nowMs) throws SQLException, NodeException;
 
-    /** Whether a transaction that the vault does not know has taken the place of a payment that is in no block. */
+    /** Whether a transaction unknown to the vault has used the nonce or an input of an unmined payment. */
     boolean isOvertaken(Payment payment, Head head) throws SQLException, NodeException;
 
     /**
-     * Has a payment that is in no block signed for a higher price.
+     * Replaces an unmined payment with one that offers a higher fee.
      *
-     * @return why that is not possible; null if it was done, or is not needed.
+     * @return the reason for a failure; null if the payment was replaced or needs no replacement.
      */
     String raise(Payment payment, Cause cause, Head head) throws SQLException, NodeException;
 
-    /** Keeps the wallets able to pay and stores what is too much; returns what they can pay, by asset. */
+    /** Keeps the wallets able to pay and moves any excess to the cold address. Returns the free balances by asset. */
     Map<String, String> tend(Head head) throws SQLException, NodeException;
 }

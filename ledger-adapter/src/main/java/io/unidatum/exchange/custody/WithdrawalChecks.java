@@ -23,15 +23,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides of each withdrawal, before anything is paid, whether it may be: its owner's address book comes first, then
- * the operator's own program. What is refused is ended as failed. Not thread safe.
+ * Screens each withdrawal before it is paid: first against its owner's address book, then with the operator's program.
+ * Refused withdrawals are failed and refunded. Not thread safe.
  */
 public final class WithdrawalChecks {
     private static final Logger LOGGER = LoggerFactory.getLogger(WithdrawalChecks.class);
     private static final int PAGE = 64;
     private static final int MAX_ASKED = 16;
     private static final String RULE = "people.withdrawal_obstacle";
-    /** An exchange that serves no people has no address books. */
+    /** The address book function exists only if the accounts service is installed. */
     private static final String HAS_RULE =
             "SELECT to_regprocedure('" + RULE + "(bigint, text, text, timestamptz)') IS NOT NULL";
 
@@ -69,11 +69,11 @@ public final class WithdrawalChecks {
     }
 
     /**
-     * Constructs it.
+     * Creates the checks.
      *
-     * @param which withdrawals {@code w} of assets {@code a} are decided, as a condition in SQL.
-     * @param ended which of those that are refused are ended here.
-     * @param unpaid asked again and again before a withdrawal is ended.
+     * @param which an SQL condition on withdrawals {@code w} and assets {@code a} that selects those to screen.
+     * @param ended an SQL condition that selects the refused withdrawals that this instance refunds.
+     * @param unpaid polled until it confirms that a refund is safe.
      */
     public WithdrawalChecks(
             final OperatorChecks checks,
@@ -90,7 +90,7 @@ public final class WithdrawalChecks {
         this.pollMs = pollMs;
     }
 
-    /** One step; returns how much there was to do. */
+    /** Runs one step and returns the work count. */
     public int doWork(final Database database, final long nowMs) throws SQLException {
         final int outcomes = commands.collect(WithdrawalChecks::onOutcome);
         if (nowMs < nextMs) {
@@ -115,12 +115,12 @@ public final class WithdrawalChecks {
         if (!decisions.isEmpty()) {
             database.transact(connection -> write(connection, decisions));
         }
-        // More may be behind a full page.
+        // After a full page, poll again immediately.
         nextMs = undecided.size() == PAGE && !decisions.isEmpty() ? 0 : nextMs;
         return decisions.size();
     }
 
-    /** Asks the operator's program without waiting for it; returns null while there is no answer. */
+    /** Calls the operator's program asynchronously; returns null until it responds. */
     private Answer ask(final Withdrawal withdrawal) {
         if (!checks.isOn()) {
             return new Answer(Decision.ACCEPTED, "");
@@ -159,7 +159,7 @@ public final class WithdrawalChecks {
             commands.trouble(null);
         }
         for (final Refused withdrawal : refused) {
-            // Records from before a restore may not know that it has been paid.
+            // A restored database may lack the record of this withdrawal's payment.
             if (unpaid.isCertain(withdrawal.id(), withdrawal.address(), nowMs)) {
                 work += commands.send(
                         String.valueOf(withdrawal.id()),

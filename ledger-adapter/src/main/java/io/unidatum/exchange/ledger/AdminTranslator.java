@@ -19,10 +19,7 @@ import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
 import java.time.OffsetDateTime;
 import java.util.HexFormat;
 
-/**
- * Turns what is neither order nor trade into rows: reference data, balances without a trade, the audit. Not thread
- * safe.
- */
+/** Translates administrative events into reference data, balance changes and audit rows. Not thread safe. */
 final class AdminTranslator {
     private static final String ASSET = "INSERT INTO assets (asset_id, name, sequence, created_at) VALUES (?, ?, ?, ?)";
     private static final String INSTRUMENT = """
@@ -63,7 +60,7 @@ final class AdminTranslator {
 
     private final InstrumentAssets instruments;
 
-    /** Adds each instrument that is created to the given ones. */
+    /** Creates a translator that registers new instruments in {@code instruments}. */
     AdminTranslator(final InstrumentAssets instruments) {
         this.instruments = instruments;
     }

@@ -9,7 +9,7 @@ import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.util.List;
 
-/** The journal as the cluster members' archives have it. */
+/** Reads the journal from the cluster members' archives. */
 final class ArchiveSource implements JournalSource {
     /** Few enough that a batch does not grow far beyond its limit in one step: a frame can hold about 50 events. */
     private static final int FRAGMENT_LIMIT = 8;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * The fields of an administrative event as JSON. 64-bit numbers are strings, since readers may take numbers for
+ * The fields of an administrative event as JSON. 64-bit numbers are strings, since readers may parse numbers as
  * doubles.
  */
 final class AuditDetails {

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The balances that a batch changes, each once. Events say what a balance is afterwards; only fee income is an amount
- * to add. Not thread safe.
+ * The balances changed by a batch, with one row per balance. Events carry the resulting balance, except for fee income,
+ * which is a delta. Not thread safe.
  */
 final class BalanceRows {
     private static final String REPLACE = """
@@ -29,7 +29,7 @@ final class BalanceRows {
     private final ColumnArrays replaced = new ColumnArrays(5, REPLACE);
     private final ColumnArrays added = new ColumnArrays(4, ADD);
 
-    /** What the balance is after an event. */
+    /** Sets a balance to its value after an event. */
     void set(final long accountId, final int assetId, final long available, final long held, final long sequence) {
         final Row row = row(accountId, assetId);
         row.isKnown = true;
@@ -38,7 +38,7 @@ final class BalanceRows {
         row.sequence = sequence;
     }
 
-    /** Adds to what is available. */
+    /** Adds a delta to the available balance. */
     void add(final long accountId, final int assetId, final long amount, final long sequence) {
         final Row row = row(accountId, assetId);
         row.available = Math.addExact(row.available, amount);
@@ -55,7 +55,7 @@ final class BalanceRows {
         added.clear();
     }
 
-    /** Puts the rows into the form in which they are sent. Call once, when no more events come. */
+    /** Encodes the rows for sending. Call once, after the batch's last event. */
     void seal() {
         rowByKey.forEach((key, row) -> {
             if (row.isKnown) {
@@ -78,7 +78,7 @@ final class BalanceRows {
 
     private record Key(long accountId, int assetId) {}
 
-    /** While not known, {@code available} is what is to be added. */
+    /** Unless {@code isKnown} is set, {@code available} is a delta to the stored balance. */
     private static final class Row {
         private boolean isKnown;
         private long available;

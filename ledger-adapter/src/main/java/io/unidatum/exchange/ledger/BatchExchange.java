@@ -4,9 +4,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Passes batches from the follower to the writer, and the writer's start points back. Two batches go round: one is
- * being filled while the other is being written. So batches are small when there is little to do and grow while the
- * writer is busy, and a follower that finds no empty batch must wait.
+ * Passes batches from the follower to the writer, and start points back. It is a double buffer: one batch is filled
+ * while the other is written. Batches therefore stay small under light load and grow while the writer is busy, and a
+ * follower with a full batch must wait.
  */
 final class BatchExchange {
     private final AtomicReference<JournalBatch> full = new AtomicReference<>();
@@ -16,12 +16,14 @@ final class BatchExchange {
     private volatile Thread writer;
     private volatile Thread follower;
 
-    /** Whether the writer waits for a batch, so that {@link #handOver} may be called. For the follower's thread. */
+    /** Whether the writer is idle, so that {@link #handOver} may be called. Follower thread only. */
     boolean isWriterWaiting() {
         return empty.get() != null;
     }
 
-    /** Gives the writer a batch, and returns an empty one to fill. Follower's thread, only while the writer waits. */
+    /**
+     * Passes a batch to the writer, which must be idle, and returns the other batch for reuse. Follower thread only.
+     */
     JournalBatch handOver(final JournalBatch batch) {
         final JournalBatch other = empty.getAndSet(null);
         full.set(batch);
@@ -29,34 +31,34 @@ final class BatchExchange {
         return other;
     }
 
-    /** The batch to write, the same one until {@link #giveBack}; null if there is none. For the writer's thread. */
+    /** Returns the batch to write, or null. It stays the same until {@link #giveBack}. Writer thread only. */
     JournalBatch peek() {
         return full.get();
     }
 
-    /** The batch has been dealt with. Writer's thread. */
+    /** Returns the current batch to the follower for reuse. Writer thread only. */
     void giveBack() {
         final JournalBatch done = full.getAndSet(null);
         empty.set(done);
         LockSupport.unpark(follower);
     }
 
-    /** Tells how long PostgreSQL took for a batch, before it is given back. Writer's thread. */
+    /** Records the batch's write time; call before {@link #giveBack}. Writer thread only. */
     void wrote(final long durationNs) {
         writeNs = durationNs;
     }
 
-    /** How long PostgreSQL took for the last batch; 0 before the first. */
+    /** Returns the last batch's write time; 0 before the first. */
     long writeNs() {
         return writeNs;
     }
 
-    /** The point to read from; null until PostgreSQL has told it. */
+    /** Returns the point to read from; null until it has been loaded from PostgreSQL. */
     StartPoint startPoint() {
         return startPoint;
     }
 
-    /** Has the follower begin anew. Writer's thread. */
+    /** Restarts the follower from a new point. Writer thread only. */
     void startFrom(final StartPoint newStart) {
         startPoint = newStart;
         LockSupport.unpark(follower);

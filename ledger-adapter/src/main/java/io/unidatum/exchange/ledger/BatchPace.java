@@ -3,17 +3,17 @@ package io.unidatum.exchange.ledger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides when a batch that is not full is due. A transaction costs PostgreSQL as much as a hundred rows, and a balance
- * that changes again and again is written once per batch. So under load, rows that nobody waits for are held back. For
- * the follower's thread, except {@link #hurry}.
+ * Decides when to write a batch that is not full. A transaction costs PostgreSQL as much as a hundred rows, and a
+ * balance is written once per batch however often it changes. Under load, batches are therefore delayed unless they are
+ * urgent. Follower thread only, except for {@link #hurry}.
  */
 final class BatchPace {
-    /** So many rows so soon come faster than settlement takes them. */
+    /** A batch this large means that rows arrive faster than settlement consumes them, so a longer interval applies. */
     private static final int BUSY_ROWS = 500;
 
     private static final int BUSY_INTERVALS = 5;
 
-    /** A PostgreSQL that is slow for want of processors is left alone for longer: trading needs them first. */
+    /** The delay as a multiple of the last write time. When CPU is scarce, this leaves more of it for trading. */
     private static final int REST_FACTOR = 3;
 
     /** A batch is held only while events come at least this fast, so nothing waits on a quiet exchange. */
@@ -21,20 +21,20 @@ final class BatchPace {
 
     private static final int HELD_INTERVALS = 80;
 
-    /** The next trade of DEC is settled only after the rows before it are written. */
+    /** Limits the rows held back while settlement is on, since the next DEC trade must wait for them to be written. */
     private static final int ROWS_BEFORE_SETTLEMENT = 4_000;
 
     private final long intervalNs;
     private final BooleanSupplier settlesDec;
     private volatile boolean isWanted;
 
-    /** Batches are at least the interval apart; 0 lets each go at once. */
+    /** Keeps batches at least {@code intervalNs} apart; 0 disables the delay. */
     BatchPace(final long intervalNs, final BooleanSupplier settlesDec) {
         this.intervalNs = intervalNs;
         this.settlesDec = settlesDec;
     }
 
-    /** A reader waits for the tables. Any thread may call this. */
+    /** Signals that a reader is waiting for the current batch. Thread safe. */
     void hurry() {
         isWanted = true;
     }
@@ -43,7 +43,7 @@ final class BatchPace {
         isWanted = false;
     }
 
-    /** How long after the previous batch this one is due, given how long the previous one took to write. */
+    /** Returns the delay between the previous batch and this one, given the previous batch's write time. */
     long delayNs(final JournalBatch batch, final long writeNs) {
         final int rows = batch.rows();
         final long busyNs = BUSY_INTERVALS * intervalNs;

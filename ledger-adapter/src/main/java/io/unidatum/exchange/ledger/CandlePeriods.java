@@ -5,14 +5,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 
-/** Has candles summed up to longer ones when a period is over. Not thread safe. */
+/** Aggregates candles into longer periods as those periods end. Not thread safe. */
 final class CandlePeriods {
     private static final String SUM_UP = "SELECT sum_up_candles(time_of_micros(?))";
     private static final long SHORTEST_NS = TimeUnit.MINUTES.toNanos(5);
 
     private long summedUntil = Long.MIN_VALUE;
 
-    /** Sums up what is over, in the connection's transaction, which has written all trades up to the time. */
+    /** Aggregates completed periods. The connection's transaction must have written all trades up to {@code timeNs}. */
     void sumUp(final Connection connection, final long timeNs) throws SQLException {
         final long period = Math.floorDiv(timeNs, SHORTEST_NS);
         if (period > summedUntil) {
@@ -21,7 +21,7 @@ final class CandlePeriods {
         }
     }
 
-    /** Forgets everything: the connection is gone, and with it what it had not committed. */
+    /** Resets the progress after a lost connection, whose uncommitted work was rolled back. */
     void clear() {
         summedUntil = Long.MIN_VALUE;
     }

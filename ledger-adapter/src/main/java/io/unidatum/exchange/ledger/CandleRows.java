@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The trades of a batch by instrument and minute, to be added to the candles that are there. Not thread safe. */
+/** Aggregates a batch's trades by instrument and minute, for merging into the stored candles. Not thread safe. */
 final class CandleRows {
     private static final String ADD = """
             INSERT INTO candles (instrument_id, minute, open, high, low, close, volume, notional, trades, last_trade_id,
@@ -67,7 +67,7 @@ final class CandleRows {
         last = null;
     }
 
-    /** Puts the rows into the form in which they are sent. Call once, when no more events come. */
+    /** Encodes the rows for sending. Call once, after the batch's last event. */
     void seal() {
         candles.forEach((key, candle) -> added.add(
                 key.instrumentId,
@@ -95,7 +95,7 @@ final class CandleRows {
 
     private record Key(long instrumentId, long minute) {}
 
-    /** In two halves, since it may exceed what one number holds. */
+    /** Sums the high and low 32 bits separately, since the total may overflow a long. */
     private static final class Sum {
         private long high;
         private long low;

@@ -7,15 +7,15 @@ import org.agrona.collections.LongArrayList;
 import org.postgresql.PGConnection;
 
 /**
- * Many rows of bigint columns as the parameters of one statement that unnests them: one round trip, one plan. Not
- * thread safe.
+ * Sends rows as one bigint array per column to a statement that unnests them, which takes a single round trip and a
+ * single plan. Not thread safe.
  */
 final class ColumnArrays {
     private final String sql;
     private final LongArrayList[] columns;
     private int rows;
 
-    /** Empty arrays for a statement that has a parameter for each. */
+    /** Creates empty arrays for a statement that has one parameter per column. */
     ColumnArrays(final int columns, final String sql) {
         this.sql = sql;
         this.columns = new LongArrayList[columns];
@@ -45,7 +45,7 @@ final class ColumnArrays {
      * Runs the statement over all rows, if there are any.
      *
      * @throws SQLException if PostgreSQL refuses it or cannot be reached.
-     * @throws LedgerFault if not every row found its place.
+     * @throws LedgerFault if the update count differs from the number of rows.
      */
     void execute(final Connection connection, final long... more) throws SQLException {
         if (rows == 0) {

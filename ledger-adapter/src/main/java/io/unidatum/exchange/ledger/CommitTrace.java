@@ -4,7 +4,7 @@ import io.opentelemetry.api.common.Attributes;
 import io.unidatum.exchange.runtime.trace.Step;
 import io.unidatum.exchange.runtime.trace.Tracing;
 
-/** Tells of traced orders whose rows PostgreSQL has committed. Thread safe. */
+/** Reports a span for each traced order that PostgreSQL has committed. Thread safe. */
 final class CommitTrace {
     private final Tracing tracing;
 
@@ -12,7 +12,7 @@ final class CommitTrace {
         this.tracing = tracing;
     }
 
-    /** A batch is committed whose transaction began at a time of the monotonic clock. */
+    /** Called after a batch commits. {@code beganNs} is the transaction's start on the monotonic clock. */
     void onCommitted(final OrderRows orders, final long beganNs) {
         if (!tracing.isOn()) {
             return;

@@ -9,8 +9,8 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 
 /**
- * New rows of one table in PostgreSQL's binary COPY format, ready to be sent as often as it takes. Fields are put in
- * the order of the columns given. Not thread safe.
+ * Buffers new rows of one table in PostgreSQL's binary COPY format. The buffer can be sent again on a retry. Fields
+ * must be written in column order. Not thread safe.
  */
 final class CopyRows {
     private static final byte[] HEADER = {
@@ -62,12 +62,12 @@ final class CopyRows {
         return putRawByte((byte) (value ? 1 : 0));
     }
 
-    /** A timestamptz, cut to the microsecond. */
+    /** Writes a timestamptz, truncated to microseconds. */
     CopyRows putTime(final long epochNs) {
         return putLong(TimeUnit.NANOSECONDS.toMicros(epochNs) - POSTGRES_EPOCH_MICROS);
     }
 
-    /** A timestamptz, cut to the microsecond; null for 0. */
+    /** Writes a timestamptz, truncated to microseconds, or NULL for 0. */
     CopyRows putTimeOrNull(final long epochNs) {
         return epochNs == 0 ? putNull() : putTime(epochNs);
     }
@@ -94,7 +94,7 @@ final class CopyRows {
         return putRawBytes(text);
     }
 
-    /** A bigint, null for a given value. */
+    /** Writes a bigint, or NULL if it equals {@code nullValue}. */
     CopyRows putLongOrNull(final long value, final long nullValue) {
         return value == nullValue ? putNull() : putLong(value);
     }

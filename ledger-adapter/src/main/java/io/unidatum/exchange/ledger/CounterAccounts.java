@@ -1,17 +1,15 @@
 package io.unidatum.exchange.ledger;
 
 /**
- * The world outside, in the ledger's entries only: the other side of what brings money in or takes it out. Negative, so
- * that no account of the exchange can be one.
+ * The contra accounts for funds that enter or leave the exchange. They exist only in ledger entries, and their ids are
+ * negative so that they cannot collide with real accounts.
  */
 public final class CounterAccounts {
-    /** Other side of deposits. */
     public static final long DEPOSITS = -1;
 
-    /** Other side of operators' adjustments. */
+    /** The contra account for operators' adjustments. */
     public static final long ADJUSTMENTS = -2;
 
-    /** Other side of withdrawals. */
     public static final long WITHDRAWALS = -3;
 
     private CounterAccounts() {}

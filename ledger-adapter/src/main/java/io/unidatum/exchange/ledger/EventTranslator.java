@@ -44,8 +44,8 @@ import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Turns events into rows, each kind in the translator of its subject. A function of the events and of what is known
- * before them; not thread safe.
+ * Translates events into rows by dispatching to the translator for each subject. The output depends only on the events
+ * and the initial state. Not thread safe.
  */
 final class EventTranslator implements EventListener {
     private final EventReader reader = new EventReader();
@@ -58,7 +58,7 @@ final class EventTranslator implements EventListener {
     private long sequence;
     private long time;
 
-    /** Begins with what is known before the first event. */
+    /** Creates a translator from the state before the first event. */
     EventTranslator(final StartPoint.Known known) {
         final InstrumentAssets instruments = new InstrumentAssets(known.assetsByInstrument());
         orders = new OrderTranslator(instruments);
@@ -71,7 +71,7 @@ final class EventTranslator implements EventListener {
      * Adds an event's rows to a batch.
      *
      * @param time of the event, ns.
-     * @throws LedgerFault if the event is unknown: to pass over it could be to pass over money.
+     * @throws LedgerFault if the event is unknown, since skipping it could lose a balance change.
      */
     void onEvent(
             final JournalBatch batch,
@@ -93,7 +93,7 @@ final class EventTranslator implements EventListener {
         batch.isUrgent |= !isTrading(templateId);
     }
 
-    /** What traders cause all day. Deposits, withdrawals, transfers and operators' changes are not among them. */
+    /** Whether an event is routine trading, as opposed to a deposit, withdrawal, transfer or administrative change. */
     private static boolean isTrading(final int templateId) {
         return switch (templateId) {
             case TradeDecoder.TEMPLATE_ID,

@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the first fault, by which all of the adapter stops, and passes it on once. Thread safe. */
+/** Records the first fault, which stops the whole adapter, and notifies the handler once. Thread safe. */
 final class FaultListener {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerAdapter.class);
 

@@ -88,7 +88,7 @@ final class FundsTranslator {
             final LedgerRows ledger = batch.ledger;
             ledger.move(
                     sequence, time, LedgerKind.WITHDRAWAL, asset, account, CounterAccounts.WITHDRAWALS, event.amount());
-            // The customer pays one fee, as asked for; of this the house pays the network's.
+            // The customer pays the quoted fee to the house, which pays the network fee out of it.
             ledger.move(sequence, time, LedgerKind.FEE, asset, account, ReservedAccounts.HOUSE, event.fee());
             ledger.move(
                     sequence,

@@ -2,16 +2,16 @@ package io.unidatum.exchange.ledger;
 
 import java.util.Map;
 
-/** A part of the process that has something to say in {@code /health}. */
+/** A component that contributes a section to {@code /health}. */
 public interface HealthSection {
-    /** The name of the section in the answer, such as {@code decoin}. */
+    /** The name of the section in the response, such as {@code decoin}. */
     String name();
 
     /**
-     * The section's facts, JSON-ready; {@code status} is one of {@code UP}, {@code DEGRADED}, {@code DOWN}. Called from
-     * the status server's thread: thread safe, quick, never blocks.
+     * Returns the section's fields for JSON output; {@code status} is {@code UP}, {@code DEGRADED} or {@code DOWN}.
+     * Called on the status server's thread, so it must be thread safe and must not block.
      *
-     * @return facts in the order to show them.
+     * @return the fields in display order.
      */
     Map<String, Object> health();
 }

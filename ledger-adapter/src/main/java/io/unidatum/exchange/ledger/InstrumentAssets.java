@@ -3,7 +3,7 @@ package io.unidatum.exchange.ledger;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Which assets each instrument exchanges. Not thread safe. */
+/** Maps instruments to their base and quote assets. Not thread safe. */
 final class InstrumentAssets {
     private final Map<Long, StartPoint.Assets> byInstrument;
 

@@ -18,10 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the cluster how far the ledger's rows reach, so that the journal below can be dropped once nobody needs it:
- * what is committed only, which a synchronous standby, where there is one, has flushed. It speaks when much has been
- * written since, or after a while if anything but its own word has happened, and at once when the database went back to
- * an older state. Blocks in its calls, so it has a thread of its own; {@link #facts()} may be asked from any.
+ * Acknowledges the ledger's position to the cluster, so that the journal can be trimmed once no consumer needs it. Only
+ * committed positions are acknowledged, which any synchronous standby has also flushed.
+ *
+ * <p>An acknowledgement is sent after enough bytes, after an interval with events other than its own, and immediately
+ * if the database reverts to an older state. Calls block, so the agent has its own thread. {@link #facts()} is thread
+ * safe.
  */
 final class JournalAcknowledger implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(JournalAcknowledger.class);
@@ -35,7 +37,7 @@ final class JournalAcknowledger implements Agent {
     private final BooleanSupplier isVerified;
     private final NanoClock clock;
     private JournalPoint acknowledged;
-    /** Of the acknowledgement's own event, 0 if it made none. */
+    /** The sequence of the event that the last acknowledgement produced; 0 if it produced none. */
     private long ownSequence;
 
     private long lastNs;
@@ -44,10 +46,10 @@ final class JournalAcknowledger implements Agent {
     private volatile String problem = "";
 
     /**
-     * Makes an acknowledger.
+     * Creates an acknowledger.
      *
-     * @param isVerified whether the cluster's journal is the one that the rows come from: of another one, such as that
-     *     of a cluster restored from a backup, nothing is acknowledged.
+     * @param isVerified whether the rows came from the cluster's current journal. Nothing is acknowledged otherwise,
+     *     for example after the cluster was restored from a backup.
      */
     JournalAcknowledger(
             final CommandGateway cluster,
@@ -74,7 +76,7 @@ final class JournalAcknowledger implements Agent {
             return 0;
         }
         acknowledge(state.committed());
-        // So that the thread rests: each costs the state machine the check of a signature, some 0.6 ms.
+        // Report no work so that the thread idles: each acknowledgement costs the cluster a 0.6 ms signature check.
         return 0;
     }
 
@@ -83,7 +85,7 @@ final class JournalAcknowledger implements Agent {
         return "journal-acknowledger";
     }
 
-    /** What {@code /health} says. Any thread may call this. */
+    /** Returns this agent's fields for {@code /health}. Thread safe. */
     Map<String, Object> facts() {
         final Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("acknowledgedSequence", acknowledgedSequence);

@@ -9,8 +9,8 @@ import org.agrona.collections.LongHashSet;
 import org.postgresql.PGConnection;
 
 /**
- * The rows of some whole commands, and the journal points before and behind them. Filled by the follower, then sealed
- * and handed over to the writer; belongs to one thread at a time.
+ * The rows of a run of complete commands, and the journal points before and after them. Filled by the follower, then
+ * sealed and handed over to the writer; belongs to one thread at a time.
  */
 final class JournalBatch {
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
@@ -82,7 +82,7 @@ final class JournalBatch {
             "admin_audit", "sequence", "occurred_at", "event", "account_id", "actor", "request_id", "details");
     final CopyRows stateHashes = new CopyRows("state_hashes", "sequence", "state_hash", "algorithm", "recorded_at");
 
-    /** It has an event other than plain trading: another process may be about to act on it. */
+    /** Set if the batch has an event other than routine trading, which another process may be waiting for. */
     boolean isUrgent;
 
     boolean tradesDec;
@@ -96,7 +96,7 @@ final class JournalBatch {
     private final LongHashSet days = new LongHashSet();
     private long lastDay = Long.MIN_VALUE;
 
-    /** Empties the batch for what comes behind a point. */
+    /** Clears the batch for the events after {@code newStart}. */
     void begin(final StartPoint newOrigin, final JournalPoint newStart) {
         orders.clear();
         balances.clear();
@@ -124,7 +124,7 @@ final class JournalBatch {
         tradesDec = false;
     }
 
-    /** Notes that a frame's events are all in. */
+    /** Records the end of a frame. */
     void frameEnd(final JournalPoint behindFrame, final long timeNs) {
         lastFrame = end;
         end = behindFrame;
@@ -137,10 +137,10 @@ final class JournalBatch {
     }
 
     /**
-     * Adds a row to the audit.
+     * Adds an audit row.
      *
-     * @param accountId that it concerns; null if none.
-     * @param origin who did it; null or zeros if the exchange itself did.
+     * @param accountId the affected account; null if there is none.
+     * @param origin the actor and request; null or zeros if the exchange itself made the change.
      */
     void audit(
             final long sequence,
@@ -162,7 +162,7 @@ final class JournalBatch {
         audit.putJson(details.json());
     }
 
-    /** Puts the rows into the form in which they are sent, when no more events come. Further calls change nothing. */
+    /** Encodes the rows for sending, after the last event. Idempotent. */
     void seal() {
         if (isSealed) {
             return;
@@ -196,7 +196,7 @@ final class JournalBatch {
         return end.equals(start);
     }
 
-    /** Where reading began: the point given to {@link #begin}. */
+    /** Returns the point at which reading started, as passed to {@link #begin}. */
     StartPoint origin() {
         return origin;
     }
@@ -226,12 +226,14 @@ final class JournalBatch {
         return days;
     }
 
-    /** Sends new trades and their entries. */
+    /** Writes the new trades. */
     void writeTrades(final Connection connection) throws SQLException {
         trades.copyTo(connection.unwrap(PGConnection.class));
     }
 
-    /** Sends what is only ever added: amendments, reductions, cancels, auctions, deposits, audit. */
+    /**
+     * Writes the append-only rows: amendments, reductions, status changes, auctions, deposits, audit and state hashes.
+     */
     void writeRecords(final Connection connection) throws SQLException {
         final PGConnection postgres = connection.unwrap(PGConnection.class);
         amendments.copyTo(postgres);

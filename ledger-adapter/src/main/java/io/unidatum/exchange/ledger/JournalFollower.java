@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the journal from where PostgreSQL stands and fills batches of whole commands. Reading begins one frame earlier
- * than needed: that frame shows at once whether this is the journal that the database's rows came from.
+ * Reads the journal from the position stored in PostgreSQL, and fills batches with complete commands. Reading starts
+ * one frame early: that frame's hash and position prove that the database's rows came from this journal.
  *
- * <p>Steps on one thread; {@link #received()} and {@link #readerStatus()} may be asked from any.
+ * <p>Runs on one thread; {@link #received()} and {@link #readerStatus()} are thread safe.
  */
 final class JournalFollower implements Agent, JournalHandler {
     private static final Logger LOGGER = LoggerFactory.getLogger(JournalFollower.class);
 
-    /** A feed that is not polled for long would be taken for dead: it is closed first, and opened again later. */
+    /** A feed that is not polled would time out, so it is closed after this much back pressure and reopened later. */
     private static final long PAUSE_AFTER_NS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long REPORT_WAIT_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
@@ -157,7 +157,7 @@ final class JournalFollower implements Agent, JournalHandler {
         return origin.stored();
     }
 
-    /** Whether the database has been found, since the start, to hold the leader's history. Any thread may call this. */
+    /** Whether the database has been confirmed to match the leader's history since start-up. Thread safe. */
     boolean isConfirmed() {
         return confirmed;
     }
@@ -167,20 +167,18 @@ final class JournalFollower implements Agent, JournalHandler {
         return historyLost;
     }
 
-    /** How far the journal has been read: the end of the last frame. Any thread may call this. */
+    /** Returns the end of the last frame read. Thread safe. */
     JournalPoint received() {
         return received;
     }
 
-    /** How the reader stands; null while there is none. Any thread may call this. */
+    /** Returns the reader's status; null while no reader is open. Thread safe. */
     JournalReaderStatus readerStatus() {
         final JournalSource.Feed current = feed;
         return current == null ? null : current.status();
     }
 
-    /**
-     * Whether the journal has been found to be the one that the database's rows came from. Any thread may call this.
-     */
+    /** Whether the database's rows have been verified to come from this journal. Thread safe. */
     boolean isVerified() {
         return verified;
     }
@@ -200,7 +198,7 @@ final class JournalFollower implements Agent, JournalHandler {
         }
         int work = tryHandOver() ? 1 : 0;
         if (betweenCommands && batch.rows() >= maxBatchRows) {
-            // Now, so that the writer has not to wait for it later.
+            // Seal while waiting, so that the writer is not delayed by it later.
             batch.seal();
             waitForWriter();
             return work;

@@ -4,17 +4,17 @@ import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 
-/** Where the journal comes from: the cluster's archives, or a test's own frames. */
+/** A source of journal frames: the cluster's archives, or a stub in tests. */
 interface JournalSource {
-    /** Begins to read behind a point. One thread polls and closes the feed; the handler is called from its polls. */
+    /** Starts reading after a point. One thread polls and closes the feed; the handler is called from its polls. */
     Feed open(JournalPoint startAfter, JournalHandler handler);
 
-    /** A journal that is being read. */
+    /** An open journal reader. */
     interface Feed extends AutoCloseable {
-        /** Passes on a bounded amount of what is there; returns 0 if there was nothing to do. */
+        /** Delivers a bounded number of frames to the handler, and returns the work count. */
         int poll();
 
-        /** A snapshot of how the reader stands. Any thread may call this. */
+        /** Returns a snapshot of the reader's status. Thread safe. */
         JournalReaderStatus status();
 
         @Override

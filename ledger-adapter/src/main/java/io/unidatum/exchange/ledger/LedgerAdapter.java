@@ -26,30 +26,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the journal and writes it into PostgreSQL, each event exactly once. Launching returns at once, also when
- * PostgreSQL or the cluster is not there yet: the adapter waits for them and says so in {@code /health}. What would
- * make the books wrong stops it for good, see {@link LedgerContext#faultHandler}.
+ * Follows the journal and writes each event to PostgreSQL exactly once. Launching does not wait for PostgreSQL or the
+ * cluster: the adapter connects in the background and reports its state in {@code /health}. A fault that would corrupt
+ * the ledger stops it permanently; see {@link LedgerContext#faultHandler}.
  */
 public final class LedgerAdapter implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerAdapter.class);
 
     private static final String COMPONENT = "ledger-adapter";
 
-    /** How long reading pauses after each step: rows are cheaper by the thousand, and trading comes first. */
+    /** The pause after each read step. Larger batches cost less per row, which leaves more CPU for trading. */
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private static final long HAND_OVER_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** The follower wakes the writer when there is a batch; this is for its pauses and pings. */
+    /** The follower unparks the writer for each batch, so this only affects the timing of retries and pings. */
     private static final long WRITER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** How often it is looked whether there is something to acknowledge. */
+    /** How often to check whether an acknowledgement is due. */
     private static final long ACKNOWLEDGER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** How long the lease's thread sleeps while it has no connection to listen on. */
     private static final long LEASE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** A call to a PostgreSQL that hangs is cut off when closing takes longer. */
+    /** If closing the writer takes longer than this, its PostgreSQL connection is aborted. */
     private static final int CLOSE_TIMEOUT_MS = 3_000;
 
     private final FaultListener faults;
@@ -172,12 +172,12 @@ public final class LedgerAdapter implements AutoCloseable {
         return writer.state().committed().sequence();
     }
 
-    /** What stopped the adapter; null if nothing did. Any thread may call this. */
+    /** Returns the fault that stopped the adapter, or null. Thread safe. */
     public LedgerFault fault() {
         return faults.fault();
     }
 
-    /** What {@code /health} says. Any thread may call this. */
+    /** Returns the body of {@code /health}. Thread safe. */
     public Map<String, Object> health() {
         return health.facts();
     }
@@ -191,7 +191,7 @@ public final class LedgerAdapter implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(statusServer);
-        // First, so that no call to the cluster goes on waiting.
+        // Close the client early, to unblock threads that are waiting for the cluster.
         CloseHelper.quietCloseAll(client);
         CloseHelper.quietCloseAll(acknowledgerRunner, leaseRunner);
         CloseHelper.quietCloseAll(companions);
@@ -200,7 +200,7 @@ public final class LedgerAdapter implements AutoCloseable {
         CloseHelper.quietCloseAll(pool, driver, metrics, tracing);
     }
 
-    /** Asked on the follower's path, hence no stream. */
+    /** Avoids streams because it runs on the follower's hot path. */
     private boolean settlesDec() {
         for (int i = 0; i < companions.size(); i++) {
             if (companions.get(i).settlesDec()) {
@@ -245,7 +245,7 @@ public final class LedgerAdapter implements AutoCloseable {
         }
     }
 
-    /** What a companion suffers from is its own affair: the books go on. */
+    /** Logs a companion's failure to start, which must not stop the ledger. */
     private void startCompanion(final LedgerCompanion companion) {
         try {
             if (cluster != null) {

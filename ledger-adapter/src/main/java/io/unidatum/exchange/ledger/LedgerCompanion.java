@@ -7,42 +7,38 @@ import io.unidatum.exchange.runtime.StatusServer;
 import javax.sql.DataSource;
 
 /**
- * Something that works on the ledger's tables in the same process, as settlement does. Its section is part of
- * {@code /health} from the beginning; it is started when PostgreSQL is migrated and known to hold the leader's history,
- * and closed before the ledger is.
+ * A component, such as settlement, that runs in the ledger adapter's process and uses its tables. Its section is part
+ * of {@code /health} from the beginning; it is started when PostgreSQL is migrated and known to hold the leader's
+ * history, and closed before the ledger is.
  */
 public interface LedgerCompanion extends HealthSection, AutoCloseable {
     /**
-     * Gives the companion the adapter's session with the cluster, once, before it is started. Not called when the
-     * adapter has no key: then nothing can be commanded.
+     * Supplies the adapter's cluster session, once, before {@link #start}. Not called if the adapter has no key, in
+     * which case no commands can be sent.
      */
     default void cluster(final CommandGateway cluster) {}
 
     /**
-     * Tells the companion by which terms this adapter is the active one, once, before it is started.
+     * Supplies the terms in which this adapter is active, once, before {@link #start}.
      *
-     * @param terms to work by: each transaction that writes holds the term that it belongs to.
+     * @param terms the source of the current term, which must fence every write transaction.
      */
     default void terms(final Terms terms) {}
 
     /**
-     * Starts the companion's own threads. Called once, from the ledger's writer thread, when this adapter has become
-     * the one that writes for the first time: must not block for long. Another adapter can take over later, and this
-     * one again: the terms say so.
+     * Starts the companion's threads. Called once, on the writer thread, when this adapter first becomes active, so it
+     * must not block for long. Later changes of the active adapter are visible through the terms.
      *
      * @param dataSource pooled connections to the migrated database; a connection is borrowed for one transaction.
      */
     void start(DataSource dataSource);
 
-    /**
-     * The ledger's tables reach further. Called from the writer's thread after each commit, also before the companion
-     * is started: must return at once.
-     */
+    /** Called on the writer thread after each commit, possibly before {@link #start}. Must not block. */
     default void onCommitted(final long sequence) {}
 
     /**
-     * Whether it would settle trades of DEC now or in a moment: the ledger then does not hold them back. Called from
-     * the follower's thread: must return at once.
+     * Whether the companion is ready, or nearly ready, to settle DEC trades, in which case the ledger does not delay
+     * them. Called on the follower thread; must not block.
      */
     default boolean settlesDec() {
         return false;
@@ -52,12 +48,12 @@ public interface LedgerCompanion extends HealthSection, AutoCloseable {
     default void measure(final Metrics metrics) {}
 
     /**
-     * Adds what the companion answers to the exchange's other processes. Called once, before it is started: until then
-     * it answers that it is not there yet.
+     * Registers the companion's internal endpoints. Called once, before {@link #start}; until then the endpoints must
+     * report that they are unavailable.
      */
     default void serve(final StatusServer server) {}
 
-    /** Stops the companion's threads and waits for their end. Also called when it was never started. */
+    /** Stops and joins the companion's threads. Called even if it was never started. */
     @Override
     void close();
 }

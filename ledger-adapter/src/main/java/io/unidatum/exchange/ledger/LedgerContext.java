@@ -12,19 +12,19 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
-/** What a {@link LedgerAdapter} needs to know. Not thread safe; not to be changed after the launch. */
+/** The configuration of a {@link LedgerAdapter}. Not thread safe; it must not be modified after launch. */
 public final class LedgerContext extends ComponentContext {
     private static final int MIN_POOL_SIZE = 2;
 
-    /** For tests 0, for any free port. */
+    /** Tests use 0 to bind any free port. */
     @Setting(name = "LEDGER_STATUS_PORT", text = "Port on which the ledger adapter serves /health and /metrics")
     public int statusPort = 9_061;
 
-    /** Where {@link #adapterKey} is kept; read by whoever sets it. */
+    /** The file from which the caller loads {@link #adapterKey}. */
     @Setting(name = "ADAPTER_KEY_FILE", text = "Ed25519 key with which the ledger adapter authenticates to the cluster")
     public Path adapterKeyFile = Path.of("DATA_DIR/secrets/adapter.key");
 
-    /** By the database's clock; longer than a process is ever held up here. */
+    /** Measured by the database's clock. It should exceed the longest expected process pause. */
     @Setting(
             name = "LEDGER_TAKEOVER_MS",
             min = 200,
@@ -34,35 +34,35 @@ public final class LedgerContext extends ComponentContext {
     public int takeOverMs = 3_000;
 
     /**
-     * The key by which the cluster knows the adapter; its role is adapter. Without it the adapter sends no commands:
-     * the journal is not acknowledged, deposits are not credited, withdrawals do not end.
+     * The key, with the adapter role, that authenticates this process to the cluster. Without it the adapter sends no
+     * commands: the journal is not acknowledged, deposits are not credited, withdrawals do not end.
      */
     public Ed25519Key adapterKey;
 
-    /** A database that exists, and a user who may create tables in it. Of several hosts the primary is written to. */
+    /** The database must exist and the user must be able to create tables. With several hosts, the primary is used. */
     public PostgresOptions postgres = new PostgresOptions();
 
     public TraceSettings trace = TraceSettings.OFF;
 
-    /** The largest number of connections, companions' included. */
+    /** The maximum size of the connection pool that the companions share. */
     int poolSize = 4;
 
-    /** The rows at which a batch takes no further command. One command's rows always stay together. */
+    /** The row count at which a batch is full. A command's rows are never split across batches. */
     public int maxBatchRows = 20_000;
 
     /** How long a call to PostgreSQL may take; migrations may take longer. */
     int callTimeoutS = 60;
 
-    /** The name that all of this process's connections to PostgreSQL have, and no other process's. */
+    /** The application name of this process's PostgreSQL connections, unique to the process. */
     final String holder =
             "exchange-ledger " + Long.toHexString(ThreadLocalRandom.current().nextLong());
 
-    /** What works on the ledger's tables; not started yet. */
+    /** The companions to run. The adapter starts and closes them. */
     public final List<LedgerCompanion> companions = new ArrayList<>();
 
     /**
-     * Told once, from one of the adapter's threads, what has stopped it for good; it is in the log and in {@code
-     * /health} too. A process should end with an error then. Must not close the adapter itself.
+     * Called once, on one of the adapter's threads, with the fault that stopped it. The fault is also logged and shown
+     * in {@code /health}. The process should then exit with an error, but the handler must not close the adapter.
      */
     public Consumer<LedgerFault> faultHandler = fault -> {};
 

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.ledger;
 
-/** What stops the adapter for good: going on would make the books wrong. The message says what to do. */
+/** A fatal error: continuing would corrupt the ledger. The message explains how to recover. */
 public final class LedgerFault extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.EpochClock;
 
-/** What {@code /health} says of the adapter. Thread safe. */
+/** Builds the adapter's {@code /health} report. Thread safe. */
 final class LedgerHealth {
-    /** A call to PostgreSQL that takes longer counts as PostgreSQL being down. */
+    /** PostgreSQL is reported as down while a call has been running for longer than this. */
     private static final long SLOW_CALL_MS = 3_000;
 
     private static final String UP = "UP";
@@ -44,7 +44,7 @@ final class LedgerHealth {
         this.clock = clock;
     }
 
-    /** All facts, JSON-ready. */
+    /** Returns the full report, for JSON output. */
     Map<String, Object> facts() {
         final WriterState state = writer.state();
         final JournalReaderStatus reader = follower.readerStatus();
@@ -61,7 +61,7 @@ final class LedgerHealth {
         terms.current().ifPresent(term -> facts.put("token", term.token()));
         final long received =
                 Math.max(follower.received().sequence(), state.committed().sequence());
-        // One that stands by reads along and writes nothing: it is not behind.
+        // A standby reads the journal without writing, so it reports no lag.
         final boolean standsBy = state.role() == WriterState.Role.STANDBY;
         final long sequence = standsBy ? received : state.committed().sequence();
         facts.put("sequence", sequence);

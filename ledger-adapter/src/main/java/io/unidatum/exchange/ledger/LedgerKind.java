@@ -1,6 +1,6 @@
 package io.unidatum.exchange.ledger;
 
-/** Why a ledger entry was booked. The codes are stored: never change one. */
+/** The type of a ledger entry. The codes are stored, so they must never change. */
 enum LedgerKind {
     TRADE(1),
     FEE(2),

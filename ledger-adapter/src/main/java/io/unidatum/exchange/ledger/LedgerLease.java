@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows in the database, over a connection of its own, that the active adapter's process runs, also while its writer
- * waits for a slow commit. Between renewals it listens there for readers that wait. Blocks in its calls, so it
- * has a thread of its own.
+ * Renews the active adapter's lease in the database. It uses its own connection, so that a slow commit by the writer
+ * does not trigger a takeover. Between renewals it listens for notifications from readers that are waiting for the
+ * ledger. Calls block, so it has its own thread.
  */
 final class LedgerLease implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerLease.class);
@@ -88,7 +88,7 @@ final class LedgerLease implements Agent {
     private void renew(final Term term) throws SQLException {
         if (connection == null) {
             connection = dataSource.getConnection();
-            // What is lost of it in a crash of the server is the next one's affair.
+            // Renewals need not be durable: one lost in a server crash is replaced by the next.
             Sql.execute(connection, "SET synchronous_commit = off");
             Sql.execute(connection, "LISTEN " + LedgerProgress.CHANNEL);
         }

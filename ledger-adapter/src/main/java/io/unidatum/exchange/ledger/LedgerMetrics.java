@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.Metrics;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The metrics of the journal's way into PostgreSQL: the facts of {@code /health}. */
+/** Exposes the ledger's {@code /health} fields as metrics. */
 final class LedgerMetrics {
     private LedgerMetrics() {}
 

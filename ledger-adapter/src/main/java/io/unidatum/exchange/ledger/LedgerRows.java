@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import org.postgresql.PGConnection;
 
 /**
- * Double-entry bookings. One method books one movement of an amount between two accounts as two entries, so the entries
- * of an event cannot but sum to zero. Not thread safe.
+ * A batch's double-entry rows. Every movement is recorded as a debit and an equal credit, so an event's entries always
+ * sum to zero. Not thread safe.
  */
 final class LedgerRows {
     private final CopyRows entries = new CopyRows(
@@ -14,7 +14,7 @@ final class LedgerRows {
     private long sequence;
     private int entry;
 
-    /** Moves an amount; moving nothing books nothing. */
+    /** Records a movement between two accounts, unless the amount is zero. */
     void move(
             final long eventSequence,
             final long timeNs,

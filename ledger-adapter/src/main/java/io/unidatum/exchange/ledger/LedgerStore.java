@@ -16,13 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The writer's side of the database: one connection, kept while it works. A batch's rows and the journal position
- * behind it are one transaction that begins by moving the position, on condition that it is where the batch begins; so
- * of two writers the slower finds it moved and writes nothing. More connections would gain little, since nearly all of
- * the work is PostgreSQL's COPY, and would split the transaction.
+ * The writer's database access, over a single connection.
  *
- * <p>Not thread safe but for {@link #abort}. After an {@link SQLException} the connection's state is unknown: {@link
- * #close} and begin anew.
+ * <p>A batch's rows and its end position are written in one transaction. The transaction first advances the stored
+ * position, on condition that it equals the batch's start. If two writers race, the slower one fails that check and
+ * writes nothing. More connections would split the transaction and gain little, since COPY dominates the cost.
+ *
+ * <p>Not thread safe, except for {@link #abort}. After an {@link SQLException} the connection's state is unknown, so
+ * {@link #close} and reopen the store.
  */
 final class LedgerStore implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerStore.class);
@@ -33,7 +34,7 @@ final class LedgerStore implements AutoCloseable {
     /** First half of the advisory lock's key: "LEDG". */
     private static final int LOCK_CLASS = 0x4c45_4447;
 
-    /** Second half of it. */
+    /** Second half of the advisory lock's key. */
     static final int LOCK_KEY = 1;
 
     private static final int PING_TIMEOUT_S = 5;
@@ -60,7 +61,7 @@ final class LedgerStore implements AutoCloseable {
           AND lock.classid = ?::bigint::oid AND lock.objid = ?::bigint::oid AND owner.datname = current_database()
         """;
 
-    /** All connections of the process that holds the lock, or held the term before, if that is not this one. */
+    /** Terminates all connections of any other process that holds the lock or held the previous term. */
     private static final String END_OTHERS = """
         SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
         WHERE datname = current_database() AND application_name LIKE 'exchange-ledger %'
@@ -68,7 +69,7 @@ final class LedgerStore implements AutoCloseable {
           AND (application_name = (SELECT holder FROM ledger_term)
             OR application_name IN (SELECT owner.application_name\s""" + LOCK_HOLDER + "))";
 
-    /** The session of an earlier connection of this process, which the server has not seen end. */
+    /** Terminates a stale session of this process that still holds the lock. */
     private static final String END_OWN = "SELECT count(pg_terminate_backend(owner.pid)) " + LOCK_HOLDER
             + " AND owner.application_name = current_setting('application_name') AND owner.pid <> pg_backend_pid()";
 
@@ -110,9 +111,9 @@ final class LedgerStore implements AutoCloseable {
     }
 
     /**
-     * Brings the tables up to date, however long that takes, and takes a connection.
+     * Runs the migrations without a timeout, then opens the connection.
      *
-     * @param onMigration is told of each migration before it begins.
+     * @param onMigration called before each migration starts.
      */
     void open(final Consumer<String> onMigration) throws SQLException {
         Flyway.configure()
@@ -123,8 +124,8 @@ final class LedgerStore implements AutoCloseable {
         connection = dataSource.getConnection();
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {
-            // Batches find their rows by key, always; a plan made while a table was small must not read all of it
-            // later.
+            // Batches always find rows by key. Prevent a plan cached for a small table from scanning it once it has
+            // grown.
             statement.execute("SET enable_hashjoin = off; SET enable_mergejoin = off; SET enable_seqscan = off");
         }
         connection.commit();
@@ -134,7 +135,7 @@ final class LedgerStore implements AutoCloseable {
         return connection != null;
     }
 
-    /** Asks to be the only writer for as long as the connection lives; returns false if another adapter is. */
+    /** Acquires the writer lock for the life of the connection; returns false if another session holds it. */
     boolean tryLock() throws SQLException {
         try {
             return Sql.is(connection, "SELECT pg_try_advisory_lock(?, ?)", LOCK_CLASS, lockKey);
@@ -144,10 +145,10 @@ final class LedgerStore implements AutoCloseable {
     }
 
     /**
-     * Ends the connections of the adapter that has the lock, if it has not shown for a while that it runs: what it has
-     * not committed is undone, and the lock is free.
+     * Terminates the lock holder's connections if its lease has expired. This rolls back its open transactions and
+     * frees the lock.
      *
-     * @param takeOverMs how long it may be silent, by the database's clock.
+     * @param takeOverMs the lease duration, measured by the database's clock.
      */
     boolean endSilentHolder(final long takeOverMs) throws SQLException {
         try {
@@ -159,8 +160,8 @@ final class LedgerStore implements AutoCloseable {
     }
 
     /**
-     * Begins a term, having the lock. Whoever had the term before can commit nothing any more, not even what it has
-     * begun.
+     * Starts a new term; the caller must hold the lock. The previous term's owner can no longer commit, not even
+     * transactions that it has already started.
      *
      * @param above a token that the new one must exceed.
      * @return the new term's token.
@@ -175,7 +176,7 @@ final class LedgerStore implements AutoCloseable {
         }
     }
 
-    /** Whether the token is still the newest, which means that nobody was promoted since. */
+    /** Whether the token is still the latest, meaning that no adapter has been promoted since. */
     boolean isNewest(final long token) throws SQLException {
         try {
             return Sql.number(connection, "SELECT token FROM ledger_term") == token;
@@ -185,8 +186,8 @@ final class LedgerStore implements AutoCloseable {
     }
 
     /**
-     * Ends the session that has the lock if it is one of this process: a connection that broke, while the server waits
-     * for a standby or for an answer.
+     * Terminates the lock holder's session if it belongs to this process. Such a session remains when a connection
+     * breaks while the server is waiting for a standby or for the client.
      */
     boolean endOwnHolder() throws SQLException {
         return end(END_OWN) > 0;
@@ -204,7 +205,7 @@ final class LedgerStore implements AutoCloseable {
         }
     }
 
-    /** Reads how far the rows of the active adapter reach, and writes nothing; null if no adapter has begun yet. */
+    /** Reads the stored position without writing; returns null if no adapter has been active yet. */
     StartPoint look() throws SQLException {
         try {
             Sql.change(connection, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY");
@@ -214,7 +215,7 @@ final class LedgerStore implements AutoCloseable {
         }
     }
 
-    /** The sequence of the last event that the rows reach; 0 if there are none. */
+    /** Returns the sequence of the last committed event; 0 if there is none. */
     long reached() throws SQLException {
         try {
             return Sql.number(connection, "SELECT sequence FROM journal_position WHERE consumer = ?", CONSUMER);
@@ -224,8 +225,8 @@ final class LedgerStore implements AutoCloseable {
     }
 
     /**
-     * Reads how far the rows reach, and writes, too: when that is committed, everything before it is as durable as a
-     * commit is, also what was committed by a connection that broke before a synchronous standby had flushed it.
+     * Reads the stored position in a transaction that also writes. Its commit makes all earlier commits durable,
+     * including one whose connection broke before the synchronous standby had flushed it.
      */
     StartPoint load() throws SQLException {
         try {
@@ -252,11 +253,11 @@ final class LedgerStore implements AutoCloseable {
     }
 
     /**
-     * Writes a batch and moves the position behind it, both or neither.
+     * Writes a batch and advances the position to its end, atomically.
      *
      * @return false if the position is not where the batch begins, or the term has ended: nothing was written.
-     * @throws SQLException if PostgreSQL failed or refused; whether the batch is written is unknown until {@link
-     * #load}.
+     * @throws SQLException if PostgreSQL failed or refused; whether the batch is written is unknown until
+     *     {@link #load}.
      */
     boolean write(final JournalBatch batch, final long token) throws SQLException {
         final long beganNs = System.nanoTime();
@@ -285,7 +286,7 @@ final class LedgerStore implements AutoCloseable {
         return true;
     }
 
-    /** Sees whether PostgreSQL still answers. */
+    /** Checks that PostgreSQL still responds. */
     void ping() throws SQLException {
         if (!connection.isValid(PING_TIMEOUT_S)) {
             throw new SQLException("PostgreSQL does not answer");
@@ -293,7 +294,7 @@ final class LedgerStore implements AutoCloseable {
         connection.rollback();
     }
 
-    /** Cuts the connection off under a call that hangs. Any thread. */
+    /** Aborts the connection to unblock a hung call. Thread safe. */
     void abort() {
         final Connection current = connection;
         if (current != null) {
@@ -305,7 +306,7 @@ final class LedgerStore implements AutoCloseable {
         }
     }
 
-    /** Lets go of the connection, whatever state it is in; what was not committed is undone. */
+    /** Closes the connection, which rolls back any open transaction. */
     @Override
     public void close() {
         partitions.clear();

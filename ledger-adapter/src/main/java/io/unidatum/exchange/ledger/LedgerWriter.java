@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes batches. While PostgreSQL cannot be reached, or refuses, it keeps the batch and tries again after pauses that
- * double up to a limit; whether a commit that was cut off took effect it learns from the stored position. It blocks in
- * PostgreSQL's calls, so it has a thread of its own; {@link #state()} may be asked from any.
+ * Writes batches to PostgreSQL. After a failure it keeps the batch and retries with capped exponential back-off. The
+ * stored position then shows whether an interrupted commit took effect. Calls block, so the writer has its own thread.
+ * {@link #state()} is thread safe.
  */
 final class LedgerWriter implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerWriter.class);
@@ -36,11 +36,11 @@ final class LedgerWriter implements Agent {
     private final LongConsumer onCommitted;
     private final NanoClock clock;
     private final EpochClock epochClock;
-    /** Null while another adapter writes, or PostgreSQL is not there. */
+    /** The current term; null while another adapter is active or PostgreSQL is unavailable. */
     private Term term;
 
     private JournalPoint committed;
-    /** What is committed was written by another adapter, which is expected to go on. */
+    /** Set while this adapter is a standby, so that the stored position is expected to move. */
     private boolean readsAlong;
 
     private boolean isAnnounced;
@@ -50,13 +50,13 @@ final class LedgerWriter implements Agent {
     private volatile WriterState state = WriterState.INITIAL;
 
     /**
-     * Makes a writer.
+     * Creates a writer.
      *
-     * @param terms is told when this adapter has become the one that writes, and when it is no more.
-     * @param takeOverMs how long another adapter that writes may be silent before this one takes its place.
+     * @param terms updated when this adapter becomes active or steps down.
+     * @param takeOverMs the time after the active adapter's last lease renewal at which this one takes over.
      * @param isConfirmed whether the database is known to hold the leader's history.
-     * @param onActive is run each time this adapter has become the one that writes, but not before that is known.
-     * @param onCommitted is told the sequence after each commit; returns at once.
+     * @param onActive run after each promotion, once the database's history is confirmed.
+     * @param onCommitted called with the sequence after each commit; must not block.
      */
     LedgerWriter(
             final LedgerStore store,
@@ -115,7 +115,7 @@ final class LedgerWriter implements Agent {
         disconnect();
     }
 
-    /** A snapshot of how the writer stands. Any thread may call this. */
+    /** Returns a snapshot of the writer's state. Thread safe. */
     WriterState state() {
         return state;
     }
@@ -161,12 +161,14 @@ final class LedgerWriter implements Agent {
         return 1;
     }
 
-    /** Settlement and payouts act on the tables, which after a start may hold withdrawals that the cluster has lost. */
+    /**
+     * Delays the companions until the history is confirmed: the tables may hold withdrawals that the cluster has lost.
+     */
     private void announceOnceConfirmed() {
         if (!isAnnounced && (committed.sequence() == 0 || isConfirmed.getAsBoolean())) {
             isAnnounced = true;
             onActive.run();
-            // Whoever waits for what was committed before this start must not wait for the next commit.
+            // Publish the stored sequence now, so that readers do not have to wait for the next commit.
             onCommitted.accept(committed.sequence());
         }
     }
@@ -177,8 +179,8 @@ final class LedgerWriter implements Agent {
     }
 
     /**
-     * Has the journal read from where the active adapter is on, and drops what that has written: so this one is there,
-     * with its connections made, when it is promoted.
+     * Keeps a standby warm. It follows the journal and discards the batches that the active adapter has committed, so
+     * it is already connected and caught up when it is promoted.
      */
     private void readAhead() throws SQLException {
         readsAlong = true;
@@ -201,7 +203,7 @@ final class LedgerWriter implements Agent {
         }
     }
 
-    /** Another adapter writes now, or somebody has seen its token: what is at hand is void. */
+    /** Ends the term after a higher token was found in the database or reported by the gate. */
     private void stepDown() {
         LOGGER.warn("event=ledger_step_down token={} message=\"another adapter was promoted\"", term.token());
         disconnect();
@@ -209,7 +211,7 @@ final class LedgerWriter implements Agent {
         notBeforeNs = clock.nanoTime() + STANDBY_PAUSE_NS;
     }
 
-    /** Goes on from where the database says it is, reading anew only if that is not where this writer left it. */
+    /** Resumes from the stored position, and restarts the follower only if that position is unexpected. */
     private void resume(final StartPoint loaded) {
         final JournalPoint stored = loaded.stored();
         final JournalBatch batch = exchange.peek();
@@ -231,7 +233,7 @@ final class LedgerWriter implements Agent {
             state = state.reloaded();
         }
         committed = loaded.stored();
-        // In this order: what is there was read from an older start, what comes afterwards may be the new one's.
+        // Discard the old batch first: any batch that arrives after the restart may belong to the new start point.
         if (exchange.peek() != null) {
             exchange.giveBack();
         }

@@ -6,7 +6,7 @@ import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
 
-/** Tells of each migration before it begins: of old tables it can take hours. */
+/** Reports each migration before it starts, since migrating large tables can take hours. */
 record MigrationWatch(Consumer<String> listener) implements Callback {
     @Override
     public boolean supports(final Event event, final Context context) {

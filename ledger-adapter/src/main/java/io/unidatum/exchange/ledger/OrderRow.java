@@ -4,23 +4,25 @@ import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 
 /**
- * What a batch does to one order: the whole row of an order accepted in this batch, or the difference to the row that
- * is there. In a difference 0 means "as it was" for prices, quantity, status, reason and the time of the trigger, of
- * which none is ever 0; in a whole row 0 means "none" for its terms.
+ * A batch's changes to one order: a complete row if the order was accepted in this batch, or else a delta to the stored
+ * row. In a delta, 0 means unchanged for prices, quantity, status, reason and trigger time, which are never changed to
+ * 0. In a complete row, 0 means that an optional term is absent.
  */
 final class OrderRow {
     final long orderId;
     final boolean isNew;
     long price;
     long quantity;
-    /** What was taken off the quantity that is there, if that was not replaced afterwards. */
+    /** The amount to subtract from the stored quantity, unless a later amendment replaced the quantity. */
     long quantityTakenOff;
 
     long reducedQuantity;
     long stopPrice;
     long triggeredAtNs;
 
-    /** Whether an amendment cost it its priority, which is how an order that waits for its entry wakes up. */
+    /**
+     * Whether an amendment reset the order's priority, which is how an order pending on its entry order is activated.
+     */
     boolean isAwake;
 
     /** Whether it has rested or ended, so that it no longer waits for the order book. */
@@ -65,7 +67,7 @@ final class OrderRow {
         this.isNew = isNew;
     }
 
-    /** Notes that an event concerned the order. */
+    /** Records the sequence and time of the order's latest event. */
     OrderRow touch(final long sequence, final long timeNs) {
         lastSequence = sequence;
         updatedAtNs = timeNs;
@@ -83,7 +85,7 @@ final class OrderRow {
         quantityTakenOff = 0;
     }
 
-    /** Notes what the exchange took off the total quantity. */
+    /** Records a reduction of the total quantity by the exchange. */
     void reduce(final long takenOff) {
         reducedQuantity += takenOff;
         if (quantity == 0) {

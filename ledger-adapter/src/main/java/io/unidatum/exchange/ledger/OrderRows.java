@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.postgresql.PGConnection;
 
-/** The orders that a batch creates and changes, each once, however many events concerned it. Not thread safe. */
+/** The orders that a batch creates or changes, with one row per order. Not thread safe. */
 final class OrderRows {
     private static final String UPDATE = """
         UPDATE orders o SET
@@ -42,7 +42,7 @@ final class OrderRows {
     private static final int PENDING = OrderFlagsEncoder.pending((short) 0, true);
 
     private final Long2ObjectHashMap<OrderRow> rowByOrderId = new Long2ObjectHashMap<>();
-    /** In the order of their first event, so that new rows lie on disk by order id. */
+    /** Ordered by first event, so that new rows are stored on disk in order id order. */
     private final List<OrderRow> rows = new ArrayList<>();
 
     private final Map<Partitions.Range, ColumnArrays> changedByRange = new HashMap<>();
@@ -87,7 +87,7 @@ final class OrderRows {
             "client_list_id",
             "awaits_book");
 
-    /** Begins the row of an order just accepted. */
+    /** Creates the row for a newly accepted order. */
     OrderRow create(final long orderId) {
         final OrderRow row = new OrderRow(orderId, true);
         if (rowByOrderId.put(orderId, row) != null) {
@@ -97,7 +97,7 @@ final class OrderRows {
         return row;
     }
 
-    /** The row, or the difference, of an order that an event concerns. */
+    /** Returns an order's row in this batch, creating a delta if there is none. */
     OrderRow change(final long orderId) {
         OrderRow row = rowByOrderId.get(orderId);
         if (row == null) {
@@ -112,7 +112,7 @@ final class OrderRows {
         return rows.size();
     }
 
-    /** Shows each order that the batch creates. */
+    /** Visits each order that the batch creates. */
     void forEachCreated(final Consumer<OrderRow> consumer) {
         for (final OrderRow row : rows) {
             if (row.isNew) {
@@ -128,7 +128,7 @@ final class OrderRows {
         created.clear();
     }
 
-    /** Puts the rows into the form in which they are sent. Call once, when no more events come. */
+    /** Encodes the rows for sending. Call once, after the batch's last event. */
     void seal() {
         for (final OrderRow row : rows) {
             if (row.isNew) {

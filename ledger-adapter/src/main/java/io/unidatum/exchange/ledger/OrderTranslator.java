@@ -12,7 +12,7 @@ import io.unidatum.exchange.sbe.event.OrderReducedDecoder;
 import io.unidatum.exchange.sbe.event.OrderTermsDecoder;
 import io.unidatum.exchange.sbe.event.OrderTriggeredDecoder;
 
-/** Turns what becomes of orders into rows, except for their trades. Not thread safe. */
+/** Translates order events other than trades into rows. Not thread safe. */
 final class OrderTranslator {
     private final InstrumentAssets instruments;
 

@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.LongHashSet;
 
 /**
- * The partitions by time: has them made before rows come that belong there, and knows in which one an order is, since
- * order ids grow with time. Lives as long as a connection; not thread safe.
+ * Creates time partitions before rows are written to them, and finds an order's partition from its id, since ids
+ * increase with time. The cached state is valid for one connection. Not thread safe.
  */
 final class Partitions {
-    /** Where to look for an order that no partition can have. */
+    /** The range to search for an order that maps to no known partition. */
     static final Range ALL = new Range(0, TimeUnit.DAYS.toMicros(365L * 250));
 
     private static final String ENSURE = "SELECT ensure_partitions(time_of_micros(?))";
@@ -32,7 +32,7 @@ final class Partitions {
     private final List<Range> ranges = new ArrayList<>();
     private final TreeMap<Long, Range> rangeByFirstOrder = new TreeMap<>();
 
-    /** Makes the missing partitions for days since 1970, as part of the connection's transaction. */
+    /** Creates any missing partitions for the given epoch days, in the connection's transaction. */
     void ensure(final Connection connection, final LongHashSet days) throws SQLException {
         boolean isNew = false;
         for (final long day : days) {
@@ -65,7 +65,7 @@ final class Partitions {
         return entry == null ? ALL : entry.getValue();
     }
 
-    /** Forgets everything: the connection is gone, and with it what it had not committed. */
+    /** Clears the cache after a lost connection, whose uncommitted work was rolled back. */
     void clear() {
         ensuredDays.clear();
         ranges.clear();
@@ -85,6 +85,6 @@ final class Partitions {
         });
     }
 
-    /** What a partition covers, in microseconds since 1970; the end is not included. */
+    /** A partition's time range in epoch microseconds. The end is exclusive. */
     record Range(long fromMicros, long toMicros) {}
 }

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.postgresql.PGConnection;
 
 /**
- * The fills of a batch, counted into the positions that are in the database when the batch is written: average cost
- * depends on the order of all fills, so it is carried on rather than added up. Not thread safe.
+ * Applies a batch's fills to the stored positions. Average cost depends on the order of the fills, so they are replayed
+ * on the stored values instead of being summed. Not thread safe.
  */
 final class PositionRows {
     private static final String LOAD = """
@@ -51,7 +51,7 @@ final class PositionRows {
         fillsByKey.clear();
     }
 
-    /** Carries the positions on, as part of the connection's transaction. */
+    /** Loads, updates and stores the positions in the connection's transaction. */
     void write(final Connection connection) throws SQLException {
         if (fillsByKey.isEmpty()) {
             return;

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
 /**
- * How the database is reached: connection by connection, as the writer and the migrations do, so that each failure is
- * seen at once and as it is; or by a pool, for companions. PostgreSQL need not be there yet.
+ * Creates the adapter's data sources. The writer and the migrations use direct connections, which report failures
+ * immediately and unaltered. Companions use a pool. PostgreSQL need not be running yet.
  */
 final class PostgresAccess {
     private static final long CONNECTION_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(3);
@@ -19,21 +19,21 @@ final class PostgresAccess {
     private static final int CONNECT_TIMEOUT_S = 3;
 
     /**
-     * Sessions that are told to avoid sequential scans pay for one in the planner's currency, so that the smallest
-     * statement on a table of one row looks expensive enough to be compiled: 30 ms each time. And the server must
-     * notice before long that this machine is gone, for until then its session keeps its locks.
+     * JIT is off because disabling sequential scans inflates their estimated cost, so that even a query on a one-row
+     * table would be compiled, at 30 ms each time. Keepalives let the server detect a dead client quickly and release
+     * its locks.
      */
     private static final String SESSION =
             "-c jit=off -c tcp_keepalives_idle=10 -c tcp_keepalives_interval=5 -c tcp_keepalives_count=3";
 
     private PostgresAccess() {}
 
-    /** A source that makes a new connection each time, on which no call takes longer than a minute by default. */
+    /** Returns an unpooled data source with the configured call timeout. */
     static DataSource direct(final LedgerContext context) {
         return source(context, context.callTimeoutS);
     }
 
-    /** A source that makes a new connection each time, for statements that take as long as they need. */
+    /** Returns an unpooled data source without a call timeout. */
     static DataSource patient(final LedgerContext context) {
         return source(context, 0);
     }
@@ -41,7 +41,7 @@ final class PostgresAccess {
     private static DataSource source(final LedgerContext context, final int callTimeoutS) {
         final PostgresOptions server = context.postgres;
         final Properties properties = new Properties();
-        // A standby takes no rows: of several servers, the one that is the primary now.
+        // Standbys are read-only, so connect to whichever server is currently the primary.
         properties.setProperty("targetServerType", "primary");
         properties.setProperty("user", server.user);
         properties.setProperty("password", server.password == null ? "" : server.password.value());
@@ -49,7 +49,7 @@ final class PostgresAccess {
         if (server.rootCertFile != null) {
             properties.setProperty("sslrootcert", server.rootCertFile.toString());
         }
-        // One name a process, by which another adapter finds its connections.
+        // The name is unique to this process, so that another adapter can find and terminate its connections.
         properties.setProperty("ApplicationName", context.holder);
         properties.setProperty("tcpKeepAlive", "true");
         properties.setProperty("socketFactory", WatchedSockets.class.getName());
@@ -61,14 +61,14 @@ final class PostgresAccess {
         return new PostgresServers(server.url(server.database), properties);
     }
 
-    /** A pool of connections, which are kept and lent. */
+    /** Creates the companions' connection pool. */
     static HikariDataSource pool(final LedgerContext context) {
         final HikariConfig config = new HikariConfig();
         config.setPoolName("ledger");
         config.setDataSource(direct(context));
         config.setMaximumPoolSize(context.poolSize);
-        // To keep one idle, the pool would look for PostgreSQL on its own, in the end every 5 s, and whoever asks in
-        // between would wait for that. Without, the first who asks after its return gets a connection at once.
+        // With a minimum idle size, the pool would reconnect in the background with a back-off of up to 5 s, and
+        // callers would wait for it. Without one, the first caller after an outage connects immediately.
         config.setMinimumIdle(0);
         config.setConnectionTimeout(CONNECTION_TIMEOUT_MS);
         config.setValidationTimeout(VALIDATION_TIMEOUT_MS);

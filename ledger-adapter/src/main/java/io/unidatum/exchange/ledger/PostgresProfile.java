@@ -3,12 +3,14 @@ package io.unidatum.exchange.ledger;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Settings of a PostgreSQL that keeps the books. Both are durable: they differ in memory and in WAL kept. */
+/**
+ * Server settings for the ledger's PostgreSQL. Both profiles are durable; they differ mainly in memory and WAL size.
+ */
 public enum PostgresProfile {
-    /** Beside everything else on a small machine. */
+    /** For a small machine shared with the other processes. */
     SMALL(List.of("shared_buffers=64MB", "max_wal_size=512MB", "wal_writer_delay=1s")),
 
-    /** A server of its own, or a machine with memory to spare. */
+    /** For a dedicated server, or a machine with memory to spare. */
     SERVER(List.of(
             "shared_buffers=1GB",
             "max_wal_size=8GB",
@@ -30,9 +32,9 @@ public enum PostgresProfile {
     }
 
     /**
-     * The profile for a machine.
+     * Selects a profile by name.
      *
-     * @param name {@code server}, as of the JVMs' options; anything else, null too, is the small one.
+     * @param name {@code server}, as for the JVM options; any other value, including null, selects the small profile.
      */
     public static PostgresProfile of(final String name) {
         return "server".equals(name) ? SERVER : SMALL;

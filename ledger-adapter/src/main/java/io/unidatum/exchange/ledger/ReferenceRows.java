@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Changes to small tables that seldom change: a statement and its parameters each, in their order; runs of the same
- * statement are sent as one JDBC batch. Not thread safe.
+ * An ordered list of statements for small tables that rarely change. Consecutive uses of the same statement are sent as
+ * one JDBC batch. Not thread safe.
  */
 final class ReferenceRows {
     private final List<Change> changes = new ArrayList<>();
@@ -60,7 +60,7 @@ final class ReferenceRows {
         return next;
     }
 
-    /** A time as JDBC takes it, cut to the microsecond. */
+    /** Converts epoch nanoseconds to a JDBC timestamp, truncated to microseconds. */
     static OffsetDateTime time(final long epochNs) {
         final long micros = TimeUnit.NANOSECONDS.toMicros(epochNs);
         return Instant.EPOCH.plusNanos(TimeUnit.MICROSECONDS.toNanos(micros)).atOffset(ZoneOffset.UTC);

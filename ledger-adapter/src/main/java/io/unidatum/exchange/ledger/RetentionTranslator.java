@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.event.JournalAcknowledgedDecoder;
 import io.unidatum.exchange.sbe.event.JournalSpaceChangedDecoder;
 import io.unidatum.exchange.sbe.event.RetentionChangedDecoder;
 
-/** Turns what concerns the journal itself into rows: consumers, retention, disks. Stateless. */
+/** Translates events about journal consumers, retention and disk space into rows. Stateless. */
 final class RetentionTranslator {
     private static final String CONSUMER = """
         INSERT INTO journal_consumers (consumer, enabled, sequence, position, changed_sequence, updated_at)
@@ -57,7 +57,7 @@ final class RetentionTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    /** Routine, like a dead-man timer's renewal: nothing to be audited. */
+    /** Acknowledgements are routine, so they get no audit row. */
     static void onAcknowledged(
             final JournalBatch batch, final long sequence, final long time, final JournalAcknowledgedDecoder event) {
         batch.reference.add(

@@ -10,7 +10,7 @@ import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Turns events of risk and of markets into rows: limits, rules, timers, connections, auctions. Not thread safe. */
+/** Translates risk and market events into rows: limits, rules, timers, connections, auctions. Not thread safe. */
 final class RiskTranslator {
     private static final String RULES = """
         UPDATE instruments SET max_order_quantity = ?, protection_band = ?, collar = ?, halt_duration_ns = ?,
@@ -28,10 +28,12 @@ final class RiskTranslator {
     private static final String DEAD_MAN =
             "UPDATE accounts SET dead_man_timeout_ns = ?, dead_man_deadline = ? WHERE account_id = ?";
 
-    /** Timers that run: setting one to what it is already is its renewal, which is nothing to be audited. */
+    /**
+     * The timeouts of running timers, by account. Setting the same timeout again is a renewal, which is not audited.
+     */
     private final Map<Long, Long> deadManTimeouts;
 
-    /** Begins with the timeouts, in ns by account, of the dead-man timers that run. */
+    /** Creates a translator from the timeouts of the running dead-man timers, in ns by account. */
     RiskTranslator(final Map<Long, Long> deadManTimeouts) {
         this.deadManTimeouts = new HashMap<>(deadManTimeouts);
     }

@@ -4,15 +4,15 @@ import io.unidatum.exchange.client.journal.JournalPoint;
 import java.util.Map;
 
 /**
- * From where to follow the journal, as PostgreSQL has it. Compared by identity: each loading makes a new one, and what
- * was read under an older one is void.
+ * The stored position from which to follow the journal. Instances are compared by identity: each load creates a new
+ * one, which invalidates batches read from an older one.
  */
 record StartPoint(JournalPoint stored, JournalPoint beforeLastFrame, Known known) {
     /**
-     * What events alone do not say.
+     * The earlier state that is needed to translate events.
      *
-     * @param deadManTimeouts time-outs, ns, of the dead-man timers that run, by account.
-     * @param countsPositions encoding version 2, from which positions are counted, is switched on.
+     * @param deadManTimeouts the timeouts of running dead-man timers, in ns by account.
+     * @param countsPositions whether the encoding version is at least 2, which introduced positions.
      * @param decAsset the id of DEC; 0 while there is no such asset.
      */
     record Known(

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 
-/** Turns trades into rows: of their orders, balances, positions, candles and entries, too. Not thread safe. */
+/** Translates trades into trade, order, balance, position, candle and ledger entry rows. Not thread safe. */
 final class TradeTranslator {
     /** Encoding version from which the state machine counts positions. */
     private static final int POSITIONS_SINCE = 2;

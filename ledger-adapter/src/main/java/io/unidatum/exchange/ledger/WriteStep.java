@@ -1,6 +1,6 @@
 package io.unidatum.exchange.ledger;
 
-/** Where the writer is within a batch: the places at which tests let it die. */
+/** The steps of writing a batch, at which tests inject failures. */
 enum WriteStep {
     /** Nothing has been sent. */
     BEFORE_POSITION,
@@ -12,19 +12,19 @@ enum WriteStep {
     AFTER_LEDGER,
     /** All rows have been sent. */
     BEFORE_COMMIT,
-    /** PostgreSQL has confirmed the commit; nobody else knows yet. */
+    /** PostgreSQL has confirmed the commit, but the writer has not yet published it. */
     AFTER_COMMIT;
 
-    /** Is told of each step before it goes on. */
+    /** Notified at each step, before the writer continues. */
     @FunctionalInterface
     interface Listener {
-        /** Nobody listens. */
+        /** A listener that does nothing. */
         Listener NONE = step -> {};
 
         /**
-         * A step has been reached.
+         * Called when a step is reached.
          *
-         * @throws java.sql.SQLException to play a connection that breaks here.
+         * @throws java.sql.SQLException to simulate a connection that breaks here.
          */
         void reached(WriteStep step) throws java.sql.SQLException;
     }

@@ -3,15 +3,15 @@ package io.unidatum.exchange.ledger;
 import io.unidatum.exchange.client.journal.JournalPoint;
 
 /**
- * How the writer stands, for {@code /health}. Immutable.
+ * An immutable snapshot of the writer's state, for {@code /health}.
  *
  * @param committedTimeNs cluster time of the last event written, ns; 0 if none was.
- * @param problem why PostgreSQL is not there, in words; empty if it is.
- * @param busySinceMs when a call to PostgreSQL began that has not ended, ms since 1970; 0 if there is none.
- * @param lastAnswerMs when PostgreSQL last answered, ms since 1970; 0 if it never did.
+ * @param problem the reason why PostgreSQL is unavailable; empty if it is available.
+ * @param busySinceMs the start of the PostgreSQL call in progress, in epoch ms; 0 if there is none.
+ * @param lastAnswerMs the time of PostgreSQL's last response, in epoch ms; 0 if there was none.
  * @param rowsWritten since the start of the process.
  * @param batchesWritten since the start of the process.
- * @param reloads how often the position was found moved by somebody else since the start of the process.
+ * @param reloads the number of unexpected changes to the stored position since the process started.
  */
 record WriterState(
         Role role,
@@ -26,13 +26,13 @@ record WriterState(
     static final WriterState INITIAL =
             new WriterState(Role.WAITING, JournalPoint.START, 0, "not asked yet", 0, 0, 0, 0, 0);
 
-    /** Whether an adapter writes. */
+    /** The adapter's role in writing the ledger. */
     enum Role {
-        /** It waits for PostgreSQL. */
+        /** This adapter is waiting for PostgreSQL. */
         WAITING,
-        /** Another adapter writes. */
+        /** Another adapter is the writer. */
         STANDBY,
-        /** It writes. */
+        /** This adapter is the writer. */
         ACTIVE
     }
 

@@ -1,8 +1,8 @@
 /**
- * The journal into PostgreSQL: every event becomes rows, exactly once, whatever dies.
+ * Writes the journal to PostgreSQL. Every event is applied exactly once, even across crashes.
  *
  * <p>Start reading at {@link io.unidatum.exchange.ledger.LedgerAdapter}, which runs two threads. The follower reads the
- * journal and turns events into a batch of rows; the writer commits a batch together with the journal position behind
- * it. Tables and units: {@code db/migration/V1__ledger.sql} and {@code docs/database.md}.
+ * journal and turns events into a batch of rows; the writer commits a batch together with its end position in the
+ * journal. Tables and units: {@code db/migration/V1__ledger.sql} and {@code docs/database.md}.
  */
 package io.unidatum.exchange.ledger;

@@ -3,11 +3,11 @@ package io.unidatum.exchange.settlement;
 import java.util.List;
 
 /**
- * One netting window.
+ * The batch produced by one netting window.
  *
- * @param trades how many with DEC those are.
- * @param root Merkle root over them, null without trades.
- * @param oldestTradeMs when the first of them happened, 0 without trades.
+ * @param trades the number of DEC trades covered.
+ * @param root their Merkle root; null if there are none.
+ * @param oldestTradeMs the time of the earliest trade; 0 if there are none.
  * @param transfers to post; empty if everything netted out.
  */
 record Batch(

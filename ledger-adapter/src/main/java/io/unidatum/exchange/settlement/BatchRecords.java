@@ -42,7 +42,7 @@ final class BatchRecords {
                 .toArray();
     }
 
-    /** Writes a batch, and that its trades are covered. */
+    /** Inserts a batch and marks its trades as covered. */
     static void insert(final Connection connection, final int chain, final Batch batch, final long nowMs)
             throws SQLException {
         final boolean finished = batch.transfers().isEmpty();
@@ -66,7 +66,7 @@ final class BatchRecords {
                 batch.trades() == 0 ? null : Instant.ofEpochMilli(batch.oldestTradeMs()));
     }
 
-    /** Brings the state of batches up to that of their transfers. */
+    /** Updates the batches' states from those of their transfers. */
     static void advance(final Connection connection, final Set<Long> batchIds, final long nowMs) throws SQLException {
         final Long[] ids = batchIds.toArray(Long[]::new);
         Sql.change(connection, ADVANCE, Instant.ofEpochMilli(nowMs), ids, ids);

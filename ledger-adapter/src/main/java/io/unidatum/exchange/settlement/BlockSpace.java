@@ -8,9 +8,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What may be made pending. A block that carries too much is never mined, and jams the node for good; what counts is
- * all that is pending, of whomever, and the block's own reward. So room is left for both, and for what others send
- * before the next block: half of it. Never blocks on the node.
+ * Limits the total amount of pending transfers. A DeCoin block has a cap on the amount that it carries. If the whole
+ * mempool plus the block reward exceeds the cap, the node stops mining permanently. Settlement therefore subtracts the
+ * reward and third-party transfers, and normally uses at most half the capacity, to leave room for transfers that
+ * arrive before the next block. Never blocks on the node.
  */
 final class BlockSpace {
     private static final long REWARD = 50;
@@ -39,19 +40,19 @@ final class BlockSpace {
         this.survey = survey;
     }
 
-    /** What a block carries, the reward included, base units. */
+    /** Returns a block's capacity in base units, including the reward. */
     long carries() {
         return context.blockCap == null ? survey.carries() : Math.min(context.blockCap, survey.carries());
     }
 
-    /** {@return true if what others have pending is known as of a moment ago; else it is asked for} */
+    /** Whether the third-party pending amount is recent enough to use. If not, schedules a refresh. */
     boolean isKnown(final long nowMs) {
         final boolean isKnown = survey.isDone() && nowMs - knownAtMs <= VALID_MS;
         isWanted |= !isKnown;
         return isKnown;
     }
 
-    /** Performs one step, which looks at what others have pending while that matters. Returns the work done. */
+    /** Polls the mempool while transfers are open or planned. Returns the work count. */
     int doWork(final long nowMs) {
         if (mempool != null) {
             if (mempool.isDone()) {
@@ -85,23 +86,25 @@ final class BlockSpace {
             }
         }
         othersPending = free() - left;
-        // Not now: the answer may have waited here while this thread stood still.
+        // Use the last time the request was seen pending: the response may be stale if this thread was paused.
         knownAtMs = unansweredAtMs;
         isWanted = false;
         return 1;
     }
 
-    /** {@return true if others have nothing pending} */
+    /** Whether no third-party amounts are pending. */
     boolean isEmpty() {
         return othersPending == 0;
     }
 
-    /** What transfers may sum up to beside those that are pending, base units. */
+    /** Returns the total amount available for new transfers, in base units. */
     long forTransfers() {
         return Math.max(0, Math.min(free() / PART_OF_OURS, free() - othersPending) - book.openAmount());
     }
 
-    /** The same for one that may be the only one in its block, since it cannot be divided. Base units. */
+    /**
+     * Returns the limit for an indivisible transfer, in base units. It may fill the block if no other of ours is open.
+     */
     long forOneTransfer() {
         return book.openCount() == 0 ? Math.max(0, free() - othersPending) : forTransfers();
     }

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * External flows that the books have come to know of. Read and recorded in the transaction of a window, so that targets
- * and flows are of the same journal sequence: a deposit counts from the event that credits it, a payout from the one
- * that ends its withdrawal.
+ * Deposits and payouts that have newly appeared in the ledger. They are read and recorded in a window's transaction, so
+ * that flows and wallet targets refer to the same journal sequence. A deposit counts from the event that credits it,
+ * and a payout from the event that ends its withdrawal.
  */
 record Bookings(List<Credit> credits, List<End> ends) {
     private static final Logger LOGGER = LoggerFactory.getLogger(Bookings.class);
@@ -31,12 +31,12 @@ record Bookings(List<Credit> credits, List<End> ends) {
             RETURNING p.withdrawal_id, p.transfer_id, t.sender_wallet, t.amount + t.network_fee,
               t.chain = ? AND t.state <> 'failed', t.tx_id, w.state = 2, w.transaction_id""";
 
-    /** Takes what is new and records it. */
+    /** Reads the new credits and withdrawal outcomes, and marks them as processed. */
     static Bookings take(final Connection connection, final int chain) throws SQLException {
         return new Bookings(credits(connection, chain), ends(connection, chain));
     }
 
-    /** What the flows add to what the wallets have, in base units by wallet id. */
+    /** Returns the resulting balance changes, in base units by wallet id. */
     Map<Integer, Long> deltas(final Custody custody) {
         final Map<Integer, Long> deltas = new HashMap<>();
         for (final Credit credit : credits) {
@@ -85,13 +85,13 @@ record Bookings(List<Credit> credits, List<End> ends) {
     }
 
     /**
-     * A deposit.
+     * A credited deposit.
      *
-     * @param address of its own that the deposit lies on.
+     * @param address the deposit address that holds it.
      * @param amount base units.
      */
     record Credit(long account, String address, long amount) {}
 
-    /** The end of a withdrawal with a transfer that was made or may yet be; the wallet spends base units. */
+    /** An ended withdrawal whose transfer is confirmed or still open. {@code spend} is in base units. */
     record End(long transferId, int walletId, long spend) {}
 }

@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Watches that the node is there and still has the chain that the records are about: one of its blocks, the anchor,
- * stays what it is. How long the chain is, is asked for only when something seems wrong: new blocks tell it. Nothing is
- * sent to a node that is not trusted. Never blocks.
+ * Checks that the node is reachable and still on the recorded chain, by verifying that one block, the anchor, is
+ * unchanged. The height normally comes from new blocks, and is queried only after a problem or without an anchor. No
+ * transfer is sent while the node is untrusted. Never blocks.
  */
 final class ChainGuard {
     private static final int CHECK_RETRIES = 2;
@@ -21,7 +21,7 @@ final class ChainGuard {
     private Anchor anchor;
     private Anchor askedFor;
     private long seenHeight;
-    /** What was seen when the node was asked: a block that comes while it answers is no height that it had before. */
+    /** The known height when the request was sent. A block that arrives meanwhile must not look like a rollback. */
     private long seenWhenAsked;
 
     private long nodeHeight = -1;
@@ -45,7 +45,7 @@ final class ChainGuard {
         this.anchor = anchor.orElse(null);
     }
 
-    /** Something went wrong: the node is asked before anything else is sent to it. */
+    /** Marks the node as untrusted until it has been verified again. */
     void recheck(final String what) {
         trusted = false;
         suspicion = what;
@@ -53,18 +53,18 @@ final class ChainGuard {
         nextCheckMs = 0;
     }
 
-    /** The chain is not the one of the records, or not sound: settlement must stop. */
+    /** Stops settlement because the chain contradicts the records. The first reason is kept. */
     void stop(final String why) {
         trusted = false;
         verdict = verdict == null ? why : verdict;
     }
 
-    /** Settlement stays stopped, now for another reason. */
+    /** Replaces the reason why settlement is stopped. */
     void stayStopped(final String why) {
         verdict = why;
     }
 
-    /** Why settlement must stop; null while there is no reason. */
+    /** Returns the reason why settlement must stop; null if there is none. */
     String verdict() {
         return verdict;
     }
@@ -74,22 +74,22 @@ final class ChainGuard {
         return trusted && verdict == null;
     }
 
-    /** What is wrong while the node is not trusted. */
+    /** Returns the reason why the node is currently untrusted. */
     String suspicion() {
         return suspicion;
     }
 
-    /** {@return index of the newest block that is known, -1 before the node has answered} */
+    /** Returns the height of the latest known block; -1 before the node's first response. */
     long nodeHeight() {
         return nodeHeight;
     }
 
-    /** {@return when the node was asked for the last good answer, ms} */
+    /** Returns the time at which the last successful check was requested, in ms. */
     long verifiedAtMs() {
         return verifiedAtMs;
     }
 
-    /** A block was read: it is there from now on. */
+    /** Records a block that the node must keep from now on, and considers it as the new anchor. */
     void seen(final NodeBlock newBlock) {
         nodeHeight = Math.max(nodeHeight, newBlock.height());
         seenHeight = Math.max(seenHeight, newBlock.height());
@@ -98,12 +98,12 @@ final class ChainGuard {
         }
     }
 
-    /** Asks the node at the next step whether it still has the anchor: quick, also on a long chain. */
+    /** Requests an anchor check in the next step. It is fast even on a long chain. */
     void checkNow() {
         asked = true;
     }
 
-    /** One step; returns the work done. */
+    /** Runs one step and returns the work count. */
     int doWork(final long nowMs) {
         if (height != null || block != null) {
             if ((height != null && !height.isDone()) || (block != null && !block.isDone())) {
@@ -166,11 +166,11 @@ final class ChainGuard {
     }
 
     /**
-     * A block by which the chain is known.
+     * A block that identifies the chain.
      *
-     * @param hash of it; null while only a transfer is known that it must hold.
-     * @param txId of that transfer, else null.
-     * @param size how many transactions it has: it is read each time.
+     * @param hash the block hash; null while the block is identified only by a transfer that it must contain.
+     * @param txId that transfer's id; null once the hash is known.
+     * @param size the number of transactions. Small blocks are preferred, since each check reads the anchor.
      */
     record Anchor(long height, String hash, String txId, int size) {
         private static final int MAX_AGE = 1_000;
@@ -180,7 +180,7 @@ final class ChainGuard {
                     block.height(), block.hash(), null, block.transactions().size());
         }
 
-        /** The newest confirmed transfer by the records. */
+        /** Creates an anchor from the latest confirmed transfer in the records. */
         static Anchor of(final String txId, final long height) {
             return new Anchor(height, null, txId, Integer.MAX_VALUE);
         }

@@ -6,11 +6,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * The one row of {@code settlement_control}.
+ * The single row of {@code settlement_control}.
  *
- * @param custodyWallets that accounts are spread over if they are pooled.
+ * @param custodyWallets the number of custody wallets in pooled mode.
  * @param stopReason null unless settlement is stopped.
- * @param resume the operator's word; null without one.
+ * @param resume the operator's resume request; null if there is none.
  */
 record Control(
         int chain,
@@ -37,15 +37,15 @@ record Control(
             UPDATE settlement_control SET stopped_at = NULL, stop_reason = NULL, resume = NULL, resume_sequence = NULL,
               chain = ?, node_height = ?""";
 
-    /** How an operator wants a stopped settlement to go on. */
+    /** The ways in which an operator can resume a stopped settlement. */
     enum Resume {
-        /** On the same chain, with the same records. */
+        /** Continue on the same chain with the same records. */
         CONTINUE,
-        /** On an empty chain, from nothing. */
+        /** Start on a new chain with zero balances. */
         NEW_CHAIN,
-        /** Not yet: only show what the chain knows beyond the records. */
+        /** Stay stopped, and list the on-chain transfers that the records lack. */
         SHOW,
-        /** On the same chain, with records brought up to it. */
+        /** Continue on the same chain after adding the missing transfers to the records. */
         ADOPT
     }
 
@@ -56,12 +56,12 @@ record Control(
         return load(connection);
     }
 
-    /** {@return which wallet holds an account's DEC} */
+    /** Returns the mapping of accounts to wallets. */
     Custody custody() {
         return new Custody(mode, custodyWallets);
     }
 
-    /** Demands that the settings are those that the records were made with. */
+    /** Checks that the settings match those with which the records were created. */
     void require(final SettlementContext context) {
         if (mode != context.custodyMode) {
             throw new IllegalStateException("custody is fixed: set CUSTODY_MODE=" + mode.code());
@@ -95,8 +95,8 @@ record Control(
     }
 
     /**
-     * Writes the row as it is. What is read in the same transaction may be of a commit that a synchronous standby has
-     * not flushed, its own confirmation having been lost; this transaction's commit waits for both.
+     * Performs a no-op update, so that this transaction's commit waits for the synchronous standby. Data read in the
+     * transaction may come from an earlier, unacknowledged commit that the standby has not yet flushed.
      */
     static void confirm(final Connection connection) throws SQLException {
         Sql.change(connection, "UPDATE settlement_control SET node_height = node_height");

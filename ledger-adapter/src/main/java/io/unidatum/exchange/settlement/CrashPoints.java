@@ -1,9 +1,9 @@
 package io.unidatum.exchange.settlement;
 
 /**
- * Where tests make the process die. In production nothing happens here.
+ * Hooks at which tests simulate a crash. They do nothing in production.
  *
- * @param <S> the steps of one part, between which a crash leaves different traces.
+ * @param <S> the steps of one component, each of which leaves a different state after a crash.
  */
 @FunctionalInterface
 public interface CrashPoints<S extends Enum<S>> {
@@ -15,61 +15,61 @@ public interface CrashPoints<S extends Enum<S>> {
         return step -> {};
     }
 
-    /** Steps of settlement, which posts the transfers of sweeps and payouts, too. */
+    /** The steps of settlement, including the posting of sweeps and payouts. */
     enum SettlementStep {
-        /** A batch is planned, nothing is written. */
+        /** A batch is planned but not committed. */
         BEFORE_BATCH_COMMIT,
-        /** The batch and its transfers are in PostgreSQL, nothing is posted. */
+        /** The batch and its transfers are committed but not posted. */
         AFTER_BATCH_COMMIT,
         /** A transfer is about to be posted. */
         BEFORE_POST,
-        /** A transfer is on its way to the node, which has not answered. */
+        /** A transfer has been sent, and the node has not responded. */
         POST_SENT,
-        /** The node answered a post, which is not written yet. */
+        /** The node's response to a post is not yet recorded. */
         AFTER_POST,
-        /** All that was found about transfers is in a transaction that is not committed. */
+        /** The transfers' state changes are written but not committed. */
         BEFORE_FINDINGS_COMMIT,
-        /** The acceptance is in PostgreSQL. */
+        /** The node's acceptance of a transfer is committed. */
         AFTER_ACCEPTANCE_COMMIT,
-        /** The node says that transfers are confirmed, which is not written yet. */
+        /** Transfers are confirmed on chain but not yet in the records. */
         BEFORE_CONFIRMATION_COMMIT,
-        /** The confirmations are in PostgreSQL. */
+        /** The confirmations are committed. */
         AFTER_CONFIRMATION_COMMIT,
-        /** What others paid into a wallet is found on chain, not written. */
+        /** A third-party payment into a wallet has been found but not recorded. */
         BEFORE_FLOW_COMMIT,
-        /** What others paid is in PostgreSQL. */
+        /** The third-party payment is committed. */
         AFTER_FLOW_COMMIT,
-        /** The transfer of a sweep or payout is made, not committed. */
+        /** A sweep or payout is signed but not committed. */
         BEFORE_FUNDS_COMMIT,
-        /** The transfer of a sweep or payout is in PostgreSQL, not posted. */
+        /** A sweep or payout is committed but not posted. */
         AFTER_FUNDS_COMMIT
     }
 
     /** Steps of deposits and withdrawals. */
     enum FundsStep {
-        /** Blocks were read, what was found is not committed. */
+        /** Deposits have been found but not committed. */
         BEFORE_SCAN_COMMIT,
-        /** What was found is in PostgreSQL. */
+        /** The deposits found by the scan are committed. */
         AFTER_SCAN_COMMIT,
-        /** A deposit is about to be commanded. */
+        /** A deposit command is about to be sent. */
         BEFORE_DEPOSIT,
-        /** The cluster has answered, nothing is written. */
+        /** The cluster has responded to a deposit command; the outcome is not yet processed. */
         AFTER_DEPOSIT,
-        /** The end of a withdrawal is about to be commanded. */
+        /** A command that ends a withdrawal is about to be sent. */
         BEFORE_END,
-        /** The cluster has answered, nothing is written. */
+        /** The cluster has responded to a command that ends a withdrawal; the outcome is not yet processed. */
         AFTER_END
     }
 
     /** Steps of one post at the gate, in their order. */
     enum GateStep {
-        /** Nothing of the transfer is on disk. */
+        /** The transfer's id is not yet on disk. */
         BEFORE_RECORD,
-        /** The id is on disk, nothing was sent. */
+        /** The id is on disk, but the transfer has not been sent. */
         RECORDED,
-        /** The node has answered, which is not recorded yet. */
+        /** The node's response is not yet recorded. */
         ANSWERED,
-        /** The answer is recorded; who posted does not know it yet. */
+        /** The response is recorded but not yet returned to the caller. */
         OUTCOME_RECORDED
     }
 }

@@ -4,18 +4,18 @@ import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.settlement.decoin.KeyPath;
 
 /**
- * Which wallet holds an account's DEC. Wallet ids are the records' own: pooled custody wallets have their index,
- * clearing wallets stand from {@link #FIRST_CLEARING} on, and an account's own wallet has the account's id, moved out
- * of the clearing wallets' way.
+ * Maps accounts to the wallets that hold their DEC. Wallet ids are internal. A pooled wallet's id is its index, and
+ * clearing wallets start at {@link #FIRST_CLEARING}. A segregated wallet's id is its account id, shifted to skip the
+ * clearing range.
  */
 record Custody(CustodyMode mode, int wallets) {
-    /** Stands for the clearing wallets together. */
+    /** A pseudo id for all clearing wallets together. */
     static final int CLEARING = -1;
 
     /** Id of the first clearing wallet. */
     static final int FIRST_CLEARING = 1_000;
 
-    /** Stands among the clearing wallets, beyond all that there can be. See {@link SeedChange}. */
+    /** The transit wallet used by {@link SeedChange}. Its id is in the clearing range, above any regular wallet's. */
     static final int TRANSIT = 1_999;
 
     private static final int SHIFT = 1_000;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.settlement;
 
 import java.util.Locale;
 
-/** How accounts' DEC is kept on chain. Fixed once there are records. */
+/** The assignment of accounts to on-chain wallets. It cannot change once settlement has records. */
 public enum CustodyMode {
     /** A few wallets, over which accounts are spread by their id. */
     POOLED,

@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the node may say of the balances of wallets with unfinished transfers, if the records know all there are. A
- * transfer that may never have been posted changes nothing: if the node has it, that is found by its id before long. Of
- * one that is stuck the node takes off what is spent; what is received may be in a block by now. What is just being
- * mined moves too fast to be compared. A snapshot.
+ * A snapshot of the balances that the node may report for wallets with open transfers, if the records are complete.
+ *
+ * <p>A prepared transfer is ignored: if the node has it, a lookup by id soon finds it. A stuck transfer is deducted
+ * from its sender, and may or may not have reached its recipient. Wallets with pending transfers change too quickly to
+ * be compared.
  */
 final class ExpectedBalances {
     private final Set<Wallet> moving = new HashSet<>();
@@ -32,12 +33,12 @@ final class ExpectedBalances {
         }
     }
 
-    /** {@return true if one of its transfers should be in a block any moment} */
+    /** Whether the wallet has a pending transfer that may be mined at any moment. */
     boolean isMoving(final Wallet wallet) {
         return moving.contains(wallet);
     }
 
-    /** {@return false if the balance shows transfers that the records do not know} */
+    /** Whether the recorded transfers account for the balance. */
     boolean explain(final Wallet wallet, final long balance) {
         final long least = wallet.onChain() - spent.getOrDefault(wallet, 0L);
         return FloatStep.isWithin(balance, least, least + received.getOrDefault(wallet, 0L));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The table {@code settlement_external_flows}: what others paid into the wallets. */
+/** The table {@code settlement_external_flows}, which records third-party payments into the wallets. */
 record ExternalFlows(Database database, int chain) {
     private static final String KNOWN = """
             SELECT tx_id, sum(amount) FROM settlement_external_flows
@@ -23,7 +23,7 @@ record ExternalFlows(Database database, int chain) {
             VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (chain, tx_id, counts) DO UPDATE SET
               amount = f.amount + excluded.amount, block_height = excluded.block_height""";
 
-    /** {@return what the records account for of the transactions, by id; base units} */
+    /** Returns the amount already recorded for each transaction, in base units by id. */
     Map<String, Long> known(final List<NodeTransaction> transactions) throws SQLException {
         final String[] ids =
                 transactions.stream().map(NodeTransaction::id).distinct().toArray(String[]::new);
@@ -34,7 +34,7 @@ record ExternalFlows(Database database, int chain) {
         });
     }
 
-    /** Loads into the wallets what they hold and nobody signed for. */
+    /** Loads each wallet's minted funds, which are on chain but not counted. */
     static void loadSetAside(final Connection connection, final int chain, final WalletBook book) throws SQLException {
         Sql.each(
                 connection,
@@ -43,7 +43,7 @@ record ExternalFlows(Database database, int chain) {
                 chain);
     }
 
-    /** {@return those senders that are deposit addresses of ours: what they send is a sweep, never money of others} */
+    /** Returns the senders that are our own deposit addresses. Their transfers are sweeps, not external flows. */
     Set<String> depositAddresses(final List<NodeTransaction> transactions) throws SQLException {
         final Object senders =
                 transactions.stream().map(NodeTransaction::sender).distinct().toArray(String[]::new);
@@ -52,7 +52,7 @@ record ExternalFlows(Database database, int chain) {
                 database.transact(connection -> Sql.list(connection, query, row -> row.getString(1), senders)));
     }
 
-    /** Records transfers of others into a wallet, with the balance that follows. */
+    /** Records third-party transfers into a wallet, together with its new balance. */
     void record(final Wallet wallet, final List<Inflow> inflows, final long confirmed) throws SQLException {
         database.change(connection -> {
             for (final Inflow inflow : inflows) {
@@ -79,9 +79,9 @@ record ExternalFlows(Database database, int chain) {
     }
 
     /**
-     * What somebody else paid into a wallet.
+     * A third-party payment into a wallet.
      *
-     * @param counts false if it was made from nothing and is set aside.
+     * @param counts false if it was minted by an unsigned transfer and is set aside.
      */
     record Inflow(NodeTransaction transaction, boolean counts) {}
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What the node has told and the records do not say yet; written in one transaction. Confined to one thread. */
+/** Transfer state changes observed on the node, to be written in one transaction. Confined to one thread. */
 final class Findings {
     private final List<OpenTransfer> accepted = new ArrayList<>();
     private final List<OpenTransfer> stuck = new ArrayList<>();

@@ -2,19 +2,19 @@ package io.unidatum.exchange.settlement;
 
 import java.sql.SQLException;
 
-/** Work beside the netting windows, in their thread: deposits, sweeps and payouts. */
+/** Deposit, sweep and payout work that runs on the settlement thread between netting windows. */
 public interface FundsWork {
-    /** Nothing to do. */
+    /** An implementation that does nothing. */
     FundsWork NONE = nowMs -> 0;
 
     /**
-     * One step; never blocks on the node or the cluster.
+     * Runs one step without blocking on the node or the cluster.
      *
-     * @throws SQLException if it is not known what was committed: the session is over, records are loaded again.
+     * @throws SQLException if a commit's outcome is unknown. The session then ends and the records are reloaded.
      */
     int doWork(long nowMs) throws SQLException;
 
-    /** Makes the work of a session. */
+    /** Creates an instance for each settlement session. */
     @FunctionalInterface
     interface Factory {
         FundsWork create(TransferService transfers);

@@ -9,7 +9,7 @@ import java.sql.Timestamp;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What settlement reads of the ledger's tables. All reads of one window share one snapshot of the database. */
+/** Settlement's queries on the ledger's tables. All reads for one window share a database snapshot. */
 final class LedgerReader {
     private static final String SEQUENCE = "SELECT sequence FROM journal_position WHERE consumer = 'ledger'";
     private static final String DEC = "(SELECT asset_id FROM assets WHERE name = 'DEC')";
@@ -31,12 +31,12 @@ final class LedgerReader {
 
     private LedgerReader() {}
 
-    /** {@return the journal sequence that the tables reach; 0 before the first event} */
+    /** Returns the ledger's last committed sequence; 0 before the first event. */
     static long sequence(final Connection connection) throws SQLException {
         return Sql.number(connection, SEQUENCE);
     }
 
-    /** {@return DEC of all accounts, by the wallet that holds it: reads every balance} */
+    /** Sums all DEC balances by wallet. This reads every account's balance. */
     static Amounts totals(final Connection connection, final Custody custody) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(TOTALS)) {
             statement.setFetchSize(FETCH_SIZE);
@@ -44,7 +44,7 @@ final class LedgerReader {
         }
     }
 
-    /** What the journal changed of DEC, by wallet, after one event and up to and including another. */
+    /** Sums the DEC balance changes by wallet, for sequences above {@code after} and up to {@code upTo} inclusive. */
     static Amounts deltas(final Connection connection, final Custody custody, final long after, final long upTo)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(DELTAS)) {
@@ -67,8 +67,8 @@ final class LedgerReader {
     }
 
     /**
-     * Hands on trades with DEC in the order of their ids. A trade's text is its id, instrument, price, quantity,
-     * taker's side, maker's and taker's account and journal sequence, decimal, with {@code |} between.
+     * Passes DEC trades to the listener in id order. A trade's text is its id, instrument, price, quantity, taker's
+     * side, maker's and taker's account and journal sequence, as decimal numbers separated by {@code |}.
      *
      * @return id of the last one, or the given one if there is none.
      */
@@ -97,10 +97,10 @@ final class LedgerReader {
     }
 
     interface TradeListener {
-        /** A trade, and when it happened. */
+        /** Receives a trade's Merkle leaf text and its time in epoch ms. */
         void onTrade(long tradeId, String text, long timeMs);
     }
 
-    /** DEC by the ledger, base units: totals, or changes. */
+    /** DEC totals or deltas from the ledger, in base units. */
     record Amounts(Map<Integer, Long> custody, long clearing) {}
 }

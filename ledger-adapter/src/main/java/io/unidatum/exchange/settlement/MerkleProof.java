@@ -26,7 +26,7 @@ public final class MerkleProof {
         return path;
     }
 
-    /** The root that a leaf and its {@link #path} lead to; null if a tree of so many leaves has no such path. */
+    /** Computes the root from a leaf and its {@link #path}; null if the path is invalid for a tree of this size. */
     public static byte[] root(final byte[] leaf, final long index, final long count, final List<byte[]> path) {
         if (index < 0 || index >= count) {
             return null;

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes a batch, in one transaction and one snapshot: reads the ledger, plans, gives each transfer its nonce, signs it
- * and writes all of it. Changes nothing in memory: that is for after the commit.
+ * Creates a batch in a single transaction: reads the ledger, plans the transfers, assigns nonces, signs and stores
+ * them. It does not modify the wallet book, which the caller updates after the commit.
  */
 final class NettingWindow {
     private final SettlementContext context;
@@ -47,10 +47,10 @@ final class NettingWindow {
     }
 
     /**
-     * Makes the next batch.
+     * Creates the next batch.
      *
-     * @param afterSequence of the journal that the wallets' targets are about; negative if they are not known.
-     * @return what was found and written; to be applied once it is committed.
+     * @param afterSequence the journal sequence of the wallets' current targets; negative if they are unknown.
+     * @return the changes to apply in memory after the commit.
      * @throws SQLException if it cannot be written.
      */
     WindowResult open(final Connection connection, final long afterTradeId, final long afterSequence)
@@ -93,7 +93,7 @@ final class NettingWindow {
         return new WindowResult(sequence, targets, clearingTarget, bookings, newWallets, lastTradeId, batch);
     }
 
-    /** Those that differ from what the wallets have in memory; sets the clearing target. */
+    /** Returns the wallet targets that have changed, and updates the clearing target. */
     private Map<Integer, Long> targets(final Connection connection, final long after, final long upTo)
             throws SQLException {
         clearingTarget = book.clearingTarget();
@@ -121,7 +121,7 @@ final class NettingWindow {
         return targets;
     }
 
-    /** Accounts that have DEC for the first time get their wallets. */
+    /** Creates wallets for accounts that hold DEC for the first time. */
     private List<Wallet> newWallets(final Connection connection, final Map<Integer, Long> targets) throws SQLException {
         final List<Wallet> made = new ArrayList<>();
         for (final int id : targets.keySet()) {
@@ -185,7 +185,7 @@ final class NettingWindow {
             final long id = ids[transfers.size() + 1];
             final Wallet sender = move.from() == TransferPlanner.SYSTEM ? null : book.wallet(move.from());
             final Wallet recipient = wallet(move.to(), newWallets);
-            // The unsigned sender's transfers share an id when they are equal, so the transfer's own number is in it.
+            // Identical unsigned transfers would share a transaction id, so use the unique transfer id as their nonce.
             final long nonce =
                     sender == null ? id : nonces.merge(sender.id(), sender.nextNonce(), (last, first) -> last + 1);
             final Transfer transfer = new Transfer(

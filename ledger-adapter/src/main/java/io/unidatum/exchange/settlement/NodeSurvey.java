@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks the node now and then how it was launched: who makes blocks, how much these carry, and who else is connected. An
- * older node that does not tell is taken for a stock one that is alone. Never blocks.
+ * Periodically queries the node's validators, block capacity and peers. An older node without these endpoints is
+ * assumed to have default settings and no peers. Never blocks.
  */
 final class NodeSurvey {
     private static final long INTERVAL_MS = TimeUnit.MINUTES.toMillis(10);
@@ -31,22 +31,22 @@ final class NodeSurvey {
         this.retryMs = retryMs;
     }
 
-    /** {@return false until the node has answered once} */
+    /** Whether the first survey has completed. */
     boolean isDone() {
         return carries >= 0;
     }
 
-    /** What a block carries, the reward included, base units. */
+    /** Returns a block's capacity in base units, including the reward. */
     long carries() {
         return carries;
     }
 
-    /** Why the node is not fit for an exchange; null if nothing speaks against it. */
+    /** Returns the reason why the node is unsuitable for an exchange; null if there is none. */
     String advice() {
         return advice;
     }
 
-    /** One step, while the node is trusted. */
+    /** Runs one step. Call only while the node is trusted. */
     int doWork(final long nowMs) {
         if (validators != null) {
             if (!validators.isDone() || !peers.isDone()) {

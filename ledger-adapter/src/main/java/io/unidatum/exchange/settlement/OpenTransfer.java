@@ -2,16 +2,16 @@ package io.unidatum.exchange.settlement;
 
 import java.util.Locale;
 
-/** A transfer in the records whose end is not known yet. Confined to the settlement thread. */
+/** A recorded transfer that is neither confirmed nor failed. Confined to the settlement thread. */
 final class OpenTransfer {
     enum Kind {
         /** Part of a netting window's batch. */
         SETTLEMENT,
         /** From a deposit address into its custody wallet. */
         SWEEP,
-        /** Of a withdrawal, to an address outside. */
+        /** A withdrawal's payment to an external address. */
         PAYOUT,
-        /** From a wallet to itself, so that there is a block. */
+        /** A self-transfer that makes the node produce a block. */
         BLOCK;
 
         String code() {
@@ -19,13 +19,12 @@ final class OpenTransfer {
         }
     }
 
-    /** Where it stands. */
     enum State {
-        /** In the records; the node may have it or not. */
+        /** Recorded, but not known to have reached the node. */
         PREPARED,
-        /** The node has it. */
+        /** Accepted by the node, but not yet mined. */
         PENDING,
-        /** The node has had it for too long. */
+        /** Pending for longer than {@code stuckAfterMs}. */
         STUCK
     }
 
@@ -45,7 +44,7 @@ final class OpenTransfer {
     private long lookUpAtMs;
     private boolean owed;
 
-    /** A transfer of a batch. */
+    /** Creates a transfer that belongs to a batch. */
     OpenTransfer(
             final long id,
             final long batchId,
@@ -99,32 +98,32 @@ final class OpenTransfer {
         return id;
     }
 
-    /** 0 if it is of no batch. */
+    /** Returns the batch id; 0 if the transfer is not part of a batch. */
     long batchId() {
         return batchId;
     }
 
-    /** Null for development funding. */
+    /** Returns the sending wallet; null for development funding. */
     Wallet sender() {
         return sender;
     }
 
-    /** Null for a payout. */
+    /** Returns the receiving wallet; null for a payout. */
     Wallet recipient() {
         return recipient;
     }
 
-    /** What arrives, base units. */
+    /** Returns the amount received, in base units. */
     long amount() {
         return amount;
     }
 
-    /** Burned by the chain beside the amount, base units. */
+    /** Returns the fee that the chain burns in addition to the amount, in base units. */
     long networkFee() {
         return networkFee;
     }
 
-    /** What the sender gives, base units. */
+    /** Returns the amount plus the network fee, in base units. */
     long spend() {
         return amount + networkFee;
     }
@@ -134,7 +133,7 @@ final class OpenTransfer {
         return withdrawalId;
     }
 
-    /** {@return true for a payout whose end the books do not say yet: for them it is still there} */
+    /** Whether this is a payout whose withdrawal is still open, so that the ledger still counts its funds. */
     boolean isOwed() {
         return owed;
     }
@@ -171,7 +170,7 @@ final class OpenTransfer {
         acceptedAtMs = value;
     }
 
-    /** When the node is asked for it by its id, unless it is found in a block before; at once if it was never said. */
+    /** The time at which to look the transfer up by id if no block has shown it. The default, 0, means immediately. */
     long lookUpAtMs() {
         return lookUpAtMs;
     }

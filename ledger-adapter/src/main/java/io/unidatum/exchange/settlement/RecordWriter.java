@@ -9,7 +9,9 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes findings into PostgreSQL in one transaction, then into memory. Confined to one thread. */
+/**
+ * Writes {@link TransferUpdates} to PostgreSQL in one transaction, then applies them in memory. Confined to one thread.
+ */
 final class RecordWriter {
     private static final Logger LOGGER = LoggerFactory.getLogger(RecordWriter.class);
 
@@ -39,7 +41,7 @@ final class RecordWriter {
         return failuresInARow;
     }
 
-    /** Why the last one failed; null if none did. */
+    /** Returns the reason for the last transfer failure; null if there was none. */
     String lastFailure() {
         return lastFailure;
     }
@@ -48,7 +50,7 @@ final class RecordWriter {
         return !findings.isEmpty();
     }
 
-    /** Writes the findings in a transaction of its own, and returns the work done. */
+    /** Writes the pending updates in their own transaction, and returns the work count. */
     int flush(final long nowMs) throws SQLException {
         if (findings.isEmpty()) {
             return 0;
@@ -58,7 +60,7 @@ final class RecordWriter {
         return work;
     }
 
-    /** Writes what was found, and returns the work done. Call {@link #apply} once it is committed. */
+    /** Writes the pending updates and returns the work count. Call {@link #apply} after the commit. */
     int write(final Connection connection, final long nowMs) throws SQLException {
         if (findings.isEmpty()) {
             return 0;
@@ -94,7 +96,7 @@ final class RecordWriter {
         return 1;
     }
 
-    /** Takes what was written into memory. */
+    /** Applies the committed updates in memory. */
     void apply() {
         at(!findings.accepted().isEmpty(), SettlementStep.AFTER_ACCEPTANCE_COMMIT);
         at(!findings.confirmed().isEmpty(), SettlementStep.AFTER_CONFIRMATION_COMMIT);

@@ -2,19 +2,19 @@ package io.unidatum.exchange.settlement;
 
 import java.sql.SQLException;
 
-/** Brings records that are older than the chain up to date, by an operator's word and while settlement is stopped. */
+/** Updates records that are older than the chain. Runs at an operator's request while settlement is stopped. */
 @FunctionalInterface
 public interface Recovery {
-    /** There is none. */
+    /** An implementation that reports recovery as unsupported. */
     Recovery NONE =
             (context, isToAdopt) -> "this ledger adapter cannot adopt transfers from the chain: start a newer one";
 
     /**
-     * Finds what the chain knows beyond the records, and writes it down. May block on the node.
+     * Finds and records the on-chain transfers that the records lack. May block on the node.
      *
-     * @param isToAdopt false: it is only shown.
-     * @return null if settlement goes on, its records having been changed; else why it stays stopped.
-     * @throws SQLException if PostgreSQL does not play along; nothing has changed then.
+     * @param isToAdopt false to list the transfers without adopting them.
+     * @return null if the records were updated and settlement can resume, or else the reason why it stays stopped.
+     * @throws SQLException if the transaction fails.
      */
     String run(RecoveryContext context, boolean isToAdopt) throws SQLException;
 }

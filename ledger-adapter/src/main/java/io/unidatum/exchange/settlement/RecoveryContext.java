@@ -7,7 +7,7 @@ import io.unidatum.exchange.settlement.decoin.TransferSigner;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** What recovery may ask of a stopped settlement, and have it do. For the settlement's thread only. */
+/** Gives {@link Recovery} access to a stopped settlement. Settlement thread only. */
 public final class RecoveryContext {
     private final Control control;
     private final Database database;
@@ -22,12 +22,12 @@ public final class RecoveryContext {
         this.signer = signer;
     }
 
-    /** The number of the chain that the records are about. */
+    /** Returns the current chain's number in the records. */
     public int chain() {
         return control.chain();
     }
 
-    /** The settlement's database, to run transactions on under the adapter's term. */
+    /** Returns the database, fenced by the adapter's term. */
     public Database database() {
         return database;
     }
@@ -60,12 +60,12 @@ public final class RecoveryContext {
         return control.custody().path(walletId);
     }
 
-    /** Records a custody wallet, with nothing in it, unless it is there already. */
+    /** Records an empty custody wallet unless it already exists. */
     public void record(final Connection connection, final int walletId) throws SQLException {
         WalletRecords.create(connection, walletId, custodyPath(walletId), signer);
     }
 
-    /** Lets settlement go on once the transaction is committed. */
+    /** Resumes settlement when the transaction commits. */
     public void resume(final Connection connection, final long height) throws SQLException {
         Control.resumed(connection, control.chain(), height);
     }

@@ -12,17 +12,18 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 
 /**
- * Carries out an operator's word to resume, after comparing the records with the chain. Blocks on the node: nothing
- * else is going on while settlement is stopped.
+ * Executes an operator's resume request after comparing the records with the chain. It blocks on the node, which is
+ * acceptable because settlement is stopped.
  */
 record Resumption(DecoinNodeClient client, Database database, Control control, WalletBook book, long nowMs) {
     private static final int KNOWN_TRANSFERS = 20;
 
     /**
-     * Resumes, or says why not.
+     * Attempts to resume.
      *
-     * @return null if settlement may go on from the records, which must be loaded again; else why it stays stopped.
-     * @throws SQLException if PostgreSQL does not play along; nothing has changed then.
+     * @return null on success, after which the records must be reloaded, or else the reason why settlement stays
+     *     stopped.
+     * @throws SQLException if the transaction fails.
      */
     String run() throws SQLException {
         try {
@@ -54,8 +55,8 @@ record Resumption(DecoinNodeClient client, Database database, Control control, W
     }
 
     /**
-     * What the node had accepted and has lost is posted again, by the operator's word; but not below a nonce of the
-     * same sender that the node knows, which would jam it.
+     * Classifies the open transfers that the node lacks. They are posted again, unless the node has a later nonce from
+     * the same sender, in which case posting would jam it.
      */
     private void sort(final List<OpenTransfer> again, final List<OpenTransfer> lost) {
         final Set<Wallet> later = new HashSet<>();

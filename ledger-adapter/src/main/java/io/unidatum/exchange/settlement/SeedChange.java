@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes custody and clearing wallets from a seed that was replaced to the present one. Netting windows empty the old
- * ones, by way of a wallet that is there for this alone; each that has nothing left on chain gets its new address, and
- * the next windows fill it again. So it can be interrupted at any point. Never blocks on the node.
+ * Migrates the custody and clearing wallets from a retired seed to the current one. Netting windows drain the old
+ * wallets through a transit wallet. Each wallet gets its new address once it is empty on chain, and later windows
+ * refill it. The migration can therefore be interrupted at any point. Never blocks on the node.
  */
 final class SeedChange {
     private static final Logger LOGGER = LoggerFactory.getLogger(SeedChange.class);
@@ -26,11 +26,11 @@ final class SeedChange {
     private long version;
     private long nextMs;
 
-    /** Which wallets windows are to empty. */
+    /** Determines which wallets the netting windows drain. */
     enum Phase {
-        /** Those of the old seed. */
+        /** Drain the wallets of retired seeds. */
         MOVING,
-        /** The one that is there for a change alone. */
+        /** Drain only the transit wallet. */
         REST;
 
         boolean isToBeEmptied(final Wallet wallet) {
@@ -53,7 +53,7 @@ final class SeedChange {
         this.keys = keys;
     }
 
-    /** Nothing is moved before there is a wallet to move it to: that of an earlier change is old itself at first. */
+    /** Draining starts only once the transit wallet is on the current seed. It may remain from an earlier migration. */
     static Phase phase(final WalletBook book) {
         return book.oldWallets() > 0 && !book.wallet(Custody.TRANSIT).isOld() ? Phase.MOVING : Phase.REST;
     }

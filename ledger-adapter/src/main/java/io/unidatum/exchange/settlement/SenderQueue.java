@@ -15,10 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one submitter of a sender: its transfers go out in the order of their nonces, one request at a time. Whatever may
- * have arrived is looked up by its id first, and posted again only after the node has not known it for a while. The
- * node is asked whether the sender's balance covers all that waits, unless what it answered a moment ago, less what was
- * sent since, does. Never blocks; stepped by its owner.
+ * Posts one sender's transfers in nonce order, one request at a time. Never blocks; its owner steps it.
+ *
+ * <p>A transfer that may have reached the node is looked up by id, and posted again only after the node has reported it
+ * unknown for {@code inDoubtMs}. Before a post, the sender's balance must cover the whole queue. The balance is queried
+ * unless a recent result, less the amounts sent since, is sufficient.
  */
 final class SenderQueue {
     private static final Logger LOGGER = LoggerFactory.getLogger(SenderQueue.class);
@@ -71,8 +72,8 @@ final class SenderQueue {
     }
 
     /**
-     * Queues transfers of an earlier process, oldest first: any of them may have been posted, but none since now. So
-     * the period for which the node must not have known them is the same for all, and they do not wait for it in turn.
+     * Queues the transfers of a previous process, oldest first. Any of them may have been posted, but not after this
+     * call, so they share one in-doubt period instead of waiting in turn.
      */
     void recover(final List<OpenTransfer> transfers) {
         queue.addAll(transfers);
@@ -82,7 +83,7 @@ final class SenderQueue {
         reset(recovered > 0);
     }
 
-    /** The node is not trusted: what an earlier process sent may lie before it unread, so the period begins anew. */
+    /** Restarts the in-doubt period while the node is untrusted, since it may still have unread requests queued. */
     void unheard(final long nowMs) {
         unheardSinceMs = nowMs;
     }
@@ -103,19 +104,19 @@ final class SenderQueue {
         return queue.isEmpty();
     }
 
-    /** {@return true while an answer of the node is awaited} */
+    /** Whether a request to the node is in flight. */
     boolean inFlight() {
         return (post != null && !post.isDone())
                 || (lookup != null && !lookup.isDone())
                 || (balance != null && !balance.isDone());
     }
 
-    /** {@return true from a request until its answer was looked at} */
+    /** Whether a request is in flight or its response has not been processed yet. */
     boolean awaitsAnswer() {
         return post != null || lookup != null || balance != null;
     }
 
-    /** What is in doubt; null if nothing is. */
+    /** Describes the post whose outcome is unknown; null if there is none. */
     String doubt() {
         return doubt;
     }
@@ -161,7 +162,7 @@ final class SenderQueue {
         post = null;
         switch (outcome.kind()) {
             case ACCEPTED -> {
-                // Its block is still to come.
+                // Delay the lookup by id, since the transfer should appear in an upcoming block.
                 queue.peek().lookUpAtMs(nowMs + context.lookUpAfterMs());
                 accept(nowMs);
             }
@@ -239,7 +240,7 @@ final class SenderQueue {
         final CompletableFuture<Long> done = balance;
         balance = null;
         try {
-            // The node rounds large balances, also down; the records are exact.
+            // The node may round large balances down, whereas the records are exact.
             credit = done.join() + FloatStep.of(done.join());
             creditAtMs = nowMs;
             if (credit < waiting) {
@@ -258,8 +259,8 @@ final class SenderQueue {
         notBeforeMs = nowMs + context.retryMs;
         uncovered++;
         if (uncovered >= MAX_UNCOVERED && sender.isOld()) {
-            // Its seed was replaced, perhaps because it was stolen: others will do what this one cannot.
-            // But it is looked up first, as if it had been refused, so that nothing is paid twice.
+            // The retired seed may have been stolen, so fail this transfer and let other wallets pay. Treat it as
+            // refused, which looks it up first, so that nothing is paid twice.
             inDoubt = true;
             refusal = "its wallet " + what;
         } else if (uncovered >= MAX_UNCOVERED) {

@@ -12,7 +12,7 @@ import org.agrona.concurrent.AgentRunner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** DeCoin settlement beside the ledger: runs a {@link SettlementAgent} on a thread of its own. Thread safe. */
+/** The ledger companion for DeCoin settlement. It runs a {@link SettlementAgent} on its own thread. Thread safe. */
 public final class Settlement implements LedgerCompanion {
     private static final Logger LOGGER = LoggerFactory.getLogger(Settlement.class);
 
@@ -24,7 +24,7 @@ public final class Settlement implements LedgerCompanion {
     private volatile DataSource source;
 
     /**
-     * Prepares settlement; nothing runs yet.
+     * Validates the configuration without starting settlement.
      *
      * @throws IllegalArgumentException if a setting is missing or wrong.
      */

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The duty cycle of settlement: loads the records, runs a {@link SettlementSession}, stops and resumes. Whatever fails
- * is tried again after a pause, from what PostgreSQL says. {@link #health()} may be called from any thread; the rest is
- * for the thread that steps it, or for a test.
+ * Settlement's duty cycle: it loads the records, runs a {@link SettlementSession}, and handles stops and resumes. After
+ * a failure it waits, then reloads its state from PostgreSQL. {@link #health()} is thread safe; unless noted, other
+ * methods are for the agent's thread.
  */
 public final class SettlementAgent implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(SettlementAgent.class);
@@ -52,10 +52,10 @@ public final class SettlementAgent implements Agent {
     private volatile Map<String, Object> health = SettlementHealth.waiting("it is starting");
 
     /**
-     * Constructs the duty cycle; nothing is connected yet.
+     * Creates the agent without connecting.
      *
      * @param dataSource of the migrated database; one connection is kept, others are borrowed for a transaction each.
-     * @param terms of this adapter: without one nothing is written or posted.
+     * @param terms the adapter's terms. Nothing is written or posted without a current term.
      */
     public SettlementAgent(final SettlementContext context, final DataSource dataSource, final Terms terms) {
         this.context = context;
@@ -68,18 +68,18 @@ public final class SettlementAgent implements Agent {
                 context.gateUrl == null ? null : new GateAccess(context.gateUrl, context.gateSecret));
     }
 
-    /** JSON-ready facts for {@code /health}, at most a fraction of a second old. */
+    /** Returns the latest {@code /health} report, which is refreshed several times a second. */
     public Map<String, Object> health() {
         return health;
     }
 
-    /** The ledger's tables now reach to an event. Any thread; returns at once. */
+    /** Signals that the ledger has committed up to a sequence. Thread safe and non-blocking. */
     public void onCommitted(final long sequence) {
         committed.set(sequence);
         wakeup.signal();
     }
 
-    /** Whether the next window is still some way off, because the node is busy with the last one. Any thread. */
+    /** Whether the next window must wait because the previous one's transfers are still being posted. Thread safe. */
     boolean isPosting() {
         return isPosting;
     }
@@ -110,7 +110,7 @@ public final class SettlementAgent implements Agent {
         return 1;
     }
 
-    /** Ends as a crash would: what is not written is found out from the node at the next start. */
+    /** Closes without flushing. As after a crash, the next start recovers unrecorded outcomes from the node. */
     @Override
     public void onClose() {
         client.close();
@@ -144,7 +144,7 @@ public final class SettlementAgent implements Agent {
         return isAnnounced(nowMs) ? load(nowMs) : 0;
     }
 
-    /** Before the records are compared with the chain, so that nothing is posted any more that they do not have. */
+    /** Announces the term to the gate before the records are loaded, so that earlier terms can no longer post. */
     private boolean isAnnounced(final long nowMs) {
         if (announcement == null) {
             announcement = client.announce(term.token());
@@ -163,7 +163,7 @@ public final class SettlementAgent implements Agent {
         return refusal.isEmpty();
     }
 
-    /** The gate has seen a greater token: there is another active adapter, or the database is older than the gate. */
+    /** Steps down if the gate has seen a higher token: another adapter is active, or the database was restored. */
     private void yieldTo(final long token) {
         if (token > term.token()) {
             LOGGER.warn("settlement of term {} ends: the gate has seen term {}", term.token(), token);
@@ -199,7 +199,7 @@ public final class SettlementAgent implements Agent {
 
     private int run(final long nowMs) throws SQLException, IOException {
         if (failed) {
-            // The records are loaded again only when no post is under way whose end they could not tell.
+            // Reload only when no post is in flight, since a new session could not determine its outcome.
             if (!session.inFlight() && nowMs >= retryAtMs) {
                 session = null;
             }

@@ -15,9 +15,9 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** What {@link Settlement} needs to know. Not thread safe; not to be changed afterwards. */
+/** The configuration of {@link Settlement}. Not thread safe; it must not be modified once in use. */
 public final class SettlementContext {
-    /** Base units that a node's block carries unless its validator's stake was raised at launch. */
+    /** A block's capacity in base units, unless the validator's stake was raised at launch. */
     public static final long STOCK_BLOCK_CAP = 900_000;
 
     private static final int MAX_PENDING_LIMIT = 2_000;
@@ -44,7 +44,7 @@ public final class SettlementContext {
             text = "Number of pooled custody wallets. Cannot be changed once the exchange has settled")
     public int custodyWallets = 8;
 
-    /** The float bridges what is not yet confirmed. */
+    /** The clearing wallets' float covers funds that are not yet confirmed. */
     @Setting(
             name = "CLEARING_WALLETS",
             max = 256,
@@ -58,14 +58,14 @@ public final class SettlementContext {
             text = "Minimum period of trading that one settlement nets; grows automatically when the node is slow")
     public int windowMs = 20;
 
-    /** Read by whoever adds the reconciliation to the ledger adapter. */
+    /** Used by the launcher to configure reconciliation, not by settlement itself. */
     @Setting(
             name = "RECONCILE_INTERVAL_S",
             min = 0,
             text = "Pause between reconciliations of state machine, ledger and chain; 0 = none")
     public Duration reconcileInterval = Duration.ofSeconds(300);
 
-    /** Null for what the node says of its validator's stake; the block's reward is included. */
+    /** Includes the block reward. If null, the cap is derived from the validator's stake. */
     @Setting(
             name = "DECOIN_BLOCK_CAP",
             label = "AMOUNT",
@@ -75,29 +75,29 @@ public final class SettlementContext {
                     + "of its validator allows")
     public Long blockCap;
 
-    /** In production a shortage is an alert. */
+    /** Without this, as in production, a shortage raises an alert. */
     @Setting(
             name = "DECOIN_DEVELOPMENT_FUNDING",
             text = "Development only: missing DEC is created on the node by unsigned transfers. `run` switches it on "
                     + "for its own node")
     public boolean developmentFunding;
 
-    /** Null: the exchange trades on, settlement waits. */
+    /** The DeCoin node. If null, trading continues but nothing is settled. */
     public URI nodeUrl;
 
-    /** The secret that the gate knows, too. */
+    /** The secret shared with the gate. */
     public String gateSecret = "";
 
     /** The file of the master seed from which the wallets' keys are derived. Read when settlement starts. */
     public Path seedFile;
 
     /**
-     * The file of seeds that were replaced, which need not exist: their wallets are emptied into those of the present
-     * one, and deposit addresses stay in use.
+     * An optional file of retired seeds. Their wallets are drained into those of the current seed, but their deposit
+     * addresses stay in use.
      */
     public Path oldSeedFile;
 
-    /** Signs in place of a seed file: a signing service, say. */
+    /** An alternative to the seed file, such as an external signing service. */
     public TransferSigner signer;
 
     /** How many transfers may be pending before new windows wait; at most 2,000. */
@@ -109,39 +109,39 @@ public final class SettlementContext {
     public long requestTimeoutMs = 5_000;
 
     /**
-     * For how long the node must say that it does not know a transfer whose fate is in doubt before that is posted
-     * again; longer than the node ever sits on a request.
+     * The time for which the node must report an in-doubt transfer as unknown before it is posted again. It must exceed
+     * the longest time that the node can take to process a request.
      */
     public long inDoubtMs = 5_000;
 
-    /** How long after its acceptance a pending transfer counts as stuck, which is an alert. */
+    /** The time after acceptance at which a pending transfer counts as stuck and raises an alert. */
     public long stuckAfterMs = 60_000;
 
     /** How often the wallets' balances on chain are compared with the records. */
     public long auditMs = 30_000;
 
-    /** The pause before something that failed is tried again. */
+    /** The delay before a failed operation is retried. */
     public long retryMs = 1_000;
 
-    /** With a clock that jumped, a period of doubt could end early, and a transfer be posted twice. */
+    /** The clock must not jump, or an in-doubt period could end early and a transfer be posted twice. */
     public EpochClock clock = new SteadyClock(SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE);
 
-    /** How the duty cycle idles; null: it parks until something happens. */
+    /** The agent's idle strategy; null to park until signalled. */
     public Supplier<IdleStrategy> idleStrategySupplier;
 
-    /** Where tests make the process die. */
+    /** Hooks at which tests simulate a crash. */
     public CrashPoints<SettlementStep> crashPoints = CrashPoints.none();
 
-    /** What works beside the windows, in their thread. */
+    /** Creates the deposit and withdrawal work that shares the settlement thread. */
     public FundsWork.Factory funds = transfers -> FundsWork.NONE;
 
-    /** Brings records that are older than the chain up to date, when an operator says so. */
+    /** Updates records that are older than the chain, at an operator's request. */
     public Recovery recovery = Recovery.NONE;
 
     /**
-     * Validates.
+     * Validates the settings.
      *
-     * @throws IllegalArgumentException saying which setting is wrong.
+     * @throws IllegalArgumentException if a setting is invalid.
      */
     public void conclude() {
         SettingField.check(this);
@@ -155,7 +155,7 @@ public final class SettlementContext {
                 "settlement has no keys: set CUSTODY_SEED_FILE to the file with the custody wallets' seed");
     }
 
-    /** After what time a pending transfer that was found in no block is looked up by its id. */
+    /** The delay after which a pending transfer that no block has shown is looked up by id. */
     long lookUpAfterMs() {
         return LATE_AFTER_POLLS * pollMs;
     }

@@ -2,7 +2,7 @@ package io.unidatum.exchange.settlement;
 
 import java.util.Map;
 
-/** What settlement has done since the process started. Confined to the settlement thread. */
+/** Settlement's counters since the process started. Confined to the settlement thread. */
 final class SettlementCounts {
     private long batches;
     private long accepted;
@@ -20,7 +20,7 @@ final class SettlementCounts {
         failed += findings.failed().size();
     }
 
-    /** From a batch's oldest trade to its acceptance. */
+    /** Records the time from a batch's oldest trade until the node accepted the batch. */
     void delay(final long ms) {
         delayMs = ms;
     }

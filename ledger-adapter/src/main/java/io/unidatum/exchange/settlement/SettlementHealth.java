@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What settlement says of itself in {@code /health}. */
+/** Builds settlement's section of {@code /health}. */
 final class SettlementHealth {
     private static final String UP = "UP";
     private static final String DEGRADED = "DEGRADED";
@@ -14,7 +14,7 @@ final class SettlementHealth {
 
     private SettlementHealth() {}
 
-    /** {@return the facts while there is nothing to tell but why settlement waits} */
+    /** Returns a report that contains only the reason why settlement is waiting. */
     static Map<String, Object> waiting(final String message) {
         final Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("status", DOWN);
@@ -66,7 +66,7 @@ final class SettlementHealth {
         return facts;
     }
 
-    /** The gravest thing that is wrong while settlement goes on; null if nothing is. */
+    /** Returns the most severe problem of a running settlement; null if there is none. */
     private static String trouble(final SettlementContext context, final SettlementSession session) {
         final int stuck = session.book().open(OpenTransfer.State.STUCK).size();
         final long shortage = shortage(session);
@@ -104,7 +104,7 @@ final class SettlementHealth {
         return old > 0 ? "settling, and moving DEC to the new custody seed: " + old + " wallets are left" : "settling";
     }
 
-    /** Known only once a window has read the ledger. */
+    /** Returns the shortage, or 0 until the first window has read the ledger. */
     private static long shortage(final SettlementSession session) {
         return session.sequence() < 0 ? 0 : session.book().shortage();
     }

@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /**
- * Keeps two adapters from settling at once by mistake: an advisory lock of PostgreSQL, held by a connection of its own.
- * It is no fence: a paused process can wake up and post after its lock has gone.
+ * A PostgreSQL advisory lock, on its own connection, that stops two adapters from settling at once by mistake. It is
+ * not a fence: a paused process can resume and post after losing the lock.
  */
 final class SettlementLock implements AutoCloseable {
     private static final long KEY = 0x53455454_4c454d54L;

@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.Metrics;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Settlement's metrics: the facts of its section of {@code /health}. */
+/** Exposes settlement's {@code /health} fields as metrics. */
 final class SettlementMetrics {
     private SettlementMetrics() {}
 

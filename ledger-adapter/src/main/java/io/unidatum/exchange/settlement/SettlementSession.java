@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Settlement from the moment its records were loaded until they must be loaded again: after a stop, or when PostgreSQL
- * failed and it is not known what was committed. Confined to one thread; never blocks on the node.
+ * Settlement's in-memory state and components for one load of the records. A session is replaced after a stop, or after
+ * a PostgreSQL failure leaves a commit's outcome unknown. Confined to one thread; never blocks on the node.
  */
 final class SettlementSession {
     private static final Logger LOGGER = LoggerFactory.getLogger(SettlementSession.class);
@@ -64,7 +64,7 @@ final class SettlementSession {
         this.book = book;
         this.counts = counts;
         lastTradeId = control.lastTradeId();
-        // Where an operator resumed the first version, the records have the number of blocks.
+        // Subtract one, because the first release stored the block count instead of the height on a resume.
         guard = new ChainGuard(context, client, Math.max(0, control.nodeHeight() - 1), anchor);
         if (control.stopReason() != null) {
             guard.stop(control.stopReason());
@@ -84,8 +84,8 @@ final class SettlementSession {
     /**
      * Loads the records.
      *
-     * @throws SQLException if PostgreSQL does not answer.
-     * @throws IllegalStateException if the settings do not fit the records; the message says what to do.
+     * @throws SQLException if PostgreSQL is unavailable.
+     * @throws IllegalStateException if the settings do not match the records; the message says what to do.
      */
     static SettlementSession load(
             final SettlementContext context,
@@ -139,7 +139,7 @@ final class SettlementSession {
         return lastBatch;
     }
 
-    /** {@return what is in doubt after a post, null if nothing is} */
+    /** Describes a post whose outcome is unknown; null if there is none. */
     String doubt() {
         return submitter.doubt();
     }
@@ -149,12 +149,12 @@ final class SettlementSession {
         return audit.isCompleted();
     }
 
-    /** {@return journal sequence that the last window read, -1 before} */
+    /** Returns the journal sequence that the last window read; -1 before the first window. */
     long sequence() {
         return sequence;
     }
 
-    /** {@return true while an answer of the node is awaited that may change records} */
+    /** Whether a request is in flight whose response may change the records. */
     boolean inFlight() {
         return submitter.inFlight() || tracker.inFlight();
     }
@@ -168,15 +168,15 @@ final class SettlementSession {
         return counts;
     }
 
-    /** {@return how long the last window took until the node had accepted all of it, ms} */
+    /** Returns the time from opening the last window until the node had accepted all its transfers, in ms. */
     long windowMs() {
         return windowMs;
     }
 
     /**
-     * One step.
+     * Runs one step.
      *
-     * @throws SQLException if it is not known what was committed: the session is over.
+     * @throws SQLException if a commit's outcome is unknown, which ends the session.
      */
     int doWork(final long nowMs, final long committed) throws SQLException {
         final boolean wasIdle = submitter.isIdle();
@@ -207,7 +207,7 @@ final class SettlementSession {
         return work;
     }
 
-    /** The wallets were compared with the chain, and every transfer of the window before is accepted. */
+    /** Whether a window may open. The wallet audit must be complete, and all earlier transfers posted. */
     private boolean isDue(final long nowMs) {
         return nowMs >= nextWindowMs
                 && guard.isTrusted()
@@ -216,7 +216,7 @@ final class SettlementSession {
                 && book.openCount() < context.maxPending;
     }
 
-    /** By the ledger's word, or now and then by looking. */
+    /** Whether the ledger or the wallets have changed. Uses commit notifications, with polling as a fallback. */
     private boolean hasNews(final long nowMs, final long committed) throws SQLException {
         if (sequence < 0 || committed > sequence || book.version() != plannedVersion) {
             return true;
@@ -228,7 +228,9 @@ final class SettlementSession {
         return database.transact(LedgerReader::sequence) != sequence;
     }
 
-    /** What was found goes into the next window's transaction if that comes soon. */
+    /**
+     * Whether to flush transfer updates now. They are delayed briefly so they can share the next window's transaction.
+     */
     private boolean findingsDue(final long nowMs) {
         if (!writer.hasFindings()) {
             findingsSinceMs = nowMs;
@@ -237,7 +239,7 @@ final class SettlementSession {
         return submitter.isIdle() || nowMs - findingsSinceMs >= FINDINGS_WAIT_MS;
     }
 
-    /** The node is asked meanwhile whether it is still the one of the records; nothing is posted before it says so. */
+    /** Opens a window while the chain's anchor is checked concurrently. Nothing is posted until that check passes. */
     private void openWindow(final long nowMs) throws SQLException {
         guard.checkNow();
         guard.doWork(nowMs);
@@ -250,14 +252,14 @@ final class SettlementSession {
         writer.apply();
         final long found = book.version() - versionOfPlan;
         apply(result);
-        // The plan did not know what was found in its own transaction, such as a wallet that can spend now what it has
-        // received: that is news for the next window.
+        // The plan did not see the updates written in its own transaction, such as newly spendable funds, so they must
+        // trigger another window.
         plannedVersion -= found;
         nextWindowMs = nowMs + shortestWindowMs(nowMs);
         nextLookMs = nowMs + context.pollMs;
     }
 
-    /** Longer while the node refuses, and while its blocks are late. */
+    /** Returns the minimum window length, which grows while the node rejects transfers or its blocks are late. */
     private long shortestWindowMs(final long nowMs) {
         final long oldestMs = book.oldestAcceptedMs();
         final long waitedMs = oldestMs == 0 ? 0 : nowMs - oldestMs;

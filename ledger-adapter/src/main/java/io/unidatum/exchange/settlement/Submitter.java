@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Posts transfers: serialised for each sender, the senders side by side, so many at a time. Never blocks. */
+/** Posts transfers serially for each sender and concurrently across senders, up to a limit. Never blocks. */
 final class Submitter {
     private static final int SYSTEM = TransferPlanner.SYSTEM;
     private static final int MAX_IN_FLIGHT = 32;
@@ -40,7 +40,7 @@ final class Submitter {
         active.addAll(recovered.keySet());
     }
 
-    /** Takes transfers that were just committed and never posted. */
+    /** Queues transfers that were just committed and have never been posted. */
     void submit(final List<OpenTransfer> transfers) {
         for (final OpenTransfer transfer : transfers) {
             final SenderQueue queue = queue(transfer);
@@ -49,16 +49,16 @@ final class Submitter {
             }
             queue.add(transfer);
         }
-        // The longest queue decides when the window ends, so its first post is to be the first at the node.
+        // The longest queue determines when the window ends, so it starts first.
         active.sort(Comparator.comparingInt(SenderQueue::size).reversed());
     }
 
-    /** {@return true once the node has answered for every transfer} */
+    /** Whether the node has accepted or rejected every queued transfer. */
     boolean isIdle() {
         return active.isEmpty();
     }
 
-    /** Whether the node has yet to answer for more than so many transfers. */
+    /** Whether more than the given number of transfers are still queued. */
     boolean hasMoreThan(final int transfers) {
         int left = 0;
         for (int i = 0; i < active.size() && left <= transfers; i++) {
@@ -67,12 +67,12 @@ final class Submitter {
         return left > transfers;
     }
 
-    /** {@return true while an answer of the node is awaited} */
+    /** Whether a request to the node is in flight. */
     boolean inFlight() {
         return active.stream().anyMatch(SenderQueue::inFlight);
     }
 
-    /** {@return what is in doubt, null if nothing is} */
+    /** Describes a post whose outcome is unknown; null if there is none. */
     String doubt() {
         for (final SenderQueue queue : active) {
             if (queue.doubt() != null) {
@@ -83,10 +83,10 @@ final class Submitter {
     }
 
     /**
-     * One step.
+     * Runs one step.
      *
      * @param allowed whether new requests may be made.
-     * @param mayPost whether posts may be among them: the chain has nothing of ours that the records do not know.
+     * @param mayPost whether posts are allowed, which requires that the records include all of our on-chain transfers.
      */
     int doWork(final long nowMs, final boolean allowed, final boolean mayPost) {
         int work = 0;

@@ -11,9 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Follows the chain block by block, and finds the transfers that the node has taken. The oldest is looked up by its id
- * only if it was not found for some time, or if an earlier process left it pending: that costs the node the more, the
- * longer its chain is. Never blocks.
+ * Follows the chain block by block to confirm accepted transfers. A lookup by id gets slower as the chain grows, so it
+ * is used only for the oldest transfer, when that is overdue or was left pending by a previous process. Never blocks.
  */
 final class Tracker {
     private final SettlementContext context;
@@ -21,7 +20,7 @@ final class Tracker {
     private final ChainGuard guard;
     private final Findings findings;
     private final WalletBook book;
-    /** In a block already, while the answer to their posts is not written yet. */
+    /** Transfers found in a block before their acceptance was recorded, with their heights. */
     private final Map<OpenTransfer, Long> early = new LinkedHashMap<>();
 
     private CompletableFuture<Optional<NodeBlock>> next;
@@ -45,12 +44,12 @@ final class Tracker {
         this.book = book;
     }
 
-    /** {@return true while an answer of the node is awaited} */
+    /** Whether a request to the node is in flight. */
     boolean inFlight() {
         return isUnderWay(next) || isUnderWay(lookup) || isUnderWay(older);
     }
 
-    /** One step, which makes new requests only if that is allowed; returns the work done. */
+    /** Runs one step and returns the work count. Sends new requests only if {@code allowed} is set. */
     int doWork(final long nowMs, final boolean allowed) {
         if (inFlight()) {
             return 0;
@@ -93,7 +92,7 @@ final class Tracker {
         return true;
     }
 
-    /** The node's blocks take the oldest first. */
+    /** Returns the oldest accepted, unconfirmed transfer. The node mines transfers in arrival order. */
     private OpenTransfer oldest() {
         for (final OpenTransfer transfer : book.open()) {
             if (transfer.state() != OpenTransfer.State.PREPARED && !findings.isConfirmed(transfer)) {
@@ -134,7 +133,7 @@ final class Tracker {
         nextHeight = block.height() + 1;
         lastHash = block.hash();
         find(block);
-        // There may be more blocks by now.
+        // Poll again immediately, since more blocks may follow.
         lastRoundMs = Long.MIN_VALUE / 2;
     }
 
@@ -167,7 +166,7 @@ final class Tracker {
         }
     }
 
-    /** Those behind a transfer that is still pending are, too. */
+    /** Marks overdue transfers as stuck. If the oldest is still pending, so are all later ones. */
     private void findStuck(final long nowMs) {
         for (final OpenTransfer transfer : book.open()) {
             if (transfer.state() == OpenTransfer.State.PENDING

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.settlement;
 
-/** Collects a window's trades: their tree, and when the first of them happened. */
+/** Builds the Merkle tree of a window's trades and tracks the earliest trade time. */
 final class TradeLeaves implements LedgerReader.TradeListener {
     private final TradeMerkleTree tree = new TradeMerkleTree();
     private long oldestMs;
@@ -20,7 +20,7 @@ final class TradeLeaves implements LedgerReader.TradeListener {
         return tree.root();
     }
 
-    /** {@return when the first one happened, ms; 0 without trades} */
+    /** Returns the earliest trade's time in epoch ms; 0 if there are no trades. */
     long oldestMs() {
         return oldestMs;
     }

@@ -7,13 +7,13 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * How a trade is settled, and the proof that its batch's Merkle root covers it. Ids and amounts are decimal strings.
+ * A trade's settlement status and its Merkle inclusion proof. Ids and amounts are decimal strings.
  *
- * @param state unsettled (no batch covers it yet), netted (its batch moved nothing), or the batch's: prepared, pending,
- *     confirmed, failed (a transfer failed, a later batch makes it good).
- * @param batchId of the batch; null while unsettled, as all that follows.
+ * @param state unsettled (in no batch yet), netted (its batch needed no transfers), or the batch's state: prepared,
+ *     pending, confirmed or failed (a later batch makes up for the failed transfer).
+ * @param batchId the batch's id. This and all later fields are null while the trade is unsettled.
  * @param merkleRoot hex.
- * @param leafIndex place of the trade in the batch, from 0.
+ * @param leafIndex the trade's zero-based index in the batch.
  * @param path siblings on the way to the root, hex, the lowest first.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -35,9 +35,9 @@ public record TradeProof(
     private static final int TAKER_FIELD = 6;
 
     /**
-     * Looks for what is wrong with the proof itself: hashes the leaf anew, follows the path and compares the root.
+     * Verifies the proof by hashing the leaf, following the path and comparing the root.
      *
-     * @return null if it is right, else what is not.
+     * @return null if the proof is valid, or else a description of the error.
      */
     public String flaw() {
         if (leaf == null || merkleRoot == null || path == null || leafIndex == null || leafCount == null) {
@@ -72,7 +72,7 @@ public record TradeProof(
      * @param sender address; "system" for development funding.
      * @param amount DEC, decimal.
      * @param state prepared, pending, stuck, confirmed or failed.
-     * @param blockHeight of its block; null before.
+     * @param blockHeight the height of its block; null until it is confirmed.
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @JsonIgnoreProperties(ignoreUnknown = true)

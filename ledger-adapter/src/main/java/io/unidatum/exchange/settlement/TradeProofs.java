@@ -17,11 +17,10 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /**
- * Proves from the records how a trade is settled: {@code GET /internal/settlement/trades/ID}. Thread safe; reads one
- * snapshot of the database.
+ * Serves a trade's settlement proof at {@code GET /internal/settlement/trades/ID}. Thread safe; reads one snapshot of
+ * the database.
  */
 final class TradeProofs implements JsonEndpoint {
-    /** Path that it is served under. */
     static final String PATH = "/internal/settlement/trades";
 
     private static final int NOT_FOUND = 404;
@@ -36,7 +35,7 @@ final class TradeProofs implements JsonEndpoint {
 
     private final Supplier<DataSource> dataSource;
 
-    /** The supplier gives null until the database is there. */
+    /** The supplier returns null until the database is available. */
     TradeProofs(final Supplier<DataSource> dataSource) {
         this.dataSource = dataSource;
     }
@@ -130,7 +129,7 @@ final class TradeProofs implements JsonEndpoint {
                 return id;
             }
         } catch (final NumberFormatException ex) {
-            // Said below.
+            // Reported below, like an id that is out of range.
         }
         throw new IllegalArgumentException("a trade's id is a whole number above 0: GET " + PATH + "/ID");
     }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Few transfers that bring wallets to their targets. A pure function: surpluses meet deficits, the largest first; what
- * is missing altogether comes from development funding where that is allowed; what is there but not yet confirmed is
- * bridged by clearing wallets, which get it back later.
+ * Plans a small set of transfers that bring the wallets to their targets. It is a pure function. Surpluses are matched
+ * with deficits, largest first. An overall shortage is filled by development funding, if allowed. Clearing wallets
+ * advance funds that exist but are not yet confirmed, and are repaid later.
  */
 final class TransferPlanner {
     /** Sender of development funding. */
@@ -28,10 +28,10 @@ final class TransferPlanner {
     }
 
     /**
-     * Plans.
+     * Plans the transfers for one window.
      *
-     * @param clearingTarget what the clearing wallets together should hold, base units.
-     * @param budget most that may be moved, base units.
+     * @param clearingTarget the target total of the clearing wallets, in base units.
+     * @param budget the maximum total to move, in base units.
      * @param funding whether missing DEC may be created.
      * @return transfers; each sender's sum is within what it may spend, and all together within the budget.
      */
@@ -96,7 +96,7 @@ final class TransferPlanner {
         return missing - left;
     }
 
-    /** What custody wallets hold beyond their targets, and nobody needs, waits in the poorest clearing wallet. */
+    /** Moves each custody wallet's remaining surplus to the clearing wallet with the lowest balance. */
     private void refund() {
         for (final Slot slot : sorted(custody, s -> s.give)) {
             final Slot poorest = clearing.stream()
@@ -125,7 +125,7 @@ final class TransferPlanner {
                 .toList();
     }
 
-    /** What a wallet has and should have, in base units; spendable is what is confirmed and not yet spent. */
+    /** A wallet's target and projected balance, in base units. {@code spendable} is its confirmed, unspent part. */
     record Position(int walletId, boolean clearing, long target, long have, long spendable) {}
 
     /** A transfer to make, in base units, from a wallet's id or {@link #SYSTEM}. */

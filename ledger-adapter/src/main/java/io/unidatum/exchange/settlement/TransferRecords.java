@@ -16,16 +16,16 @@ import org.agrona.collections.ArrayUtil;
 
 /** The table {@code settlement_transfers}. */
 final class TransferRecords {
-    /** By the primary key of the payouts. */
+    /** Tests whether a payout has ended, using the primary key of {@code withdrawal_payouts}. */
     private static final String ENDED = "EXISTS (SELECT FROM withdrawal_payouts p"
             + " WHERE p.withdrawal_id = t.withdrawal_id AND p.transfer_id = t.transfer_id AND p.state = 'ended')";
 
-    /** What is not finished, found by a partial index. */
+    /** Selects the open transfers, using a partial index. */
     static final String UNFINISHED = "SELECT transfer_id, batch_id, sender_wallet, recipient_wallet, amount, nonce,"
             + " tx_id, body, upper(state), accepted_at, upper(kind), network_fee, withdrawal_id, " + ENDED
             + " FROM settlement_transfers t WHERE state IN ('prepared', 'pending', 'stuck') ORDER BY transfer_id";
 
-    /** Lateral, so that few open payouts are looked up among many transfers, however small these once were. */
+    /** The lateral join forces a lookup per open payout, even if the plan was cached while the tables were small. */
     static final String OWED = "SELECT t.sender_wallet, t.amount + t.network_fee FROM withdrawal_payouts p"
             + " CROSS JOIN LATERAL (SELECT * FROM settlement_transfers s WHERE s.transfer_id = p.transfer_id"
             + " OFFSET 0) t"
@@ -42,7 +42,7 @@ final class TransferRecords {
             FROM unnest(?::bigint[], ?::bigint[], ?::integer[], ?::integer[], ?::bigint[], ?::bigint[], ?::text[],
               ?::text[]) AS t (id, batch, sender, recipient, amount, nonce, tx, body)""";
 
-    /** With the ids once more: for the join alone, PostgreSQL would read the whole index of open transfers. */
+    /** Repeats the ids as a filter: with the join alone, PostgreSQL would scan the whole index of open transfers. */
     private static final String OPEN = " WHERE t.transfer_id = u.id AND t.transfer_id = ANY (?)"
             + " AND t.state IN ('prepared', 'pending', 'stuck')";
 
@@ -111,7 +111,7 @@ final class TransferRecords {
         return id == 0 ? null : id;
     }
 
-    /** Loads what is not finished into the book, oldest first. */
+    /** Loads the open transfers into the wallet book, oldest first. */
     static void loadOpen(final Connection connection, final WalletBook book) throws SQLException {
         Sql.each(connection, UNFINISHED, row -> {
             final Wallet sender = sender(connection, book, row.getObject(3, Integer.class));
@@ -137,7 +137,7 @@ final class TransferRecords {
         });
     }
 
-    /** Loads payouts that are in blocks of this chain while the books do not know the end of their withdrawals. */
+    /** Loads the payouts that are confirmed on this chain but whose withdrawals are not yet recorded as ended. */
     static void loadOwed(final Connection connection, final int chain, final WalletBook book) throws SQLException {
         Sql.each(connection, OWED, row -> book.wallet(row.getInt(1)).addOwed(0, row.getLong(2)), chain);
     }
@@ -151,7 +151,9 @@ final class TransferRecords {
         return firstOfDeposit ? WalletRecords.loadDeposit(connection, id) : book.wallet(id);
     }
 
-    /** A deposit address is among the wallets only while it sends something. */
+    /**
+     * Reuses the sender for a self-transfer, since a deposit address is in the book only while it has open transfers.
+     */
     private static Wallet recipient(final WalletBook book, final Wallet sender, final Integer id) {
         if (id == null) {
             return null;
@@ -159,7 +161,7 @@ final class TransferRecords {
         return sender != null && sender.id() == id ? sender : book.wallet(id);
     }
 
-    /** The node has them, each since its own time. */
+    /** Marks transfers as pending, each with its own acceptance time. */
     static void accepted(final Connection connection, final List<OpenTransfer> transfers) throws SQLException {
         if (transfers.isEmpty()) {
             return;
@@ -174,7 +176,7 @@ final class TransferRecords {
         expect(transfers.size(), Sql.change(connection, update, ids, times, ids));
     }
 
-    /** They are in blocks. */
+    /** Marks transfers as confirmed at the given heights. */
     static void confirmed(final Connection connection, final Map<OpenTransfer, Long> heights, final long nowMs)
             throws SQLException {
         if (heights.isEmpty()) {
@@ -220,7 +222,7 @@ final class TransferRecords {
         return Sql.list(connection, query, row -> row.getString(1), chain, limit);
     }
 
-    /** {@return the newest confirmed transfer of a chain, by which that is known} */
+    /** Returns an anchor for the chain, made from its latest confirmed transfer. */
     static Optional<ChainGuard.Anchor> anchor(final Connection connection, final int chain) throws SQLException {
         final String query = "SELECT tx_id, block_height FROM settlement_transfers"
                 + " WHERE state = 'confirmed' AND chain = ? ORDER BY block_height DESC, transfer_id DESC LIMIT 1";
@@ -228,7 +230,7 @@ final class TransferRecords {
                 Sql.find(connection, query, row -> ChainGuard.Anchor.of(row.getString(1), row.getLong(2)), chain));
     }
 
-    /** {@return amounts of those of the ids that are transfers of ours which count, base units} */
+    /** Returns the amounts of the recorded transfers with these ids, in base units, excluding failed ones. */
     static Map<String, Long> known(final Connection connection, final String[] ids) throws SQLException {
         final Map<String, Long> known = new HashMap<>();
         Sql.each(

@@ -6,47 +6,50 @@ import java.sql.SQLException;
 import java.util.OptionalInt;
 
 /**
- * What deposits, sweeps and payouts may ask of settlement: it alone makes transfers, so that a wallet has one order of
- * nonces and nothing is promised twice. One for each session, for the settlement's thread only.
+ * Settlement's services for deposits, sweeps and payouts. Only settlement creates transfers, so each wallet has a
+ * single nonce sequence and no funds are committed twice. There is one instance per session. Settlement thread only.
  */
 public interface TransferService {
-    /** The number of the chain that the records are about. */
+    /** Returns the current chain's number in the records. */
     int chain();
 
-    /** Whether the node has the chain of the records and may be asked; false while the node is down or suspect. */
+    /** Whether the node is verified to be on the recorded chain; false while it is down or suspect. */
     boolean isTrusted();
 
     /** Whether settlement has stopped until an operator resumes it. */
     boolean isStopped();
 
-    /** The height of the node's chain as of its last answer; -1 before the first answer. */
+    /** Returns the last known chain height; -1 before the node's first response. */
     long nodeHeight();
 
-    /** A client of the node to read from; it never blocks. */
+    /** Returns a non-blocking client for reading from the node. */
     DecoinNodeClient node();
 
-    /** The settlement's database, to run transactions on. */
+    /** Returns the database, fenced by the adapter's term. */
     Database database();
 
-    /** The node's chain is not the one of the records: settlement stops until an operator says how to go on. */
+    /** Stops settlement until an operator resumes it. Call this when the chain contradicts the records. */
     void stop(String why);
 
-    /** Something does not fit: the node is asked whether it still has the chain before anything else is asked. */
+    /** Marks the node as untrusted until its chain has been verified again. */
     void recheck(String what);
 
     /** Whether an address is one of the custody and clearing wallets, which settlement balances. */
     boolean isWallet(String address);
 
-    /** What may still be made pending without filling a block, in base units; 0 if nothing may be. */
+    /**
+     * Returns the amount that new transfers may total without overfilling a block, in base units; 0 if none may be
+     * made.
+     */
     long room();
 
     /** As {@link #room}, but for a transfer that cannot be divided; 0 if none may be made. */
     long roomForOne();
 
-    /** Whether nothing is pending, neither of ours nor of others, so that no block comes. */
+    /** Whether no transfers are pending from any sender, in which case the node produces no block. */
     boolean isQuiet();
 
-    /** Whether DEC counts that nobody signed for, which nodes make from nothing; true in development only. */
+    /** Whether DEC minted by unsigned transfers counts as funds; true only in development. */
     boolean takesMinted();
 
     /** The time, in ms, at which the next transfer may be made after some were refused. */
@@ -61,38 +64,38 @@ public interface TransferService {
     OptionalInt payer(long account, long spend);
 
     /**
-     * Pays for a withdrawal: commits the signed transfer with its place in {@code withdrawal_payouts}, then queues it.
+     * Pays a withdrawal: commits the signed transfer and its {@code withdrawal_payouts} row, then queues it.
      *
-     * @param walletId that pays, as {@link #payer} said in this step.
-     * @throws SQLException if it is not known whether it was committed, or the withdrawal has a living transfer
-     *     already; the session is over then.
+     * @param walletId the paying wallet, as returned by {@link #payer} in this step.
+     * @throws SQLException if the commit's outcome is unknown, or the withdrawal already has a transfer that has not
+     *     failed. This ends the session.
      */
     void pay(Payout payout, int walletId) throws SQLException;
 
     /**
-     * Moves what is credited and confirmed from a deposit address into the account's custody wallet; nothing if
-     * something of it is on its way already.
+     * Sweeps credited funds from a deposit address into the account's custody wallet, unless a transfer from that
+     * address is already open.
      *
-     * @param most base units.
-     * @return what is moved, base units.
-     * @throws SQLException if it is not known whether it was committed; the session is over then.
+     * @param most the maximum amount, in base units.
+     * @return the amount swept, in base units.
+     * @throws SQLException if the commit's outcome is unknown, which ends the session.
      */
     long sweep(long account, long most) throws SQLException;
 
     /**
-     * Has the node make a block: a wallet sends itself one unit.
+     * Makes the node produce a block, by sending one base unit from a wallet to itself.
      *
-     * @param account whose deposit waits for it; its address pays if no wallet has anything yet.
-     * @throws SQLException if it is not known whether it was committed; the session is over then.
+     * @param account the account that is waiting for the block. Its deposit address sends if all wallets are empty.
+     * @throws SQLException if the commit's outcome is unknown, which ends the session.
      */
     void makeBlock(long account) throws SQLException;
 
     /**
      * A withdrawal to pay.
      *
-     * @param address valid, and not a wallet of settlement.
-     * @param amount what is to arrive, base units.
-     * @param networkFee burned beside it, base units.
+     * @param address a valid address that is not a settlement wallet.
+     * @param amount the amount received, in base units.
+     * @param networkFee the fee burned in addition, in base units.
      */
     record Payout(long withdrawalId, long account, String address, long amount, long networkFee) {}
 }

@@ -6,8 +6,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Idles until something happens: an answer of the node, a commit of the ledger; or a moment has passed, for what is due
- * by time. So settlement is quick without being busy. {@link #signal()} may be called from any thread.
+ * An idle strategy that parks until a node response or a ledger commit signals it, or a short timeout allows timed work
+ * to run. This gives low latency without spinning. {@link #signal()} is thread safe.
  */
 final class Wakeup implements IdleStrategy {
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -18,7 +18,7 @@ final class Wakeup implements IdleStrategy {
     private volatile Thread idler;
     private int idles;
 
-    /** Something has happened. */
+    /** Wakes the idling thread. */
     void signal() {
         if (!signalled.getAndSet(true)) {
             LockSupport.unpark(idler);

@@ -3,7 +3,7 @@ package io.unidatum.exchange.settlement;
 import io.unidatum.exchange.settlement.decoin.KeyPath;
 import java.util.Locale;
 
-/** A wallet of the exchange, by our own records. Confined to the settlement thread. */
+/** The recorded state of one of the exchange's wallets. Confined to the settlement thread. */
 final class Wallet {
     private final int id;
     private final KeyPath path;
@@ -39,7 +39,7 @@ final class Wallet {
         return address;
     }
 
-    /** Whether the wallet's address is of a seed that was replaced, so that the wallet is to be emptied. */
+    /** Whether the address derives from a retired seed, so that the wallet must be drained. */
     boolean isOld() {
         return isOld;
     }
@@ -48,7 +48,7 @@ final class Wallet {
         isOld = value;
     }
 
-    /** It is empty, and goes on at an address of the present seed. */
+    /** Switches an empty wallet to its address under the current seed. */
     void moveTo(final String newAddress) {
         address = newAddress;
         isOld = false;
@@ -76,7 +76,7 @@ final class Wallet {
         nextNonce = value;
     }
 
-    /** In blocks, base units. */
+    /** Returns the confirmed balance, in base units. */
     long confirmed() {
         return confirmed;
     }
@@ -86,18 +86,18 @@ final class Wallet {
         version++;
     }
 
-    /** What the node should say that it holds: also what nobody signed for, which counts for nothing. Base units. */
+    /** Returns the balance that the node should report, in base units, including minted funds that are not counted. */
     long onChain() {
         return confirmed + setAside;
     }
 
-    /** Something arrived that counts for nothing. */
+    /** Adds minted funds that are on chain but not counted. */
     void addSetAside(final long amount) {
         setAside = amount > Long.MAX_VALUE - confirmed - setAside ? Long.MAX_VALUE - confirmed : setAside + amount;
         version++;
     }
 
-    /** By the ledger, base units. */
+    /** Returns the balance that the ledger requires, in base units. */
     long target() {
         return target;
     }
@@ -107,14 +107,14 @@ final class Wallet {
     }
 
     /**
-     * What it has as far as the books know, base units: confirmed and pending; what lies credited on its deposit
-     * addresses; and payouts that the books do not know the end of yet, which count as still there.
+     * Returns the projected balance to compare with the target, in base units. It includes pending transfers, credited
+     * deposits that are not yet swept, and payouts that the ledger has not yet debited.
      */
     long have() {
         return confirmed + pendingIn - pendingOut + unswept - sweeping + owedPending + owedConfirmed;
     }
 
-    /** As {@link #have}, without what is pending between wallets. Base units. */
+    /** Like {@link #have}, but excludes pending transfers between wallets. */
     long settled() {
         return confirmed + unswept + owedConfirmed;
     }
@@ -124,20 +124,20 @@ final class Wallet {
         version++;
     }
 
-    /** Of {@link #unswept}, what is on its way into this wallet. */
+    /** Adjusts the part of {@link #unswept} for which a sweep is in flight. */
     void addSweeping(final long amount) {
         sweeping += amount;
         version++;
     }
 
-    /** Payouts that the books do not know the end of: on their way, and in blocks. Base units. */
+    /** Adjusts the pending and confirmed payouts that the ledger has not yet debited, in base units. */
     void addOwed(final long pending, final long inBlocks) {
         owedPending += pending;
         owedConfirmed += inBlocks;
         version++;
     }
 
-    /** What it may still send: the node covers a spend from confirmed balance only. Base units. */
+    /** Returns the amount available to send, in base units. The node allows only confirmed funds to be spent. */
     long spendable() {
         return confirmed - pendingOut;
     }
@@ -146,7 +146,7 @@ final class Wallet {
         return pendingIn == 0 && pendingOut == 0;
     }
 
-    /** Changes with every change of the balance or of what is pending. */
+    /** Returns a counter that increases whenever a confirmed or pending amount changes. */
     long version() {
         return version;
     }

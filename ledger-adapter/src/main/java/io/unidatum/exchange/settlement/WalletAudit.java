@@ -23,21 +23,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the balances on chain with the records, for wallets with nothing pending. A wallet that has more was paid by
- * somebody else: those transfers are looked up and recorded, each once. A wallet that has less, or that somebody else
- * spent from, stops settlement; but not if its seed was replaced: whoever had stolen that could take from it at any
- * time, and the rest is being moved. Never blocks on the node.
+ * Compares on-chain balances with the records, for wallets with no open transfers. Never blocks on the node.
  *
- * <p>Before anything is posted, all wallets must have been compared, also those with something pending: the records may
- * be those of a backup or of a replica that lacked the last commits, and then the chain has transfers of ours that they
- * do not know. See {@link ExpectedBalances}.
+ * <p>A surplus comes from third-party payments, which are looked up and recorded once each. A deficit or an unknown
+ * outgoing transfer stops settlement. Wallets of a retired seed are an exception: the seed may have been stolen, so the
+ * loss is recorded and draining continues.
+ *
+ * <p>Before the first post, all wallets must pass, including those with open transfers. The records may come from a
+ * backup or a lagging replica, and so lack some of our on-chain transfers. See {@link ExpectedBalances}.
  */
 final class WalletAudit {
     private static final Logger LOGGER = LoggerFactory.getLogger(WalletAudit.class);
 
     private static final int AT_A_TIME = 32;
 
-    /** A transfer of an earlier process that the node has is found by its id meanwhile. */
+    /** Mismatches are tolerated for a few rounds, while a previous process's transfers are looked up by id. */
     private static final int MAX_MISMATCHES = 3;
 
     private final SettlementContext context;
@@ -69,15 +69,15 @@ final class WalletAudit {
         this.flows = flows;
     }
 
-    /** {@return true once all wallets that could be compared have been} */
+    /** Whether the initial audit of all wallets has passed. */
     boolean isCompleted() {
         return completed;
     }
 
     /**
-     * One step.
+     * Runs one step.
      *
-     * @throws SQLException if what was found could not be recorded.
+     * @throws SQLException if an external flow could not be recorded.
      */
     int doWork(final long nowMs) throws SQLException {
         if (!histories.isEmpty()) {
@@ -107,7 +107,7 @@ final class WalletAudit {
         return 1;
     }
 
-    /** What is just being mined is compared when it is in a block. */
+    /** Requests a wallet's balance, or defers it to the next round if one of its transfers is about to be mined. */
     private void begin(final Wallet wallet, final ExpectedBalances expected) {
         if (expected.isMoving(wallet)) {
             isRoundGood = false;
@@ -116,7 +116,7 @@ final class WalletAudit {
         }
     }
 
-    /** Goes on with the next portion at once; after the last one it is over for a while. */
+    /** Schedules the next round if this was the last group of wallets. */
     private void endOfPortion(final long nowMs) {
         if (waiting.isEmpty() && balances.isEmpty() && histories.isEmpty()) {
             completed |= isRoundGood;
@@ -155,7 +155,7 @@ final class WalletAudit {
         return 1;
     }
 
-    /** A balance that is answered with 500 is how the node shows that an address went negative. */
+    /** Handles a failed balance request. The node returns HTTP 500 for an address whose balance is negative. */
     private void onNoAnswer(final Wallet wallet, final Throwable cause) {
         guard.recheck(wallet.name() + " wallet " + wallet.address() + ": " + cause);
         if (cause instanceof NodeException) {
@@ -191,7 +191,7 @@ final class WalletAudit {
         for (final NodeTransaction transaction : history) {
             final long accounted = known.getOrDefault(transaction.id(), 0L);
             if (accounted >= transaction.amount()) {
-                // What is minted can be in several blocks under one id.
+                // An unsigned transfer can appear in several blocks with the same id.
                 known.put(transaction.id(), accounted - transaction.amount());
                 continue;
             }
@@ -233,7 +233,7 @@ final class WalletAudit {
                 Math.max(one.height(), other.height()));
     }
 
-    /** What nobody signed for was made from nothing: it is on chain, but counts in development only. */
+    /** Records inflows. Unsigned ones are minted, and count as funds only in development. */
     private void record(final Wallet wallet, final Collection<NodeTransaction> transactions) throws SQLException {
         final List<Inflow> inflows = transactions.stream()
                 .map(transaction -> new Inflow(transaction, transaction.isSigned() || context.developmentFunding))
@@ -252,11 +252,11 @@ final class WalletAudit {
                 .forEach(inflow -> wallet.addSetAside(inflow.transaction().amount()));
     }
 
-    /** The settlement goes on with what is left. The operator is told what is missing. */
+    /** Records and logs a theft from a retired wallet. Settlement continues with the remaining funds. */
     private void recordLoss(final Wallet wallet, final NodeTransaction theft, final long balance) throws SQLException {
         final long left = Math.min(wallet.confirmed(), balance);
         final long loss = wallet.confirmed() - left;
-        // What nobody signed for is the thief's, too, as far as it is gone.
+        // Any further missing amount came out of the minted funds that were set aside.
         final long lossAside = wallet.onChain() - balance - loss;
         LOGGER.error(
                 "wallet={} address={} has lost {} base units by transaction {}, which the exchange has not made",
@@ -280,7 +280,7 @@ final class WalletAudit {
                 counts);
     }
 
-    /** Twice in a row, with the chain verified in between: it is not just a node that is being replaced. */
+    /** Stops settlement on a second consecutive mismatch. The chain is verified in between, to rule out a node swap. */
     private void accuse(final Wallet wallet, final String of) {
         final String what = wallet.name() + " wallet " + wallet.address() + of;
         if (suspects.add(wallet)) {
@@ -297,6 +297,6 @@ final class WalletAudit {
                 .allMatch(question -> question.answer().isDone());
     }
 
-    /** A request about a wallet, with the version that the wallet had when it was asked. */
+    /** A request for a wallet, with the wallet's version at the time it was sent. */
     private record Question<T>(long version, CompletableFuture<T> answer) {}
 }

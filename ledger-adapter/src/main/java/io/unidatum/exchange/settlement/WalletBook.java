@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** All wallets and the transfers between them that are not finished. Confined to the settlement thread. */
+/** The in-memory state of all wallets and open transfers. Confined to the settlement thread. */
 final class WalletBook {
     private final Custody custody;
     private final Map<Integer, Wallet> wallets = new LinkedHashMap<>();
@@ -30,12 +30,12 @@ final class WalletBook {
         return Collections.unmodifiableCollection(wallets.values());
     }
 
-    /** Which wallet holds whose DEC. */
+    /** Returns the mapping of accounts to wallets. */
     Custody custody() {
         return custody;
     }
 
-    /** Takes a wallet that is in the records now. */
+    /** Adds a wallet whose row has been committed. */
     void addWallet(final Wallet wallet) {
         wallets.put(wallet.id(), wallet);
         addresses.add(wallet.address());
@@ -50,13 +50,13 @@ final class WalletBook {
         return addresses.contains(address);
     }
 
-    /** An empty wallet has got another address. Transfers of the one before are still ours. */
+    /** Changes an empty wallet's address. The previous address is still recognised as ours. */
     void moved(final Wallet wallet, final String address) {
         wallet.moveTo(address);
         addresses.add(address);
     }
 
-    /** {@return how many wallets still have addresses of a seed that was replaced} */
+    /** Returns the number of wallets that still use a retired seed. */
     long oldWallets() {
         return wallets.values().stream().filter(Wallet::isOld).count();
     }
@@ -66,7 +66,7 @@ final class WalletBook {
         return wallet(custody.custodianOf(account));
     }
 
-    /** A deposit address that something is sent from; null if nothing is. */
+    /** Returns a deposit address's wallet; null unless it has an open transfer. */
     Wallet depositWallet(final int id) {
         return deposits.get(id);
     }
@@ -103,7 +103,7 @@ final class WalletBook {
         return open.containsKey(transfer.id());
     }
 
-    /** {@return when the oldest transfer that the node has was accepted, ms; 0 if it has none} */
+    /** Returns the acceptance time of the oldest accepted open transfer, in ms; 0 if there is none. */
     long oldestAcceptedMs() {
         for (final OpenTransfer transfer : open.values()) {
             if (transfer.state() != OpenTransfer.State.PREPARED) {
@@ -118,7 +118,7 @@ final class WalletBook {
         return open.size();
     }
 
-    /** What unfinished transfers sum up to, base units. */
+    /** Returns the total amount of the open transfers, in base units. */
     long openAmount() {
         return openAmount;
     }
@@ -128,7 +128,7 @@ final class WalletBook {
         pend(transfer, 1);
     }
 
-    /** Takes out a transfer that is in a block. */
+    /** Removes a mined transfer and updates the confirmed balances. */
     void confirm(final OpenTransfer transfer) {
         remove(transfer);
         if (transfer.sender() != null) {
@@ -145,7 +145,7 @@ final class WalletBook {
         }
     }
 
-    /** The books have caught up with deposits and ends of withdrawals. */
+    /** Applies the deposits and withdrawal outcomes that have reached the ledger. */
     void booked(final Bookings bookings) {
         for (final Bookings.Credit credit : bookings.credits()) {
             custodyOf(credit.account()).addUnswept(credit.amount());
@@ -165,12 +165,12 @@ final class WalletBook {
         }
     }
 
-    /** Takes out a transfer that will never be in a block. */
+    /** Removes a transfer that will never be mined. */
     void fail(final OpenTransfer transfer) {
         remove(transfer);
     }
 
-    /** Grows with every change of a balance or of what is pending. */
+    /** Returns a counter that increases whenever a confirmed or pending amount changes. */
     long version() {
         long version = 0;
         for (final Wallet wallet : wallets.values()) {
@@ -179,7 +179,7 @@ final class WalletBook {
         return version;
     }
 
-    /** What custody wallets still lack or have too much, pending transfers counted, base units. */
+    /** Sums the custody wallets' absolute differences from their targets, after pending transfers, in base units. */
     long unplannedDifference() {
         long difference = 0;
         for (final Wallet wallet : wallets.values()) {
@@ -190,7 +190,7 @@ final class WalletBook {
         return difference;
     }
 
-    /** What all clearing wallets together should hold, base units. */
+    /** Returns the target total of the clearing wallets, in base units. */
     long clearingTarget() {
         return clearingTarget;
     }
@@ -199,7 +199,7 @@ final class WalletBook {
         clearingTarget = value;
     }
 
-    /** How far custody wallets on chain are from the ledger, each way added up, base units. */
+    /** Sums the custody wallets' absolute differences from their targets, before pending transfers, in base units. */
     long custodyDifference() {
         long difference = 0;
         for (final Wallet wallet : wallets.values()) {
@@ -210,7 +210,7 @@ final class WalletBook {
         return difference;
     }
 
-    /** What the ledger says is held less what the wallets have, pending included, base units; negative: a surplus. */
+    /** Returns the ledger's total less the wallets' projected total, in base units; negative for a surplus. */
     long shortage() {
         long shortage = clearingTarget;
         for (final Wallet wallet : wallets.values()) {
@@ -248,7 +248,7 @@ final class WalletBook {
         }
     }
 
-    /** Deposit addresses are many: those that send nothing are forgotten. */
+    /** Keeps a deposit address in memory only while it has open transfers, since there can be very many. */
     private void keep(final Wallet deposit) {
         if (deposit.isQuiet()) {
             deposits.remove(deposit.id());

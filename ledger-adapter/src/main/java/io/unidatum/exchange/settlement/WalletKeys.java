@@ -5,14 +5,14 @@ import io.unidatum.exchange.settlement.decoin.KeyPath;
 import io.unidatum.exchange.settlement.decoin.Transfer;
 import io.unidatum.exchange.settlement.decoin.TransferSigner;
 
-/** Signs for each wallet with the seed that its address is of: the present one, or one that was replaced. */
+/** Signs for each wallet with the seed from which its address derives, whether current or retired. */
 record WalletKeys(TransferSigner signer) {
-    /** Whether there is a seed that was replaced. */
+    /** Whether the signer has any retired seeds. */
     boolean hasOldSeeds() {
         return signer.oldSeeds() > 0;
     }
 
-    /** The address that a wallet has by the present seed. */
+    /** Derives the address for a key path. */
     String address(final KeyPath path) {
         return DecoinAddress.of(signer.publicKey(path));
     }

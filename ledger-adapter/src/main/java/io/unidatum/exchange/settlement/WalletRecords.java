@@ -43,7 +43,7 @@ final class WalletRecords {
     private WalletRecords() {}
 
     /**
-     * Loads all wallets, making pooled and clearing ones that are missing, and the one for a change of the seed.
+     * Loads all wallets, first creating any missing pooled, clearing and transit wallets.
      *
      * @return custody wallets by index, then clearing wallets.
      * @throws SQLException if that fails.
@@ -70,8 +70,8 @@ final class WalletRecords {
         final List<Wallet> wallets = Sql.list(connection, LOAD, WalletRecords::read);
         int proven = 0;
         for (final Wallet wallet : wallets) {
-            // Of very many wallets only a few are derived anew here; each is before it signs. But those of an old seed
-            // must be known.
+            // Segregated wallets can be numerous, so verify only a few keys here; each is verified before it signs.
+            // With retired seeds, all must be checked to find the wallets to drain.
             if (keys.hasOldSeeds()
                     || wallet.isClearing()
                     || !control.custody().isSegregated()
@@ -82,7 +82,7 @@ final class WalletRecords {
         return wallets;
     }
 
-    /** Records a wallet unless it is there already, and returns it with nothing in it. */
+    /** Records a wallet unless it already exists, and returns it with zero balances. */
     static Wallet create(final Connection connection, final int id, final KeyPath path, final TransferSigner signer)
             throws SQLException {
         final Wallet wallet = new Wallet(id, path, DecoinAddress.of(signer.publicKey(path)));
@@ -100,7 +100,7 @@ final class WalletRecords {
         return wallet;
     }
 
-    /** Gives an empty wallet another address. What lay at the old one and counted for nothing stays there. */
+    /** Changes an empty wallet's address. Minted funds that were set aside stay at the old address. */
     static void move(final Connection connection, final Wallet wallet, final String address) throws SQLException {
         if (Sql.change(connection, MOVE, address, wallet.id(), wallet.address()) != 1) {
             throw new SQLException(wallet.name() + " wallet is not empty in the records");
@@ -108,26 +108,26 @@ final class WalletRecords {
         Sql.change(connection, "DELETE FROM settlement_external_flows WHERE wallet_id = ? AND NOT counts", wallet.id());
     }
 
-    /** Id of an account's deposit address among the wallets. */
+    /** Returns the wallet id of an account's deposit address. */
     static int depositId(final long account) {
         return -Math.toIntExact(account);
     }
 
-    /** Adds what was credited to the recorded balance of a deposit address, which gets its record with the first. */
+    /** Adds a credit to a deposit address's recorded balance, creating its row on the first credit. */
     static void credit(final Connection connection, final Bookings.Credit credit) throws SQLException {
         final int account = Math.toIntExact(credit.account());
         final String path = new KeyPath(KeyPath.Branch.DEPOSIT, account).toString();
         Sql.change(connection, CREDIT, depositId(account), account, path, credit.address(), credit.amount());
     }
 
-    /** {@return an account's deposit address, which gets its record if nothing was credited to it yet} */
+    /** Returns the wallet of an account's deposit address, creating its row if necessary. */
     static Wallet depositOf(final Connection connection, final long account, final TransferSigner signer)
             throws SQLException {
         credit(connection, new Bookings.Credit(account, depositAddress(connection, account, signer), 0));
         return loadDeposit(connection, depositId(account));
     }
 
-    /** The one that was handed out may be of an earlier seed. */
+    /** Prefers the address already issued to the customer, which may derive from a retired seed. */
     private static String depositAddress(final Connection connection, final long account, final TransferSigner signer)
             throws SQLException {
         final String query = "SELECT address FROM deposit_addresses WHERE account_id = ?";
@@ -137,7 +137,7 @@ final class WalletRecords {
                 : address;
     }
 
-    /** {@return a deposit address from the records, with nothing pending} */
+    /** Loads a deposit address's wallet, without any pending amounts. */
     static Wallet loadDeposit(final Connection connection, final int id) throws SQLException {
         final Wallet deposit = Sql.find(
                 connection,
@@ -156,7 +156,7 @@ final class WalletRecords {
         return deposit;
     }
 
-    /** Loads into custody wallets what lies credited on their deposit addresses. */
+    /** Adds credited but unswept deposits to their custody wallets. */
     static void loadUnswept(final Connection connection, final WalletBook book) throws SQLException {
         Sql.each(
                 connection,
@@ -164,7 +164,7 @@ final class WalletRecords {
                 row -> book.custodyOf(row.getLong(1)).addUnswept(row.getLong(2)));
     }
 
-    /** Changes recorded balances. */
+    /** Adds deltas to the recorded balances, by wallet id. */
     static void add(final Connection connection, final Map<Integer, Long> amounts) throws SQLException {
         Sql.batch(
                 connection,
@@ -174,7 +174,7 @@ final class WalletRecords {
                 entry -> new Object[] {entry.getValue(), entry.getKey()});
     }
 
-    /** Sets all recorded balances to nothing, for a chain that begins again. */
+    /** Resets all recorded balances to zero for a new chain. */
     static void empty(final Connection connection) throws SQLException {
         Sql.change(connection, "UPDATE settlement_wallets SET confirmed = 0, updated_at = clock_timestamp()");
     }

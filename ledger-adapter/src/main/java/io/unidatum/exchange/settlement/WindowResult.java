@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a window found and committed.
+ * The result of a netting window.
  *
- * @param targets DEC by the ledger of the custody wallets for which that has changed.
- * @param bookings external flows that the books know of since the last window.
- * @param batch that was committed; null if there was nothing to cover and nothing to move.
+ * @param targets the custody wallet targets that changed, by wallet id.
+ * @param bookings the deposits and payouts that reached the ledger since the previous window.
+ * @param batch the new batch; null if there were no trades and no transfers.
  */
 record WindowResult(
         long sequence,

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A block, as far as it matters here. All of it is told, whoever it concerns.
+ * The transfers in a block, for all addresses and not only the exchange's.
  *
- * @param parent hash of the block before.
- * @param arrivals that can be deposits: at most one for each transaction, address and asset.
- * @param changes of what addresses have. Where there are coins, only those that are made: a block does not say what the
- *     spent ones were worth.
- * @param coins that were made; none on networks without coins.
- * @param spent ids of the transactions that have spent coins, by coin.
+ * @param parent hash of the previous block.
+ * @param arrivals potential deposits: at most one for each transaction, address and asset.
+ * @param changes balance changes. On Bitcoin only outputs are included, since a block does not contain the input
+ *     amounts.
+ * @param coins the outputs created; empty on account-based networks.
+ * @param spent maps each spent coin's id to the id of the spending transaction.
  * @param doubts transactions that the node could not report in full.
  */
 public record Block(
@@ -27,13 +27,13 @@ public record Block(
         return changes.stream().anyMatch(change -> change.transaction().equals(transaction));
     }
 
-    /** Whether the node has reported a transaction's outcome, so that a payment that is missing has not happened. */
+    /** Whether the node reported the transaction's outcome. If so, a payment missing from this block did not happen. */
     public boolean hasOutcome(final String transaction) {
         return has(transaction)
                 && doubts.stream().noneMatch(doubt -> doubt.transaction().equals(transaction) && !doubt.hasReceipt());
     }
 
-    /** Whether a transaction has brought an address some of an asset. Its success alone does not say so. */
+    /** Whether the transaction transferred the asset to the address. A successful status alone does not prove that. */
     public boolean pays(final String transaction, final String address, final String asset) {
         return changes.stream()
                 .anyMatch(change -> change.transaction().equals(transaction)

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.network;
 
 /**
- * An amount that can only be spent as a whole, on networks that have such.
+ * A Bitcoin transaction output, which can only be spent in full.
  *
- * @param id of the transaction that made it, and its place there: {@code TRANSACTION:OUTPUT}.
+ * @param id the outpoint, as {@code TRANSACTION:OUTPUT}.
  * @param units in the network's smallest unit.
- * @param mined whether it is a block's reward.
+ * @param mined whether it is a block reward.
  */
 public record Coin(String id, String address, long units, boolean mined) {
     public String transaction() {

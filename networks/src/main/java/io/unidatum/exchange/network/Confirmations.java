@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How many blocks make a deposit certain, by its amount. In settings this is a number of blocks, "final" for what the
- * network itself says, or an object such as {@code {"0": 12, "1000": "final"}} for larger amounts from 1,000 on.
+ * The confirmations that a deposit requires, by amount. The setting is a number of blocks, "final" for the network's
+ * own finality, or tiers such as {@code {"0": 12, "1000": "final"}}, where the second applies to amounts of 1,000 or
+ * more.
  */
 public final class Confirmations {
-    /** For what the network itself calls final. */
+    /** Used in place of a block count when the block must be finalized by the network. */
     public static final int FINAL = 0;
 
     public static final int BLOCKS_OF_REWARDS = 100;
@@ -27,9 +28,9 @@ public final class Confirmations {
     private final TreeMap<Long, Integer> blocks = new TreeMap<>();
 
     /**
-     * Reads the setting.
+     * Parses the setting.
      *
-     * @throws IllegalArgumentException if it is none.
+     * @throws IllegalArgumentException if it is invalid.
      */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public Confirmations(final JsonNode setting) {
@@ -45,19 +46,19 @@ public final class Confirmations {
         }
     }
 
-    /** What the network itself calls final, for any amount. */
+    /** Requires a finalized block for any amount. */
     static Confirmations ofNetwork() {
         return new Confirmations(TextNode.valueOf(FINAL_TEXT));
     }
 
-    /** Two blocks, and six from 10 bitcoins on. */
+    /** Requires two confirmations, or six for 10 BTC or more. */
     static Confirmations ofBitcoin() {
         return new Confirmations(
                 JsonNodeFactory.instance.objectNode().put("0", BITCOIN_BLOCKS).put("10", BITCOIN_BLOCKS_OF_LARGE));
     }
 
     /**
-     * How many blocks an amount needs, its own included; {@link #FINAL} if the network decides.
+     * Returns the confirmations required for an amount, counting the deposit's own block, or {@link #FINAL}.
      *
      * @param amount units of 10<sup>-8</sup>.
      */
@@ -65,18 +66,18 @@ public final class Confirmations {
         return blocks.floorEntry(amount).getValue();
     }
 
-    /** Whether a deposit in a block is certain. */
+    /** Whether a deposit at the given height has enough confirmations. */
     public boolean areMet(final Head head, final long height, final long amount) {
         return height <= confirmedHeight(head, amount);
     }
 
-    /** The newest block that is certain enough for an amount. */
+    /** Returns the height of the latest block that has enough confirmations for an amount. */
     public long confirmedHeight(final Head head, final long amount) {
         final int required = required(amount);
         return required == FINAL ? head.finalHeight() : head.height() - required + 1;
     }
 
-    /** The amounts at which the tiers above this amount's begin. */
+    /** Returns the lower bounds of all tiers above the one that contains the amount. */
     public List<Long> thresholdsAbove(final long amount) {
         return List.copyOf(blocks.tailMap(amount, false).keySet());
     }

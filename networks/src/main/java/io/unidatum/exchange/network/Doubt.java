@@ -1,7 +1,7 @@
 package io.unidatum.exchange.network;
 
 /**
- * A transaction that a node could not report in full. The block has as much of it as is known.
+ * A transaction that a node could not report in full. The {@link Block} contains the parts that are known.
  *
  * @param sender in its canonical form; empty if that is unknown too.
  * @param hasReceipt whether its outcome, fee and tokens are known, so that only payments by contracts may be missing.

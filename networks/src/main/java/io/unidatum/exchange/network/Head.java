@@ -1,14 +1,14 @@
 package io.unidatum.exchange.network;
 
 /**
- * How far a chain is.
+ * The chain tip.
  *
- * @param height of its newest block.
- * @param finalHeight of its newest block that the network itself will never take back; -1 if nobody asks for it.
- * @param timeS when the newest block was made, seconds since 1970.
+ * @param height the height of the latest block.
+ * @param finalHeight the height of the latest finalized block; -1 if no asset requires finality.
+ * @param timeS the latest block's timestamp, in epoch seconds.
  */
 public record Head(long height, String hash, long finalHeight, long timeS) {
-    /** What several nodes agree on. */
+    /** Combines the tips of two nodes by taking the lower heights and the earlier time. */
     public Head and(final Head other) {
         return new Head(
                 Math.min(height, other.height),

@@ -21,7 +21,7 @@ public final class JsonRpc {
     private static final ResultReader<JsonNode> TREE = RpcTransport::tree;
     private static final int MAX_BATCH = 32;
 
-    /** For results that are read as a tree, and for batches, whose results are in memory together. */
+    /** The size limit for responses that are held in memory: JSON trees and batches. */
     private static final long MAX_KEPT_BYTES = 8L << 20;
 
     private static final long MAX_STREAMED_BYTES = 1L << 30;
@@ -31,7 +31,7 @@ public final class JsonRpc {
 
     private static final int MAX_TIMEOUTS = 2;
 
-    /** How long batches stay small: the cause may have been a single large block. */
+    /** A reduced batch size expires after this time, since the cause may have been a single large block. */
     private static final long SHRUNK_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final RpcTransport transport;
@@ -40,9 +40,9 @@ public final class JsonRpc {
     private long shrunkAtNs;
 
     /**
-     * Constructs access to a node; connects when needed.
+     * Creates a client that connects on first use.
      *
-     * @param url with the credentials that it needs, if any: {@code http://user:password@host:port}.
+     * @param url the node's URL, with any credentials: {@code http://user:password@host:port}.
      */
     public JsonRpc(final URI url) {
         this(url, TIMEOUT);
@@ -54,18 +54,18 @@ public final class JsonRpc {
         budget.limit(network.requestsPerSecond());
     }
 
-    /** Constructs it with another deadline for each response. */
+    /** Creates a client with a custom response timeout. */
     public JsonRpc(final URI url, final Duration timeout) {
         budget = RequestBudget.of(url);
         transport = new RpcTransport(url, timeout, budget);
     }
 
-    /** The node's place without what could be a secret: providers have keys in the path. */
+    /** Returns the node's host and port for messages. The rest of the URL may contain a password or an API key. */
     public String place() {
         return transport.place();
     }
 
-    /** Calls a method with whatever Jackson writes; the result is JSON's null if the node has none. */
+    /** Calls a method with parameters that Jackson can serialize. An absent result is returned as a JSON null. */
     public JsonNode call(final String method, final Object... parameters) throws NodeException {
         return call(TREE, method, parameters);
     }
@@ -90,10 +90,9 @@ public final class JsonRpc {
     }
 
     /**
-     * Makes calls of which any may be too much for the node. After two have timed out, the rest fail without being
-     * sent.
+     * Makes calls that may fail individually. After two have timed out, the rest fail without being sent.
      *
-     * @param probe a cheap call that tells a call without a response from a node that is down.
+     * @param probe a cheap call that distinguishes a slow call from a node that is down.
      * @throws NodeException if the node is down or keeps limiting the rate.
      */
     public <T> List<Reply<T>> tryAll(final ResultReader<T> reader, final List<RpcCall> calls, final RpcCall probe)
@@ -133,7 +132,7 @@ public final class JsonRpc {
                     shrink(wanted, size);
                     throw ex;
                 }
-                // Halving would wait for the deadline several times more.
+                // Halving the batch after a timeout could incur several more timeouts.
                 size = ex.kind() == Kind.TIMEOUT ? 1 : Math.max(1, size / 2);
             }
         }
@@ -142,9 +141,10 @@ public final class JsonRpc {
     }
 
     /**
-     * Hands over a signed transaction.
+     * Broadcasts a signed transaction.
      *
-     * @param lookup finds the transaction by its id. Nodes reject one that they have already, which is no failure.
+     * @param lookup finds the transaction by id. Nodes reject a transaction that they already have, which counts as
+     *     success.
      */
     public void send(final String method, final String transaction, final RpcCall lookup) throws NodeException {
         try {
@@ -160,7 +160,9 @@ public final class JsonRpc {
         }
     }
 
-    /** Some nodes drop the connection when a batch is too long, so that alone does not show that one is down. */
+    /**
+     * Probes the node after a failure. A dropped batch is not probed: some nodes disconnect when a batch is too long.
+     */
     private void checkAlive(final NodeException failure, final int size, final RpcCall probe) throws NodeException {
         if (failure.kind() == Kind.TIMEOUT || failure.kind() == Kind.UNAVAILABLE && size == 1) {
             if (probe == null) {

@@ -6,44 +6,44 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A network on which assets come and go, as one of its nodes tells it. Each call blocks until the node has answered,
- * for a bounded time. Thread safe.
+ * A blockchain as reported by one of its nodes. Each call blocks until the node responds or a timeout expires. Thread
+ * safe.
  */
 public interface Network {
     /**
-     * Makes sure that the node is on the right chain and has read it.
+     * Checks that the node is on the configured chain and is synced.
      *
      * @return the hash of the chain's first block, or {@link NetworkSettings#id} if the node has pruned that block.
      */
     String chain() throws NodeException;
 
-    /** How far the chain is. */
+    /** Returns the chain tip. */
     Head head() throws NodeException;
 
-    /** The hash of a block; empty if the chain is not that long. */
+    /** Returns the block hash at a height; empty if the height is above the tip. */
     Optional<String> hash(long height) throws NodeException;
 
-    /** A block; empty if the chain is not that long. */
+    /** Returns the block at a height; empty if the height is above the tip. */
     Optional<Block> block(long height) throws NodeException;
 
     /**
-     * Consecutive blocks from a height on: as many as can be read together in bounded memory.
+     * Returns as many consecutive blocks as can be read together in bounded memory.
      *
-     * @return none if the chain is not that long.
+     * @return an empty list if {@code from} is above the tip.
      */
     default List<Block> blocks(final long from, final int maximum) throws NodeException {
         return block(from).stream().toList();
     }
 
-    /** A block without what takes a node's old states to tell, which most nodes forget within an hour. */
+    /** Returns a block without traces. Tracing needs historical state, which most nodes prune within an hour. */
     default Optional<Block> plainBlock(final long height) throws NodeException {
         return block(height);
     }
 
-    /** Streams the ids in the node's pool; none where blocks come so quickly that nobody misses them. */
+    /** Streams the transaction ids in the mempool. Networks with short block times report none. */
     default void waiting(final Consumer<String> ids) throws NodeException {}
 
-    /** What would arrive by transactions in the pool. Those that have left it are skipped. */
+    /** Returns the arrivals of mempool transactions, skipping those that the node no longer has. */
     default List<Arrival> arrivals(final List<String> waiting) throws NodeException {
         return List.of();
     }
@@ -51,13 +51,13 @@ public interface Network {
     /**
      * Whether the node's unspent coins prove an arrival, which works even if its block has been pruned.
      *
-     * @param height of the block that must have made the coins.
-     * @param coins ids of the coins that are said to make up the arrival.
+     * @param height the height of the block that must have created the coins.
+     * @param coins ids of the coins recorded for the arrival.
      */
     default boolean hasUnspent(final Arrival arrival, final long height, final Set<String> coins) throws NodeException {
         return false;
     }
 
-    /** Sends what was signed. That the node knows it already, or has it in a block, is no error. */
+    /** Broadcasts a signed transaction. Succeeds if the node already has it, in its mempool or in a block. */
     void post(String transaction) throws NodeException;
 }

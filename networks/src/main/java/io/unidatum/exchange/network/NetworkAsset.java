@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An asset of the exchange on a network.
+ * The settings of an asset on one network.
  *
  * @param asset its name at the exchange.
- * @param assetId its number at the exchange: PostgreSQL must not decide which asset a deposit is credited in.
- * @param contract of a token; null for the network's own coin.
- * @param decimals that its smallest unit has on the network.
- * @param minimum smallest deposit; what is less waits until there is more.
+ * @param assetId its id at the exchange, configured here so that PostgreSQL cannot change which asset is credited.
+ * @param contract the token's contract address; null for the native coin.
+ * @param decimals the number of decimal places on the network.
+ * @param minimum the minimum deposit; smaller deposits are credited once their sum reaches it.
  * @param minimumOutput on Bitcoin, the smallest output that counts towards a deposit; null for the default.
  * @param sweepMinimum smallest balance of a deposit address that is swept; null for the default.
- * @param confirmations null for the network's.
- * @param hourlyLimit most that is paid out in an hour; null for any amount.
- * @param hotMaximum what the wallets that pay withdrawals keep; null for everything.
- * @param elsewhere whether the exchange also holds some where no network shows it, such as dollars at a bank.
+ * @param confirmations null for the network's default.
+ * @param hourlyLimit the maximum paid out per hour; null for no limit.
+ * @param hotMaximum the maximum kept in the hot wallets; null for no limit.
+ * @param elsewhere whether the exchange also holds the asset off chain, such as dollars at a bank.
  */
 public record NetworkAsset(
         String asset,
@@ -32,7 +32,7 @@ public record NetworkAsset(
         BigDecimal hourlyLimit,
         BigDecimal hotMaximum,
         Boolean elsewhere) {
-    /** Decimals that the exchange counts in. */
+    /** The number of decimal places in the exchange's amounts. */
     private static final int SCALE = 8;
 
     private static final int COIN_DECIMALS = 18;
@@ -42,9 +42,9 @@ public record NetworkAsset(
     private static final BigDecimal MINIMUM_OUTPUT = new BigDecimal("0.00001");
 
     /**
-     * Validates.
+     * Validates the settings and applies defaults.
      *
-     * @throws IllegalArgumentException saying what is wrong.
+     * @throws IllegalArgumentException if a setting is invalid.
      */
     public NetworkAsset {
         if (asset == null || !asset.matches("[A-Z0-9]{1,16}")) {
@@ -76,7 +76,7 @@ public record NetworkAsset(
         }
     }
 
-    /** The same with the decimals that Bitcoin has. */
+    /** Returns a copy with Bitcoin's eight decimals and no contract. */
     NetworkAsset ofBitcoin() {
         return new NetworkAsset(
                 asset,
@@ -92,7 +92,7 @@ public record NetworkAsset(
                 elsewhere);
     }
 
-    /** Whether the exchange also holds some where no network shows it. */
+    /** Whether the exchange also holds the asset off chain. */
     public boolean isElsewhere() {
         return Boolean.TRUE.equals(elsewhere);
     }
@@ -109,9 +109,9 @@ public record NetworkAsset(
     }
 
     /**
-     * What the exchange credits for a sum on the network, in units of 10<sup>-8</sup>, rounded down.
+     * Converts network units to the exchange's units of 10<sup>-8</sup>, rounding down.
      *
-     * @return empty if it is more than the exchange can count.
+     * @return empty if the result overflows a long.
      */
     public Optional<Long> amount(final BigInteger units) {
         final BigInteger amount = new BigDecimal(units, decimals - SCALE).toBigInteger();
@@ -119,10 +119,10 @@ public record NetworkAsset(
     }
 
     /**
-     * What the network moves for an amount of the exchange.
+     * Converts an exchange amount to network units.
      *
      * @param amount units of 10<sup>-8</sup>.
-     * @return empty if the network cannot divide the asset so finely.
+     * @return empty if the amount has more decimal places than the network supports.
      */
     public Optional<BigInteger> units(final long amount) {
         try {
@@ -133,12 +133,12 @@ public record NetworkAsset(
         }
     }
 
-    /** What the network moves for a number of whole ones, rounded down. */
+    /** Converts a decimal amount to network units, rounding down. */
     public BigInteger units(final BigDecimal whole) {
         return whole.movePointRight(decimals).toBigInteger();
     }
 
-    /** Units as people read them. */
+    /** Formats network units as a decimal amount. */
     public String text(final BigInteger units) {
         return new BigDecimal(units, decimals).stripTrailingZeros().toPlainString();
     }

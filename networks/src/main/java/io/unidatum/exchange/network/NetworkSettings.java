@@ -14,30 +14,30 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A network, as the operator describes it.
+ * The settings of one network in {@code NETWORKS_FILE}.
  *
- * @param name by which customers know it.
- * @param nodes whose word counts: the first is read, and nothing is credited that another one does not confirm.
+ * @param name the name shown to customers.
+ * @param nodes the nodes' URLs. The first is the primary, and all of them must confirm a deposit.
  * @param type {@code ethereum} or {@code bitcoin}.
- * @param chainId that the nodes must have, on networks like Ethereum.
- * @param chain that they must have on Bitcoin: {@code main}, {@code testnet4}, {@code signet}, {@code regtest}, {@code
- *     simnet}.
+ * @param chainId the required chain id, on EVM networks.
+ * @param chain the required Bitcoin chain: {@code main}, {@code testnet4}, {@code signet}, {@code regtest} or
+ *     {@code simnet}.
  * @param depositKey extended public key of {@link NetworkKeys#deposits}, from which addresses are derived.
- * @param firstBlock from which deposits are looked for; null for the newest one at the first start.
- * @param confirmations for assets without their own.
- * @param traces whether the nodes can trace calls; without, ether out of contracts is not seen.
- * @param staleAfterS how old the newest block may be before the operator is told; 0 for any age.
- * @param explorer link to a transaction, with {@code {id}} in its place.
- * @param payoutKey extended public key of {@link NetworkKeys#payouts}, of the wallets that withdrawals are paid from;
- *     null if an operator pays them.
- * @param payoutWallets how many there are: a payment that is stuck holds up only those from the same one.
- * @param coldAddress where what is above {@link NetworkAsset#hotMaximum} goes.
- * @param feeLimit most that a transaction may cost, in the network's own coin.
- * @param hourlyFeeLimit most that transactions between the exchange's own addresses may cost in an hour.
- * @param reserveMinimum how little may be left for fees before the operator is told.
- * @param deposits false to credit nothing for now.
- * @param withdrawals false to sign nothing new for now.
- * @param replaceAfterS after how many seconds a payment that is in no block offers more.
+ * @param firstBlock the height at which scanning starts; null to start after the tip at the first launch.
+ * @param confirmations the default for assets that set none.
+ * @param traces whether the nodes can trace calls. Without traces, ether sent by contracts is not detected.
+ * @param staleAfterS the age of the latest block at which an alert is raised; 0 for no limit.
+ * @param explorer a transaction URL with the placeholder {@code {id}}.
+ * @param payoutKey extended public key of {@link NetworkKeys#payouts}, from which the hot wallets are derived; null if
+ *     an operator pays withdrawals.
+ * @param payoutWallets the number of hot wallets. A stuck payment blocks only its own wallet.
+ * @param coldAddress receives the funds above {@link NetworkAsset#hotMaximum}.
+ * @param feeLimit the maximum fee per transaction, in the native coin.
+ * @param hourlyFeeLimit the maximum fees per hour for transfers between the exchange's own addresses.
+ * @param reserveMinimum the fee reserve below which an alert is raised.
+ * @param deposits false to suspend crediting.
+ * @param withdrawals false to suspend new payments.
+ * @param replaceAfterS the seconds after which an unmined payment is replaced with a higher fee.
  * @param requestsPerSecond maximum number of calls to each node in a second; 0 for no limit.
  */
 public record NetworkSettings(
@@ -79,9 +79,9 @@ public record NetworkSettings(
     private static final int MAX_REQUESTS_PER_SECOND = 10_000;
 
     /**
-     * Validates.
+     * Validates the settings and applies defaults.
      *
-     * @throws IllegalArgumentException saying what is wrong.
+     * @throws IllegalArgumentException if a setting is invalid.
      */
     public NetworkSettings {
         check(name != null && name.matches("[a-z0-9-]{1,32}"), "a network needs a name of a-z, 0-9 and -, not " + name);
@@ -138,22 +138,24 @@ public record NetworkSettings(
         }
     }
 
-    /** What the chain is called whatever the operator names it: {@code eip155:1}, {@code bitcoin:main}. */
+    /**
+     * Returns a chain identifier that is independent of the configured name: {@code eip155:1}, {@code bitcoin:main}.
+     */
     public String id() {
         return isBitcoin() ? BITCOIN + ":" + chain.toLowerCase(Locale.ROOT) : "eip155:" + chainId;
     }
 
-    /** The branches of a seed that belong to the network. */
+    /** Derives this network's key branches from a seed. */
     public NetworkKeys keys(final MasterSeed seed) {
         return isBitcoin() ? NetworkKeys.ofBitcoin(seed) : NetworkKeys.ofEthereum(seed);
     }
 
-    /** {@link #depositKey} as a key. */
+    /** Parses {@link #depositKey}. */
     public Bip32PublicKey depositPublicKey() {
         return key("deposit_key", depositKey);
     }
 
-    /** {@link #payoutKey} as a key; empty if there is none. */
+    /** Parses {@link #payoutKey}; empty if it is not set. */
     public Optional<Bip32PublicKey> payoutPublicKey() {
         return Optional.ofNullable(payoutKey).map(text -> key("payout_key", text));
     }
@@ -174,7 +176,7 @@ public record NetworkSettings(
                 .orElse(null);
     }
 
-    /** The network's own coin, in which fees are paid, whether the exchange trades it or not. */
+    /** Returns the native coin, in which fees are paid, or a placeholder if the exchange does not list it. */
     public NetworkAsset coin() {
         return assets.stream()
                 .filter(each -> each.contract() == null)
@@ -183,7 +185,7 @@ public record NetworkSettings(
                         new NetworkAsset("COIN", 0, null, null, BigDecimal.ONE, null, null, null, null, null, null));
     }
 
-    /** The assets, and the coin if it is not among them. */
+    /** Returns the listed assets, plus the native coin if it is not listed. */
     public List<NetworkAsset> assetsAndCoin() {
         return Stream.concat(assets.stream(), Stream.of(coin())).distinct().toList();
     }
@@ -193,12 +195,12 @@ public record NetworkSettings(
         return coin().units(feeLimit);
     }
 
-    /** What makes a deposit of an asset certain. */
+    /** Returns the asset's confirmation rule, or the network's default. */
     public Confirmations confirmations(final NetworkAsset asset) {
         return asset.confirmations() == null ? confirmations : asset.confirmations();
     }
 
-    /** Whether any deposit waits until the network calls its block final. */
+    /** Whether any confirmation tier requires a finalized block. */
     public boolean asksForFinal() {
         return assets.stream().anyMatch(asset -> confirmations(asset).askForFinal());
     }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.network;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A node did not respond, or not with what is needed. The message never contains a secret. */
+/** A request to a node failed or returned an unusable response. The message never contains a secret. */
 public final class NodeException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -11,13 +11,13 @@ public final class NodeException extends IOException {
     private final RpcError error;
     private final boolean refusal;
 
-    /** What went wrong. */
+    /** The category of the failure. */
     public enum Kind {
-        /** There was no connection, an HTTP error, or the node is not ready. */
+        /** The connection failed, the node returned an HTTP error, or it is not ready. */
         UNAVAILABLE,
         /** The response was not complete by the deadline. */
         TIMEOUT,
-        /** The node wants fewer requests. */
+        /** The node's rate limit was exceeded. */
         RATE_LIMITED,
         /** The response exceeds a size limit. */
         TOO_LARGE,
@@ -31,7 +31,7 @@ public final class NodeException extends IOException {
         this(message, false);
     }
 
-    /** It is a refusal if the network would never do what was asked for, so that asking again is of no use. */
+    /** Creates an exception. A refusal is a definite rejection of the request, as opposed to a transient failure. */
     public NodeException(final String message, final boolean refusal) {
         this(message, Kind.UNAVAILABLE, null, refusal);
     }
@@ -70,7 +70,7 @@ public final class NodeException extends IOException {
         return kind == Kind.TOO_LARGE || error != null && error.isSizeLimit();
     }
 
-    /** Whether the network would never do what was asked for. */
+    /** Whether the request was definitely rejected, as opposed to failing transiently. */
     public boolean isRefusal() {
         return refusal;
     }

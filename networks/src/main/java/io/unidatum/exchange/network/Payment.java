@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a wallet has signed. It may be signed again for a higher price, but always with the same nonce, or with all the
- * coins that it had before: the network takes one version at most.
+ * A signed payment. It can be signed again with a higher fee, but every version uses the same nonce or spends all
+ * previous inputs, so at most one version can be mined.
  *
- * @param number when it was first signed, in ms since 1970, made unique and ascending.
- * @param nonce of the wallet, on networks like Ethereum.
- * @param coins that it spends, on Bitcoin.
- * @param outputs of all versions, without change.
- * @param ids of all versions, the newest last.
- * @param raw the newest version as it is sent, in hex.
- * @param price that the newest version offers; on Bitcoin its size and what it pays for a byte.
- * @param fee most that the newest version costs.
+ * @param number the time of first signing in epoch ms, adjusted to be unique and ascending.
+ * @param nonce the wallet's nonce, on EVM networks.
+ * @param coins the inputs, on Bitcoin.
+ * @param outputs the outputs of all versions, excluding change.
+ * @param ids the transaction ids of all versions, newest last.
+ * @param raw the newest version's serialized transaction, in hex.
+ * @param price the newest version's price; on Bitcoin, its size and its fee rate per vB.
+ * @param fee the newest version's maximum fee.
  * @param signedMs when the newest version was signed.
  */
 public record Payment(
@@ -31,15 +31,15 @@ public record Payment(
         BigInteger fee,
         long signedMs) {
     /**
-     * What an address gets.
+     * An amount paid to one address.
      *
-     * @param withdrawal that it pays; null if the address is the exchange's own.
-     * @param leftOut whether the newest version no longer has it.
+     * @param withdrawal the withdrawal being paid; null if the address is the exchange's own.
+     * @param leftOut whether the newest version omits this output.
      */
     public record Output(String address, String asset, BigInteger units, Withdrawal withdrawal, boolean leftOut) {}
 
     /**
-     * A withdrawal. Its id alone does not tell it from others: nodes that were restored from a backup give ids again.
+     * Identifies a withdrawal. The id alone is not unique, because a cluster restored from a backup reuses ids.
      *
      * @param amount units of 10<sup>-8</sup>.
      * @param timeNs when it was requested.
@@ -47,14 +47,14 @@ public record Payment(
     public record Withdrawal(long id, long account, long amount, long timeNs) {}
 
     /**
-     * A coin of the exchange.
+     * One of the exchange's coins, used as an input.
      *
      * @param id {@code TRANSACTION:OUTPUT}.
-     * @param account whose deposit it was; 0 for the wallet's own.
+     * @param account the account whose deposit address holds it; 0 for the hot wallet.
      */
     public record Spent(String id, int account, long units) {}
 
-    /** What stands in the place of a withdrawal's payment once its money may be given back. */
+    /** Creates a tombstone that marks a withdrawal as released for refund, so that it is never paid. */
     public static Payment none(final long number, final Withdrawal withdrawal) {
         final Output nothing = new Output("", "", BigInteger.ZERO, withdrawal, true);
         return new Payment(number, "", 0, 0, List.of(), List.of(nothing), List.of(), "", null, BigInteger.ZERO, number);

@@ -3,23 +3,23 @@ package io.unidatum.exchange.network;
 import java.math.BigInteger;
 import java.util.List;
 
-/** What the keeper of the keys is asked to sign. Each action reads the fields that it needs. */
+/** A request to the vault. Each action reads only the fields that it needs. */
 public final class PaymentRequest {
     public String network;
 
-    /** The event up to which the journal has to be known. */
+    /** The journal sequence that the vault must reach before it handles the request. */
     public long sequence;
 
-    /** Of the payment or the withdrawal that is meant, or from which on payments are listed. */
+    /** Depending on the action: a payment number, a withdrawal id, or the first payment number to list. */
     public long number;
 
     public List<Long> withdrawals = List.of();
     public int wallet;
 
-    /** The sender's next nonce by the chain. */
+    /** The sender's next nonce according to the chain. */
     public long nonce;
 
-    /** Whose deposit address is meant; 0 for none. */
+    /** The account whose deposit address is swept or funded; 0 for none. */
     public int account;
 
     /** One of the wallets, or the cold address. */
@@ -30,6 +30,6 @@ public final class PaymentRequest {
     public Price price = new Price(0, BigInteger.ZERO, BigInteger.ZERO);
     public List<Payment.Spent> coins = List.of();
 
-    /** Into how many coins the rest goes. */
+    /** The maximum number of change outputs. */
     public int change = 1;
 }

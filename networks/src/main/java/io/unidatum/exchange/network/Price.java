@@ -3,30 +3,30 @@ package io.unidatum.exchange.network;
 import java.math.BigInteger;
 
 /**
- * What a transaction may cost.
+ * The fee parameters of a transaction.
  *
- * @param gas units of work at most.
- * @param maxFee for each unit at most, in the network's smallest unit.
- * @param priorityFee the part of it that goes to who makes the block.
+ * @param gas the gas limit.
+ * @param maxFee the maximum fee per gas, in the network's smallest unit.
+ * @param priorityFee the part of that fee that goes to the block producer.
  */
 public record Price(long gas, BigInteger maxFee, BigInteger priorityFee) {
-    /** Nodes take a replacement only for a tenth more, of both fees. */
+    /** Nodes accept a replacement only if both fees are at least 10% higher. */
     private static final int REPLACEMENT_PERCENT = 113;
 
     private static final int PERCENT = 100;
 
-    /** The most that it can cost in all. */
+    /** Returns the maximum total fee. */
     public BigInteger total() {
         return maxFee.multiply(BigInteger.valueOf(gas));
     }
 
-    /** This price, or as much of it as a limit for the total allows. */
+    /** Returns this price, capped so that its total does not exceed the limit. */
     public Price within(final BigInteger limit) {
         final BigInteger most = maxFee.min(limit.divide(BigInteger.valueOf(gas)));
         return new Price(gas, most, priorityFee.min(most));
     }
 
-    /** This price, or as much as it takes to replace a transaction that was sent for another one. */
+    /** Returns this price, raised if necessary to replace a transaction that was sent at the given price. */
     public Price orAbove(final Price sent) {
         return new Price(
                 Math.max(gas, sent.gas), maxFee.max(raised(sent.maxFee)), priorityFee.max(raised(sent.priorityFee)));

@@ -15,7 +15,7 @@ public record RpcError(int code, String message, String data) implements Seriali
     private static final Pattern RATE = Pattern.compile("rate|request", Pattern.CASE_INSENSITIVE);
     private static final Pattern SIZE = Pattern.compile("response.* too (large|big)", Pattern.CASE_INSENSITIVE);
 
-    /** The wording alone does not decide this, since a contract chooses the message with which it reverts. */
+    /** Requires a matching error code, since a contract can revert with any message. */
     boolean isRateLimit() {
         return code == TOO_MANY_REQUESTS
                 || code == LIMIT_EXCEEDED && RATE.matcher(message).find();

@@ -35,13 +35,15 @@ final class RpcTransport {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int MAX_QUOTED = 200;
 
-    /** During a longer back-off, calls fail without reaching the node, so that health shows it. */
+    /**
+     * During a longer back-off, calls fail immediately instead of waiting, so that the health report shows the problem.
+     */
     private static final long MAX_PAUSE_NS = TimeUnit.SECONDS.toNanos(5);
 
     /** Contracts call each other up to 1,024 deep, and each call is an array in an object. */
     private static final int MAX_DEPTH = 4_096;
 
-    /** The largest Bitcoin block in hex fits. Strings that are skipped may be longer. */
+    /** Large enough for any Bitcoin block in hex. The limit does not apply to skipped strings. */
     private static final int MAX_STRING = 8 << 20;
 
     private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
@@ -52,7 +54,7 @@ final class RpcTransport {
                     .build())
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
-    /** Each request brings its own deadline and size limit. */
+    /** Each request overrides the timeout and the size limit. */
     private static final BoundedHttpClient HTTP = new BoundedHttpClient(JsonRpc.TIMEOUT, MAX_STRING);
 
     private final URI url;

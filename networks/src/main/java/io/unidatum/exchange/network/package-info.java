@@ -1,5 +1,5 @@
 /**
- * The networks on which assets come and go, each behind {@link io.unidatum.exchange.network.Network}. Knows nothing of
- * the exchange: neither its cluster nor its database.
+ * Blockchain access through the {@link io.unidatum.exchange.network.Network} interface. This package depends on neither
+ * the cluster nor the database.
  */
 package io.unidatum.exchange.network;

@@ -13,9 +13,11 @@ import java.math.BigInteger;
 import java.util.List;
 import org.agrona.concurrent.EpochClock;
 
-/** Signs on networks like Ethereum, where each payment keeps one nonce of one wallet. */
+/** Signs payments on EVM networks. All versions of a payment use the same wallet and nonce. */
 final class AccountSigner implements Signer {
-    /** Each nonce that is skipped takes a transaction before anything behind it is paid. */
+    /**
+     * Limits a nonce gap, since each skipped nonce must be filled with a transaction before later ones can be mined.
+     */
     private static final long MAX_SKIPPED = 100;
 
     private static final int MAX_UNITS_BITS = 256;
@@ -65,7 +67,7 @@ final class AccountSigner implements Signer {
         return sign(before, before.wallet(), before.nonce(), outputs.get(0), request.price);
     }
 
-    /** Pays nothing, with a nonce that was skipped. */
+    /** Signs a zero-value transfer to fill a skipped nonce. */
     Payment fill(final PaymentRequest request) throws Refusal {
         if (request.nonce >= file.nextNonce(settings.name(), request.wallet)) {
             throw new Refusal("nothing waits behind nonce " + request.nonce);
@@ -73,7 +75,7 @@ final class AccountSigner implements Signer {
         return sign(null, request.wallet, request.nonce, nothing(request.wallet), request.price);
     }
 
-    /** Returns what is sent. */
+    /** Signs a sweep of a deposit address and returns the raw transaction. */
     String sweep(final PaymentRequest request) throws Refusal {
         if (request.account <= 0) {
             throw new Refusal("there is no account " + request.account);
@@ -85,7 +87,7 @@ final class AccountSigner implements Signer {
                 .raw();
     }
 
-    /** The file's next one, unless the chain is further: the file may be new, or others may know the key. */
+    /** Returns the higher of the file's next nonce and the chain's: the file may be new, or the key used elsewhere. */
     private long nonce(final PaymentRequest request) throws Refusal {
         final long next = file.nextNonce(settings.name(), request.wallet);
         if (next > 0 && request.nonce > next + MAX_SKIPPED) {

@@ -9,7 +9,7 @@ import org.agrona.concurrent.EpochClock;
 
 /** The sum of all balances of each asset, now and at the sequences of the last few minutes. Thread safe. */
 final class AssetTotals {
-    /** A statement may ignore no deposit that is older. */
+    /** The length of the history. A statement therefore cannot omit a deposit older than this. */
     static final long KEEP_MS = TimeUnit.MINUTES.toMillis(5);
 
     private static final int MAX_CHANGES = 1_000_000;
@@ -25,7 +25,7 @@ final class AssetTotals {
         this.clock = clock;
     }
 
-    /** Knows nothing until {@link #begin}. */
+    /** Discards all totals. Queries are refused until {@link #begin} is called. */
     synchronized void clear() {
         totals.clear();
         changes.clear();
@@ -37,7 +37,7 @@ final class AssetTotals {
         totals.merge(asset, amount, Long::sum);
     }
 
-    /** The state image is complete. */
+    /** Marks the state image as fully loaded at the given sequence. */
     synchronized void begin(final long sequence) {
         oldestSequence = sequence;
     }

@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.EpochClock;
 
-/** Signs on Bitcoin, where each version of a payment spends all the coins of those before. */
+/** Signs Bitcoin payments. Each replacement spends all inputs of the previous versions, so only one can be mined. */
 final class CoinSigner implements Signer {
-    /** What is less is worth nothing: spending it would cost as much. */
+    /** The minimum change output in satoshis. A smaller one would cost about its own value to spend. */
     private static final long DUST = 1_000;
 
     private static final long REPLACEMENT_RATE = 2;
@@ -90,7 +90,7 @@ final class CoinSigner implements Signer {
             final List<String> recipients = new ArrayList<>(Collections.nCopies(parts, wallet));
             paid.forEach(output -> recipients.add(output.address()));
             size = BitcoinTransfer.size(coins.size(), recipients, chain);
-            // Nodes take a replacement only if it pays for itself beyond what they had before.
+            // Nodes accept a replacement only if it pays the previous fee plus a fee for its own size.
             least = Math.max(rate * size, before == null ? 0 : before.fee().longValue() + size * REPLACEMENT_RATE);
             each = parts == 0 ? 0 : (rest - least) / parts;
         }
@@ -122,8 +122,9 @@ final class CoinSigner implements Signer {
     }
 
     /**
-     * A signature says how much its own coin has, but not how much the others have. So a coin keeps its payment and its
-     * worth: otherwise two lies would add up to one transaction that gives everything away as a fee.
+     * Validates the inputs. A signature commits to the amount of its own input, but not to those of the others. A coin
+     * is therefore bound to one payment and one amount: otherwise the signatures from two requests with false amounts
+     * could be combined into a transaction that spends everything on fees.
      */
     private List<Spent> coins(final Payment before, final PaymentRequest request) throws Refusal {
         final List<Spent> coins = new ArrayList<>(before == null ? List.of() : before.coins());

@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * What fees may take. The journal bounds the number of withdrawals, but not that of transactions between the
- * exchange's own addresses: whoever has the vault's secret could burn the wallets in fees. Not thread safe.
+ * Enforces {@code fee_limit} and {@code hourly_fee_limit}. The journal bounds the number of withdrawals, but not of
+ * transfers between the exchange's own addresses. Without the hourly limit, a caller with the vault's secret could
+ * drain the wallets through fees. Not thread safe.
  */
 final class FeeLimits {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
@@ -28,10 +29,10 @@ final class FeeLimits {
     }
 
     /**
-     * Allows a transaction its fee.
+     * Checks a transaction's fee, and counts it against the hourly limit unless it pays a withdrawal.
      *
      * @param before the version that it replaces; null if there is none.
-     * @param outputs what it pays.
+     * @param outputs the transaction's outputs.
      */
     void allow(final BigInteger fee, final Payment before, final List<Output> outputs) throws Refusal {
         if (fee.compareTo(settings.feeLimitUnits()) > 0) {

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Enforces {@code hourly_limit}. A payout that reverts costs its customer nothing, so it must not use up everybody's
- * limit. The ledger's word does not count for that: once the limit is reached, the vault asks the nodes itself, in the
+ * Enforces {@code hourly_limit}. A reverted payout costs its customer nothing, so it must not consume the shared limit.
+ * The ledger is not trusted to report reverts: once the limit is reached, the vault queries the nodes itself, in the
  * background. Not thread safe.
  */
 final class HourlyLimits {
@@ -36,13 +36,13 @@ final class HourlyLimits {
     private final Chain chain;
     private final EpochClock clock;
 
-    /** By the payment's number, which is the time at which it was first signed. */
+    /** Keyed by payment number, which is the time at which the payment was first signed. */
     private final Map<Long, PaymentOutcome> outcomes = new ConcurrentHashMap<>();
 
-    /** The latest one by network and asset. */
+    /** The latest lookup for each network and asset. */
     private final Map<List<String>, Lookup> lookups = new HashMap<>();
 
-    /** Looks payments up. */
+    /** Looks up a payment's outcome on its network. */
     @FunctionalInterface
     interface Chain {
         PaymentOutcome outcome(NetworkSettings network, Payment payment) throws NodeException;
@@ -79,7 +79,7 @@ final class HourlyLimits {
                 reverted = reverted.add(amount);
             }
         }
-        // The limit also guards against nodes that lie, so they can at most double it.
+        // The allowance for reverted payouts is capped, so dishonest nodes can at most double the limit.
         if (signed.subtract(reverted.min(limit)).compareTo(limit) > 0) {
             if (!network.isBitcoin()) {
                 startLookup(network, asset, recent);

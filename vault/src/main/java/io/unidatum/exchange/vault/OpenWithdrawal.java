@@ -2,5 +2,5 @@ package io.unidatum.exchange.vault;
 
 import io.unidatum.exchange.network.Payment;
 
-/** A withdrawal that is neither paid nor refused yet, with its address as the journal has it. */
+/** A withdrawal that has neither completed nor failed. The address is in the journal's format. */
 record OpenWithdrawal(Payment.Withdrawal withdrawal, String asset, String address) {}

@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The withdrawals that are open now, and the assets' totals, by the cluster's own word: its newest state image
- * and the journal behind it. Any thread may ask.
+ * Tracks open withdrawals and asset totals directly from the cluster, by loading the latest state image and following
+ * the journal from there. The accessors are thread safe.
  */
 final class OpenWithdrawals implements Agent, JournalHandler {
     private static final Logger LOGGER = LoggerFactory.getLogger(OpenWithdrawals.class);
@@ -57,7 +57,7 @@ final class OpenWithdrawals implements Agent, JournalHandler {
         this.journal = new JournalAccess(members, aeronDirectoryName, ownHost);
     }
 
-    /** By id; changes while it is looked at. */
+    /** Returns a live view of the open withdrawals, by id. */
     Map<Long, OpenWithdrawal> all() {
         return Collections.unmodifiableMap(open);
     }
@@ -66,12 +66,14 @@ final class OpenWithdrawals implements Agent, JournalHandler {
         return totals;
     }
 
-    /** The last event that is known; -1 before there is any. */
+    /** Returns the sequence of the last event read; -1 before the state image is loaded. */
     long sequence() {
         return sequence;
     }
 
-    /** Why the journal is not read again until a restart; empty unless the cluster has lost events that were read. */
+    /**
+     * Returns the reason why reading has stopped until a restart; empty unless the cluster lost events already read.
+     */
     String stopReason() {
         return stopReason;
     }
@@ -154,7 +156,7 @@ final class OpenWithdrawals implements Agent, JournalHandler {
                 totals.change(eventSequence, time, assets.get(changed.assetId()), changed.amount());
             }
             default -> {
-                // Nothing that a vault has to know.
+                // Other events do not affect withdrawals or asset totals.
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.vault;
 
-/** The vault does not sign this; the message says why. */
+/** Thrown when the vault refuses to sign. The message gives the reason. */
 final class Refusal extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -9,8 +9,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 
 /**
- * Keeps a copy of the vault's file at the second site's {@link StandbyVault}. Nothing is shown to anybody before it is
- * there, so that site never pays a withdrawal again. Thread safe.
+ * Replicates the vault's file to the second site's {@link StandbyVault}. A payment is returned to the caller only after
+ * it is replicated, so the second site never pays a withdrawal again. Thread safe.
  */
 final class SignedCopy {
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
@@ -24,10 +24,10 @@ final class SignedCopy {
     private long copied;
 
     /**
-     * Constructs it.
+     * Creates a replicator.
      *
-     * @param writer whose monitor is held while the file is being changed.
-     * @param endpoint of the other vault, as host:port.
+     * @param writer the object whose monitor is held while the file is modified.
+     * @param endpoint the standby vault's host:port.
      */
     SignedCopy(final Path file, final Object writer, final String endpoint, final String secret) {
         this.file = file;
@@ -37,15 +37,15 @@ final class SignedCopy {
     }
 
     /**
-     * Sends what the copy lacks: nothing, if only to say that it is still being kept.
+     * Sends the bytes that the standby lacks. An empty update serves as a heartbeat.
      *
-     * @throws IOException unless it is on the other vault's disk.
+     * @throws IOException if the standby does not confirm that they are on its disk.
      */
     synchronized void update() throws IOException {
         final long offset;
         final byte[] bytes;
         synchronized (writer) {
-            // Now and then the file is written anew.
+            // Compaction replaces the file, which must then be sent in full.
             final Object key =
                     Files.readAttributes(file, BasicFileAttributes.class).fileKey();
             offset = key.equals(copiedFile) ? copied : 0;

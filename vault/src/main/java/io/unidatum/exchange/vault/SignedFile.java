@@ -22,7 +22,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
-/** What was signed, a line of JSON for each version, on the disk before anybody sees it. Not thread safe. */
+/**
+ * The durable record of signed payments, with one JSON line per version. Each line is flushed to disk before the
+ * transaction leaves the vault, so a restart cannot lead to a second payment. Not thread safe.
+ */
 final class SignedFile implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -35,10 +38,10 @@ final class SignedFile implements AutoCloseable {
     private FileChannel channel;
 
     /**
-     * The first line.
+     * The file's first line.
      *
-     * @param beganMs withdrawals that were requested before may have payments that are not in the file.
-     * @param unsigned those of them that have none.
+     * @param beganMs withdrawals requested before this time may have payments that are not in the file.
+     * @param unsigned earlier withdrawals that are known to have no payment.
      */
     private record Beginning(long beganMs, Set<Payment.Withdrawal> unsigned) {}
 
@@ -46,7 +49,7 @@ final class SignedFile implements AutoCloseable {
         this.file = file;
     }
 
-    /** Opens a file, or begins one. A last line that was cut off by a crash was never shown to anybody. */
+    /** Opens or creates the file. A last line truncated by a crash is discarded: its payment never left the vault. */
     static SignedFile open(final Path file, final long nowMs) throws IOException {
         final SignedFile signed = new SignedFile(file.toAbsolutePath());
         if (!Files.exists(file)) {
@@ -71,7 +74,7 @@ final class SignedFile implements AutoCloseable {
                 throw new IOException("it has no first line");
             }
         } catch (final IOException ex) {
-            // An older copy would not know the newest payments, and have them made again.
+            // Do not advise restoring a backup: it would lack the latest payments, which would then be made twice.
             throw new IOException(
                     file + " is damaged: move it away, and end by hand the withdrawals that are open", ex);
         }
@@ -80,7 +83,7 @@ final class SignedFile implements AutoCloseable {
         return signed;
     }
 
-    /** Whether a withdrawal's payment would be in the file. */
+    /** Whether the file covers a withdrawal, so that the absence of a payment proves that none was signed. */
     boolean knows(final Payment.Withdrawal withdrawal) {
         return TimeUnit.NANOSECONDS.toMillis(withdrawal.timeNs()) >= beginning.beganMs()
                 || beginning.unsigned().contains(withdrawal);
@@ -98,7 +101,7 @@ final class SignedFile implements AutoCloseable {
         return Optional.ofNullable(nonces(network, wallet).get(nonce)).map(payments::get);
     }
 
-    /** A network's payments from a number on. */
+    /** Returns a network's payments, starting at the given number. */
     Stream<Payment> from(final String network, final long number) {
         return payments.tailMap(number).values().stream()
                 .filter(payment -> payment.network().equals(network));
@@ -121,7 +124,7 @@ final class SignedFile implements AutoCloseable {
         return payments.size();
     }
 
-    /** Remembers a payment; once this has returned, it may be shown. */
+    /** Appends and flushes a payment. It may leave the vault only after this method returns. */
     Payment add(final Payment payment) throws IOException {
         final long before = channel.position();
         try {
@@ -136,9 +139,9 @@ final class SignedFile implements AutoCloseable {
     }
 
     /**
-     * Forgets what nobody will ask for again, except each wallet's last nonce.
+     * Compacts the file by removing finished payments, except the one with each wallet's last nonce.
      *
-     * @param unsigned the open withdrawals that have no payment: the file goes on knowing that.
+     * @param unsigned the open withdrawals without a payment, which the compacted file must still cover.
      */
     void forget(final Predicate<Payment> isOver, final Set<Payment.Withdrawal> unsigned) throws IOException {
         final List<Payment> kept = new ArrayList<>();
@@ -202,7 +205,7 @@ final class SignedFile implements AutoCloseable {
         byNonce.clear();
         spent.clear();
         kept.forEach(this::put);
-        // Otherwise a power cut could bring back the old file, without what is added from now on.
+        // Otherwise a power failure could restore the old file and lose subsequent appends.
         DurableFiles.flush(file.getParent());
     }
 }

@@ -6,18 +6,18 @@ import io.unidatum.exchange.network.PaymentRequest;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Signs in the way of one kind of network. What it returns is not remembered yet. Not thread safe. */
+/** Signs payments for one type of network. The caller must persist the result. Not thread safe. */
 interface Signer {
-    /** Pays withdrawals that were checked. */
+    /** Signs a payment of withdrawals that have already been validated. */
     Payment pay(List<Output> outputs, PaymentRequest request) throws Refusal;
 
-    /** Sends something to another of the exchange's own addresses. */
+    /** Signs a transfer between the exchange's own addresses. */
     Payment move(PaymentRequest request) throws Refusal;
 
-    /** Signs a version that can only take the place of those before. */
+    /** Signs a replacement that conflicts with all previous versions, so that at most one can be mined. */
     Payment raise(Payment before, List<Output> outputs, PaymentRequest request) throws Refusal;
 
-    /** The ids of a payment's versions with a new one; {@code before} is null for the first. */
+    /** Appends an id to those of a payment's previous versions; {@code before} is null for the first version. */
     static List<String> ids(final Payment before, final String id) {
         final List<String> ids = new ArrayList<>(before == null ? List.of() : before.ids());
         ids.remove(id);

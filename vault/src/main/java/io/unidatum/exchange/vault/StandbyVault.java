@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A second site's vault until that site takes over: it signs nothing, and keeps a copy of the file of the first site's
- * vault, which then becomes its own. Thread safe.
+ * Runs in place of the second site's vault until that site takes over. It signs nothing, and stores a replica of the
+ * first site's file, which becomes the local vault's file at the takeover. Thread safe.
  */
 public final class StandbyVault implements AutoCloseable {
     static final String PATH = "/internal/signed";
@@ -34,7 +34,9 @@ public final class StandbyVault implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(StandbyVault.class);
     private static final String COMPONENT = "vault";
 
-    /** A vault that keeps the copy says so every second. One that was silent for longer may have gone on without. */
+    /**
+     * The active vault sends a heartbeat every second. After a gap this long, it may have signed without replicating.
+     */
     private static final Duration SILENCE = Duration.ofSeconds(10);
 
     private final Path file;
@@ -46,9 +48,9 @@ public final class StandbyVault implements AutoCloseable {
     private final StatusServer server;
 
     /**
-     * Starts it, at the vault's port.
+     * Starts the standby on the vault's port.
      *
-     * @param takeOver says until when the first site ran, once this one has taken over.
+     * @param takeOver supplies the time at which the first site stopped; empty until this site has taken over.
      * @throws IOException if the port cannot be bound.
      */
     public StandbyVault(final VaultContext context, final Supplier<Optional<Instant>> takeOver) throws IOException {
@@ -60,7 +62,7 @@ public final class StandbyVault implements AutoCloseable {
         watch.scheduleWithFixedDelay(() -> takeOver.get().ifPresent(this::release), 0, 1, TimeUnit.SECONDS);
     }
 
-    /** Completes when the vault can start, once this is closed. */
+    /** Completes after the takeover. The caller can then close this standby and start the vault. */
     public CompletableFuture<Void> released() {
         return released;
     }

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * Signs statements of liabilities that understate no total of the vault's own reading of the journal. It shares no lock
- * with payments. Thread safe.
+ * Signs a statement of liabilities only if no total is lower than the one that the vault computed from the journal. It
+ * shares no lock with payment signing. Thread safe.
  */
 final class StatementSigner {
     private final Map<String, Keys> networks = new HashMap<>();

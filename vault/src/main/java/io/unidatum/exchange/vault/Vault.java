@@ -17,12 +17,14 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * Decides what is signed. To strangers it pays only withdrawals that are open in the journal: that amount, to the
- * address that stands there, by one payment each, within the limits. Everything else goes to the exchange's own
- * addresses, or to the cold one. Whoever asks chooses no recipient and no amount for others. Thread safe.
+ * Enforces the signing policy. Thread safe.
+ *
+ * <p>The caller is not trusted to choose external recipients or amounts. An external address is paid only for a
+ * withdrawal that is open in the journal, with the journal's amount and address, by a single payment, and within the
+ * limits. Every other transfer goes to the exchange's own addresses or to the cold address.
  */
 final class Vault {
-    /** A backup that is older does not find out which of its open withdrawals were paid. */
+    /** The retention of finished payments. After restoring an older backup, paid withdrawals cannot be identified. */
     private static final long KEEP_MS = TimeUnit.DAYS.toMillis(7);
 
     private static final int PAGE = 100;
@@ -34,10 +36,10 @@ final class Vault {
     private final EpochClock clock;
 
     /**
-     * Constructs it.
+     * Creates a vault.
      *
-     * @param journal the withdrawals that are open, by id, as they change.
-     * @throws IllegalArgumentException if the seed is not that of a network's public keys.
+     * @param journal a live view of the open withdrawals, by id.
+     * @throws IllegalArgumentException if the seed does not match a network's public keys.
      */
     Vault(
             final MasterSeed seed,
@@ -72,7 +74,8 @@ final class Vault {
     }
 
     /**
-     * Pays those of the withdrawals that may be paid now. If one was signed for or released before, answers with that.
+     * Signs a payment for those requested withdrawals that may be paid now. If one of them was already signed or
+     * released, returns its existing record instead.
      *
      * @throws Refusal if none of them may be paid.
      */
@@ -102,10 +105,10 @@ final class Vault {
     }
 
     /**
-     * Promises never to pay a withdrawal, so that its money can be given back.
+     * Records that a withdrawal will never be paid, so that it can be refunded.
      *
-     * @return its payment, if there is one already: then it cannot.
-     * @throws Refusal if the vault cannot tell.
+     * @return the existing payment, if any, in which case the withdrawal must not be refunded.
+     * @throws Refusal if the vault cannot determine whether it was paid.
      */
     synchronized Optional<Payment> release(final long id) throws Refusal, IOException {
         final Optional<Payment.Withdrawal> withdrawal = rules.payable(id);
@@ -119,12 +122,12 @@ final class Vault {
         return payment.filter(Payment::exists);
     }
 
-    /** Sends something to another of the exchange's own addresses. */
+    /** Signs a transfer between the exchange's own addresses. */
     synchronized Payment move(final PaymentRequest request) throws Refusal, IOException {
         return file.add(signer(request).move(request));
     }
 
-    /** Offers more for a payment, and leaves out withdrawals that have ended otherwise. */
+    /** Signs a replacement with a higher fee, omitting withdrawals that are no longer open. */
     synchronized Payment raise(final PaymentRequest request) throws Refusal, IOException {
         final Payment before = file.find(request.number)
                 .filter(payment -> payment.network().equals(request.network))
@@ -137,18 +140,18 @@ final class Vault {
         return file.add(signer(request).raise(before, outputs, request));
     }
 
-    /** What has a wallet's nonce; if nothing does, a payment of nothing takes it, so that those behind it go on. */
+    /** Returns the payment that uses a wallet's nonce, or signs a zero-value one to unblock later nonces. */
     synchronized Payment fill(final PaymentRequest request) throws Refusal, IOException {
         final Optional<Payment> known = file.find(request.network, request.wallet, request.nonce);
         return known.isPresent() ? known.get() : file.add(accounts(request).fill(request));
     }
 
-    /** Moves what a deposit address has into a wallet. Not remembered: it pays nobody else. */
+    /** Signs a sweep from a deposit address to a hot wallet. It is not recorded, since it pays no third party. */
     synchronized String sweep(final PaymentRequest request) throws Refusal {
         return accounts(request).sweep(request);
     }
 
-    /** A network's payments from a number on, a hundred at most. */
+    /** Returns up to 100 of a network's payments, starting at the requested number. */
     synchronized List<Payment> payments(final PaymentRequest request) {
         return file.from(request.network, request.number).limit(PAGE).toList();
     }
@@ -157,7 +160,7 @@ final class Vault {
         return file.size();
     }
 
-    /** Forgets old payments whose withdrawals have ended. */
+    /** Removes old payments whose withdrawals have ended. */
     synchronized void forget() throws IOException {
         final long before = clock.time() - KEEP_MS;
         file.forget(

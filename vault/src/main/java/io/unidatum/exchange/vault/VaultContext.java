@@ -9,17 +9,17 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What a {@link VaultServer} needs to know. Not to be changed after the launch. */
+/** The configuration of a {@link VaultServer}. It must not be modified after launch. */
 public final class VaultContext extends ComponentContext {
     public static final int MIN_SECRET_LENGTH = 16;
 
-    /** For tests 0, for any free port. */
+    /** Tests use 0 to bind any free port. */
     @Setting(
             name = "VAULT_PORT",
             text = "Port on which the vault signs payments for ledger adapters, and serves /health and /metrics")
     public int port = 9_091;
 
-    /** Where {@link #seed} is kept; read by whoever sets it. */
+    /** The file from which the caller loads {@link #seed}. */
     @Setting(
             name = "VAULT_SEED_FILE",
             text = "Seed of the wallets on the networks of NETWORKS_FILE. Keep it on the vault's host alone, and a "
@@ -44,7 +44,7 @@ public final class VaultContext extends ComponentContext {
 
     public List<NetworkSettings> networks = List.of();
 
-    /** What ledger adapters show. */
+    /** The shared secret with which ledger adapters authenticate. */
     public String secret = "";
 
     void conclude() {

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code POST /vault/ACTION} with a JSON object, for whoever has the secret. What the vault refuses is 409 with the
- * reason. Thread safe.
+ * Serves {@code POST /vault/ACTION} with a JSON body, authenticated by the shared secret. A refusal returns 409 with
+ * the reason. Thread safe.
  */
 final class VaultEndpoint implements HttpHandler {
     static final String PATH = "/vault/";
@@ -43,9 +43,9 @@ final class VaultEndpoint implements HttpHandler {
     private volatile long forgotMs = System.currentTimeMillis();
 
     /**
-     * Constructs it.
+     * Creates the endpoint.
      *
-     * @param isReady says whether the vault knows the journal up to an event.
+     * @param isReady tests whether the vault has read the journal up to a sequence.
      * @param copy null without a second site.
      */
     VaultEndpoint(
@@ -61,7 +61,7 @@ final class VaultEndpoint implements HttpHandler {
         this.isReady = isReady;
     }
 
-    /** Why nothing can be signed; empty if something can. */
+    /** Returns the I/O error that prevents signing; empty if there is none. */
     String problem() {
         return problem;
     }
@@ -82,7 +82,8 @@ final class VaultEndpoint implements HttpHandler {
             }
             final PaymentRequest request =
                     Objects.requireNonNullElseGet(read(body, PaymentRequest.class), PaymentRequest::new);
-            // What ends payments must not do so because the vault has not read yet that they are open.
+            // Catch up first, so that a withdrawal not yet read from the journal is not mistaken for one that has
+            // ended.
             if (!awaitJournal(request.sequence)) {
                 answer(exchange, 503, NOT_READ);
                 return;
@@ -132,7 +133,7 @@ final class VaultEndpoint implements HttpHandler {
         return isReady.test(sequence);
     }
 
-    /** Payments, or what is sent for a sweep. */
+    /** Executes an action, and returns its payments or, for a sweep, the raw transaction. */
     private List<?> sign(final String action, final PaymentRequest request) throws Refusal, IOException {
         forget();
         return switch (action) {

@@ -19,12 +19,12 @@ import org.agrona.concurrent.SystemEpochClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The vault as a process: follows the journal, and signs for whoever has the secret. */
+/** The vault process. It follows the journal and serves authenticated signing requests. */
 public final class VaultServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(VaultServer.class);
     private static final String COMPONENT = "vault";
 
-    /** The vault reads every event, but nobody waits for most of them: it takes many at a time. */
+    /** Few events are urgent for the vault, so it sleeps between polls and reads them in batches. */
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final SignedFile file;
@@ -39,7 +39,7 @@ public final class VaultServer implements AutoCloseable {
 
     private VaultServer(final VaultContext context, final SignedFile file) {
         this.file = file;
-        // Not the context's idle strategy: the vault has no reason to spin.
+        // The context's idle strategy is ignored, since the vault has no reason to spin.
         final ClientDriverContext ctx = new ClientDriverContext();
         ctx.aeronDirectoryName = context.aeronDirectoryName;
         ctx.restNs = REST_NS;
@@ -93,7 +93,7 @@ public final class VaultServer implements AutoCloseable {
         return vault;
     }
 
-    /** What {@code /health} says. */
+    /** Returns the body of {@code /health}. */
     public Map<String, Object> health() {
         final Map<String, Object> facts = new LinkedHashMap<>();
         final boolean isReady = withdrawals.isConnected();
@@ -120,7 +120,7 @@ public final class VaultServer implements AutoCloseable {
         try {
             copy.update();
         } catch (final IOException ex) {
-            // The next request that fails for it says so.
+            // If the failure persists, the next payment request reports it.
             LOGGER.debug("event=copy_failed reason=\"{}\"", ex.getMessage());
         }
     }

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Whom the vault pays: the journal says to which address and how much, the operator how much in an hour. */
+/** Decides which withdrawals may be paid. Addresses and amounts come from the journal, limits from the settings. */
 record WithdrawalRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal> journal, SignedFile file) {
-    /** Not the generated one: the networks' URLs can hold passwords. */
+    /** Overridden because the networks' URLs can contain passwords. */
     @Override
     public String toString() {
         return "WithdrawalRules";
@@ -26,9 +26,9 @@ record WithdrawalRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal>
     }
 
     /**
-     * An open withdrawal; empty if it is not, and never was, for this vault to pay.
+     * Returns an open withdrawal; empty if no configured network pays its asset and the file has no record of it.
      *
-     * @throws Refusal if it is not open: the vault may only not have read that far.
+     * @throws Refusal if it is not open, which may only mean that the vault has not read it yet.
      */
     Optional<Payment.Withdrawal> payable(final long id) throws Refusal {
         return Optional.of(open(id))
@@ -37,7 +37,7 @@ record WithdrawalRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal>
                 .map(OpenWithdrawal::withdrawal);
     }
 
-    /** The open withdrawals for which certainly nothing was signed. */
+    /** Returns the open withdrawals that are known to have no payment. */
     Set<Payment.Withdrawal> unsigned() {
         return journal.values().stream()
                 .map(OpenWithdrawal::withdrawal)
@@ -46,9 +46,9 @@ record WithdrawalRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal>
     }
 
     /**
-     * The payment of an open withdrawal, on whichever network; empty if there certainly is none.
+     * Returns an open withdrawal's payment on any network; empty if it is known to have none.
      *
-     * @throws Refusal if it is not open, or the file cannot tell.
+     * @throws Refusal if it is not open, or is older than the file.
      */
     Optional<Payment> signedFor(final long id) throws Refusal {
         final Payment.Withdrawal withdrawal = open(id).withdrawal();
@@ -61,9 +61,9 @@ record WithdrawalRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal>
     }
 
     /**
-     * What pays a withdrawal for which nothing was signed.
+     * Builds and validates the output for a withdrawal that has no payment yet.
      *
-     * @param besides what else leaves by the same payment.
+     * @param besides the payment's other outputs, which also count against the hourly limit.
      */
     Output output(final String networkName, final long id, final List<Output> besides, final HourlyLimits limits)
             throws Refusal {

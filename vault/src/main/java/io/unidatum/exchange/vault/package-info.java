@@ -1,5 +1,5 @@
 /**
- * The process that holds the keys of the networks' wallets, and nothing else. It reads the journal itself, and signs
- * only what that says. Start with {@link io.unidatum.exchange.vault.Vault}.
+ * A separate process that holds the private keys of the networks' wallets. It reads the journal itself, and pays only
+ * the withdrawals recorded there. Start with {@link io.unidatum.exchange.vault.Vault}.
  */
 package io.unidatum.exchange.vault;

@@ -12,11 +12,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The adapter's own session with the cluster, under its key of role adapter. Thread safe. */
+/** The adapter's cluster session, authenticated with the adapter key. Thread safe. */
 public final class AdapterClient implements CommandGateway, AutoCloseable {
     private static final int WINDOW = 256;
 
-    /** Below the limit of 30 s, since the cluster's time is an estimate. */
+    /** Leaves a margin below the cluster's 30 s limit, since the cluster time is only an estimate. */
     private static final long VALID_FOR_NS = TimeUnit.SECONDS.toNanos(20);
 
     private static final long ATTEMPT_NS = TimeUnit.SECONDS.toNanos(10);

@@ -3,16 +3,16 @@ package io.unidatum.exchange.ledger.cluster;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import org.agrona.MutableDirectBuffer;
 
-/** One command for the cluster, ready but for its request id and its time limit. See {@link AdapterCommands}. */
+/** A cluster command that still needs its request id and deadline. See {@link AdapterCommands}. */
 @FunctionalInterface
 public interface AdapterCommand {
-    /** Encodes the command with an encoder that knows request id and time limit. */
+    /** Encodes the command with an encoder whose request id and deadline are already set. */
     void encode(CommandEncoder commands);
 
     /**
      * Encodes the command.
      *
-     * @param buffer to write to, at 0; expands or is large enough.
+     * @param buffer written at offset 0; it must be expandable or large enough.
      * @param validUntilNs cluster time after which it must not take effect, ns.
      * @return length in bytes, SBE header included.
      */

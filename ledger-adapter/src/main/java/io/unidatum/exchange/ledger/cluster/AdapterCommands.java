@@ -15,7 +15,7 @@ public final class AdapterCommands {
      * Credits an account.
      *
      * @param amount above 0.
-     * @param depositId the chain transaction's id, 32 bytes; credited once, for ever.
+     * @param depositId the chain transaction's id, 32 bytes. The cluster never credits an id twice.
      */
     public static AdapterCommand deposit(
             final long account, final int assetId, final long amount, final byte[] depositId) {
@@ -29,7 +29,7 @@ public final class AdapterCommands {
     /**
      * Ends a withdrawal that was paid.
      *
-     * @param networkFee what the chain took of its fee, 0 to fee.
+     * @param networkFee the part of the withdrawal's fee that was paid to the network.
      * @param transactionId on chain, 32 bytes.
      */
     public static AdapterCommand completeWithdrawal(
@@ -38,19 +38,19 @@ public final class AdapterCommands {
     }
 
     /**
-     * Ends a withdrawal that will never be paid: what it holds becomes available again.
+     * Fails a withdrawal that will never be paid, which releases its held funds.
      *
-     * @param reason why, printable ASCII of up to 64 characters.
+     * @param reason up to 64 printable ASCII characters.
      */
     public static AdapterCommand failWithdrawal(final long account, final long withdrawalId, final String reason) {
         return end(account, withdrawalId, 0, WithdrawalState.FAILED, NO_HASH, reason);
     }
 
     /**
-     * Says how far a registered consumer has the journal, flushed.
+     * Acknowledges the position up to which a registered consumer has durably stored the journal.
      *
-     * @param sequence last event it has.
-     * @param position journal position just behind that event's frame, bytes.
+     * @param sequence the last stored event.
+     * @param position the journal position at the end of that event's frame, in bytes.
      */
     public static AdapterCommand acknowledge(final String consumer, final long sequence, final long position) {
         return commands -> commands.acknowledgeJournal()
@@ -59,7 +59,7 @@ public final class AdapterCommands {
                 .position(position);
     }
 
-    /** Ends a withdrawal either way; operators give a reason for both. */
+    /** Completes or fails a withdrawal. Operators give a reason in both cases. */
     public static AdapterCommand end(
             final long account,
             final long withdrawalId,

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commands of one kind that are on their way to the cluster, by what they are about: each at most once at a time, and
- * again only after a pause, since what they do shows in the books only when the ledger has got there. The cluster is
- * waited for on other threads. Confined to one thread.
+ * Sends commands to the cluster asynchronously, keyed by subject, such as a deposit id. At most one command per subject
+ * is in flight, and it is resent only after a delay, since its effect takes time to reach the ledger. Confined to one
+ * thread; the blocking calls run on an executor.
  */
 public final class ClusterCommands {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterCommands.class);
@@ -37,12 +37,12 @@ public final class ClusterCommands {
     private String trouble;
 
     /**
-     * Constructs it with nothing underway.
+     * Creates a sender.
      *
      * @param gateway null if the adapter has no key for the cluster.
-     * @param executor whose threads wait for the cluster.
-     * @param retryMs pause before a command about the same is sent again.
-     * @param timeoutMs after which there was no outcome.
+     * @param executor runs the blocking calls.
+     * @param retryMs the minimum interval between commands for the same subject.
+     * @param timeoutMs the time to wait for an outcome.
      * @param before called before a command is sent; for tests.
      * @param after called once a command has an outcome; for tests.
      */
@@ -61,22 +61,22 @@ public final class ClusterCommands {
         this.after = after;
     }
 
-    /** Threads that wait for the cluster's answers, for all commands of one owner. */
+    /** Creates the thread pool that runs the blocking calls for all of an owner's commands. */
     public static ExecutorService threads(final String owner) {
         return Daemons.pool(owner + "-command", THREADS, MAX_QUEUED);
     }
 
-    /** Why the last command got no outcome; null if it got one. */
+    /** Returns the latest problem, for the health report; null if there is none. */
     public String trouble() {
         return trouble;
     }
 
-    /** Remembers something else that is wrong; null if nothing is. */
+    /** Sets the problem to report, or clears it if null. */
     public void trouble(final String what) {
         trouble = what;
     }
 
-    /** Whether a command about something would be sent now: none is underway or was sent a moment ago. */
+    /** Whether there is capacity, and no command for this subject is in flight or was sent within the retry delay. */
     public boolean mayBeSent(final String about, final long nowMs) {
         return underway.size() < MAX_UNDERWAY
                 && !underway.containsKey(about)
@@ -107,7 +107,7 @@ public final class ClusterCommands {
         }
     }
 
-    /** Hands over outcomes that have come, and returns how many commands have ended. */
+    /** Passes the received outcomes to the callback, and returns the number of commands that finished. */
     public int collect(final BiConsumer<String, CommandResult> onOutcome) {
         int work = 0;
         for (final Map.Entry<String, CompletableFuture<CommandResult>> entry :
@@ -129,7 +129,7 @@ public final class ClusterCommands {
         return work;
     }
 
-    /** Whatever it was: the command is sent again, and the cluster carries it out once. */
+    /** Records a failure. Retrying is safe whatever the cause, since the cluster executes the command only once. */
     private void onFailure(final String about, final CompletableFuture<CommandResult> answer) {
         answer.whenComplete((result, failure) -> {
             final Throwable cause = failure.getCause() == null ? failure : failure.getCause();

@@ -4,26 +4,26 @@ import io.unidatum.exchange.client.BalancesPage;
 import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.client.CommandResult;
 
-/** Sends the adapter's commands to the cluster. Thread safe; the seam at which tests put a cluster of their own. */
+/** Sends the adapter's commands to the cluster. Tests substitute a fake. Thread safe. */
 public interface CommandGateway {
     /**
-     * Sends a command and waits for its outcome, sending it again under its request id as long as there is time.
-     * Blocks; not for a thread that others wait for.
+     * Sends a command and blocks until it has an outcome, retrying with the same request id until the timeout. Do not
+     * call it on a latency-sensitive thread.
      *
-     * @param id of the command. Within half a minute the cluster answers the same id with the first outcome; after
-     *     that, what a command is about (a deposit's id, a withdrawal's state) must keep it from taking effect twice.
-     * @param timeoutNs how long to try in all.
-     * @return the outcome, accepted or rejected for good; a reject that only time or load caused is tried again.
-     * @throws CommandFailedException if there was none in time; IN_DOUBT if it may have been carried out.
+     * @param id the request id. For 30 s the cluster returns the first outcome for a repeated id. After that, the
+     *     command's subject (a deposit id, a withdrawal's state) must prevent it from taking effect twice.
+     * @param timeoutNs the total time for all attempts.
+     * @return the outcome. Transient rejections, caused by timing or load, are retried until the timeout.
+     * @throws CommandFailedException if there is no outcome in time; IN_DOUBT if the command may have been executed.
      */
     CommandResult execute(AdapterCommand command, RequestId id, long timeoutNs);
 
     /**
-     * Asks for balances and waits for the answer. Blocks.
+     * Requests a page of balances and blocks until the response arrives.
      *
-     * @param cursor 0 for the first page, then what the page before says.
+     * @param cursor 0 for the first page, or else the cursor from the previous page.
      * @param timeoutNs how long to wait.
-     * @throws CommandFailedException if there is no answer in time.
+     * @throws CommandFailedException on timeout.
      * @throws IllegalStateException if the cluster refuses it.
      */
     default BalancesPage balances(final long cursor, final long timeoutNs) {
@@ -33,6 +33,6 @@ public interface CommandGateway {
     /** An estimate of the cluster's time, in ns since 1970. */
     long clusterTimeNs();
 
-    /** Whether there is a session with a leader that answers. */
+    /** Whether the session is connected to a responsive leader. */
     boolean isConnected();
 }

@@ -8,10 +8,10 @@ import java.util.concurrent.ThreadLocalRandom;
 /** The 128-bit id that makes a command idempotent. */
 public record RequestId(long high, long low) {
     /**
-     * An id that follows from what the command is about, so that a process that died in between asks again under the
-     * same one.
+     * Derives an id from the command's subject, so that a restarted process retries with the same id.
      *
-     * @param purpose what kind of command, then whatever tells it from others of its kind; parts are kept apart.
+     * @param purpose the command type, followed by values that identify the command. They are joined with NUL
+     *     separators.
      * @return the first 16 bytes of SHA-256 over the parts.
      */
     public static RequestId derived(final String... purpose) {

@@ -4,20 +4,20 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Transactions of the ledger's companions: each sees one snapshot, and is committed as a whole or not at all. */
+/** Runs transactions for the ledger's companions. Each reads one snapshot and commits atomically. */
 public final class Database {
-    /** For one transaction only: a pool would have to set the connection's own level back each time. */
+    /** Set per transaction, since the pool would have to reset a connection-level setting after each use. */
     private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ";
 
     private final DataSource dataSource;
     private final Term term;
 
-    /** Access to a database, with a connection for each transaction. */
+    /** Creates unfenced access that borrows a connection for each transaction. */
     public Database(final DataSource dataSource) {
         this(dataSource, Term.unfenced());
     }
 
-    /** The same for one term of the adapter: after its end no transaction is committed. */
+    /** Creates access fenced by a term: no transaction commits after the term has ended. */
     public Database(final DataSource dataSource, final Term term) {
         this.dataSource = dataSource;
         this.term = term;
@@ -45,7 +45,7 @@ public final class Database {
      * As {@link #transact}, but never scans a table that has a suitable index: a plan that was cached while the table
      * was small would otherwise read all of it.
      *
-     * @throws SQLException if PostgreSQL does not answer.
+     * @throws SQLException if the transaction fails.
      */
     public <T> T byIndex(final Work<T> work) throws SQLException {
         return transact(SNAPSHOT + "; SET LOCAL enable_seqscan = off", work);
@@ -79,7 +79,7 @@ public final class Database {
     /** Work in a transaction. */
     public interface Work<T> {
         /**
-         * Does it.
+         * Executes the work.
          *
          * @throws SQLException to roll back.
          */
@@ -88,7 +88,7 @@ public final class Database {
 
     /** Work without a result. */
     public interface Change {
-        /** Throws to roll back. */
+        /** Executes the change. An exception rolls the transaction back. */
         void run(Connection connection) throws SQLException;
     }
 }

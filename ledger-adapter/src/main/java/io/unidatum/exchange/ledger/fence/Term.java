@@ -7,8 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * The time from one promotion of an adapter until another one, or it itself again, is promoted. Immutable; compared by
- * identity.
+ * The period from one adapter promotion to the next, identified by a fencing token. Immutable; compared by identity.
  */
 public final class Term {
     private static final String HOLD = "SELECT 1 FROM ledger_term WHERE token = ? FOR SHARE";
@@ -37,13 +36,13 @@ public final class Term {
     }
 
     /**
-     * Begins a transaction and makes it part of this term: while it lasts nobody is promoted, and if somebody has been,
-     * it fails. One way to the server and back, whatever the settings.
+     * Begins a transaction fenced by this term, in one round trip. The transaction takes a shared lock on the term's
+     * row, so no promotion can commit before it ends, and it fails if one already has.
      *
-     * @param connection without autocommit, and without a transaction.
-     * @param settings of the transaction: statements without parameters or results.
+     * @param connection a connection with autocommit off and no open transaction.
+     * @param settings statements that configure the transaction, without parameters or results.
      * @throws TermEndedException if the term has ended: nothing may be committed.
-     * @throws SQLException if PostgreSQL fails, also because somebody is promoted at the same moment.
+     * @throws SQLException if PostgreSQL fails, or a concurrent promotion conflicts with the transaction.
      */
     public void begin(final Connection connection, final String settings) throws SQLException {
         if (isFenced) {

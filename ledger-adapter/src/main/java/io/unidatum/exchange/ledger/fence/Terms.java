@@ -4,24 +4,24 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Whether this adapter is the active one, and by which term. The ledger's writer begins and ends terms; everything else
- * asks, works under the term that it found, and begins anew under the next one. Thread safe.
+ * Holds the adapter's current term. The ledger's writer begins and ends terms. Other components work under the term
+ * that they read, and reload their state when it changes. Thread safe.
  */
 public final class Terms {
     private final AtomicLong superseded = new AtomicLong();
     private volatile Term current;
 
-    /** Constructs it for an adapter that is not active yet. */
+    /** Creates an instance with no current term. */
     public Terms() {}
 
-    /** For an adapter that is always active: terms whose current one is not fenced. */
+    /** Returns an instance with a permanent, unfenced term, for an adapter that is always active. */
     public static Terms always() {
         final Terms terms = new Terms();
         terms.current = Term.unfenced();
         return terms;
     }
 
-    /** The term by which this adapter is active; empty while it stands by. */
+    /** Returns the current term; empty while this adapter is not active. */
     public Optional<Term> current() {
         return Optional.ofNullable(current);
     }
@@ -31,22 +31,21 @@ public final class Terms {
         return current == term;
     }
 
-    /** This adapter was promoted: begins a new term. Writer's thread. */
+    /** Begins a new term after a promotion. Writer thread only. */
     public Term begin(final long token) {
         final Term term = Term.of(token);
         current = term;
         return term;
     }
 
-    /** This adapter is active no more. Writer's thread. */
+    /** Ends the current term. Writer thread only. */
     public void end() {
         current = null;
     }
 
     /**
-     * Somebody has seen a greater token than this adapter's: it must step down, and be promoted above that token if it
-     * is promoted again. That is so after another one's promotion, and when the database was restored to an older
-     * state.
+     * Records a token higher than this adapter's, as seen after another adapter's promotion or a database restore. The
+     * adapter must step down, and its next token must exceed this one.
      */
     public void superseded(final long token) {
         superseded.accumulateAndGet(token, Math::max);

@@ -1,5 +1,5 @@
 /**
- * Which of several ledger adapters is the active one, and what keeps the others, also one that was paused and wakes,
- * from writing. Start with {@link io.unidatum.exchange.ledger.fence.Terms}.
+ * Fencing between ledger adapters: only the active one can write, even if a former one resumes after a pause. Start
+ * with {@link io.unidatum.exchange.ledger.fence.Terms}.
  */
 package io.unidatum.exchange.ledger.fence;

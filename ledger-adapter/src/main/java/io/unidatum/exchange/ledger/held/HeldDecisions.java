@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The operators' side of held items: one proposes a decision, and it counts once another makes the same one. */
+/** Records operators' decisions on held items. One operator proposes a decision, and a second must approve it. */
 public final class HeldDecisions {
     private static final String IS_RECENT = "proposed_at > clock_timestamp() - interval '1 day'";
     private static final String OPEN = """
@@ -33,7 +33,7 @@ public final class HeldDecisions {
     /**
      * An item that is held.
      *
-     * @param proposal what one operator has proposed within the last day; null if nobody has.
+     * @param proposal the decision proposed within the last day; null if there is none.
      */
     public record Entry(
             long number,
@@ -45,14 +45,14 @@ public final class HeldDecisions {
             State proposal,
             String proposedBy) {}
 
-    /** What came of an operator's decision. */
+    /** The result of an operator's decision. */
     public enum Outcome {
         PROPOSED,
         DECIDED,
         NOT_HELD
     }
 
-    /** Up to 1,000 items. Strangers can cause any number of blocks to be held, so these come last. */
+    /** Lists up to 1,000 items. Blocks come last, since third parties can cause any number of them to be held. */
     public static List<Entry> list(final Connection connection) throws SQLException {
         return Sql.list(
                 connection, OPEN + "ORDER BY kind <> 'pause', kind = 'block', held_id LIMIT 1000", HeldDecisions::read);

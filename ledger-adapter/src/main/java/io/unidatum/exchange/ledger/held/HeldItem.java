@@ -3,16 +3,17 @@ package io.unidatum.exchange.ledger.held;
 import java.util.Locale;
 
 /**
- * Something that custody can hold. Its kind and id identify it; the other fields are null where they do not apply.
+ * An item that can be held for a retry or an operators' decision. Its kind and id identify it; the other fields are
+ * null where they do not apply.
  *
  * @param amount units of 10<sup>-8</sup>.
  */
 public record HeldItem(Kind kind, String id, String network, Long account, String asset, Long amount) {
-    /** What is held. */
+    /** The type of a held item. */
     public enum Kind {
         DEPOSIT,
         WITHDRAWAL,
-        /** The transactions of a block that the nodes could not report alike. */
+        /** A block's transactions that the nodes reported incompletely or inconsistently. */
         BLOCK,
         /** All withdrawals of an asset. */
         PAUSE;
@@ -22,7 +23,7 @@ public record HeldItem(Kind kind, String id, String network, Long account, Strin
         }
     }
 
-    /** What operators have decided. */
+    /** The state of the operators' decision. */
     public enum State {
         HELD,
         RELEASED,

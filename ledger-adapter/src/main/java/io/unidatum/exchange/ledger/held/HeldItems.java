@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds and clears items. Whoever holds an item also retries it, and carries out the decision that
+ * Holds and clears items. The component that holds an item also retries it, and carries out the decision that
  * {@link HeldDecisions} records.
  */
 public final class HeldItems {
@@ -48,7 +48,7 @@ public final class HeldItems {
     public static void hold(final Connection connection, final HeldItem item, final String reason, final String detail)
             throws SQLException {
         final String kind = item.kind().text();
-        // The detail may quote a node. PostgreSQL refuses a NUL character, and a terminal obeys the others.
+        // The detail may quote a node. PostgreSQL rejects NUL, and terminals interpret other control characters.
         final String plain = detail.replaceAll("\\p{Cc}", " ");
         if (Sql.change(connection, RENEW, reason, reason, plain, item.amount(), kind, item.id()) > 0) {
             return;
@@ -69,12 +69,12 @@ public final class HeldItems {
         }
     }
 
-    /** Holds an item again whose release could not be carried out, so that it needs a new decision. */
+    /** Holds an item again after its release could not be executed. It then needs a new decision. */
     public static boolean reopen(final Connection connection, final HeldItem item) throws SQLException {
         return Sql.change(connection, REOPEN, item.kind().text(), item.id()) > 0;
     }
 
-    /** Ends a hold whose doubt is gone. Returns false if there is none, or operators have decided meanwhile. */
+    /** Clears a hold whose cause is resolved. Returns false if there is none, or operators have decided meanwhile. */
     public static boolean clear(final Connection connection, final HeldItem item) throws SQLException {
         final String delete = "DELETE FROM held_items" + OF_ITEM + " AND state = 'held'";
         final boolean isCleared = Sql.change(connection, delete, item.kind().text(), item.id()) > 0;
@@ -84,7 +84,7 @@ public final class HeldItems {
         return isCleared;
     }
 
-    /** Empty if the item was never held, or was cleared. */
+    /** Returns an item's state; empty if it was never held or was cleared. */
     public static Optional<State> state(final Connection connection, final HeldItem item) throws SQLException {
         return Optional.ofNullable(Sql.find(
                 connection,

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** The table {@code withdrawal_pauses}. Payouts read it before each batch, so a pause binds every ledger adapter. */
 public final class WithdrawalPauses {
-    /** The reason that customers see on a withdrawal that waits. */
+    /** The reason shown to customers for a paused withdrawal. */
     public static final String REASON = "withdrawals of this asset are paused";
 
     private static final String OPEN = "SELECT pause_id, asset, shortfall FROM withdrawal_pauses_open ORDER BY asset";
@@ -30,7 +30,7 @@ public final class WithdrawalPauses {
 
     /** A pause that is in force, with the shortfall that caused it in units of 10<sup>-8</sup>. */
     public record Pause(long id, String asset, BigDecimal shortfall) {
-        /** Describes it to operators. */
+        /** Returns a description for operators. */
         public String text() {
             return "withdrawals of " + asset + " are paused: reconciliation found a shortfall of "
                     + shortfall
@@ -63,7 +63,7 @@ public final class WithdrawalPauses {
         return pause != null;
     }
 
-    /** Ends the acceptance of an asset's earlier shortfalls. A pause stays in force. */
+    /** Marks earlier shortfalls as covered, so that a new one pauses the asset again. Does not lift an active pause. */
     public static void markCovered(final Connection connection, final String asset) throws SQLException {
         Sql.change(connection, COVERED, asset);
     }

@@ -1,5 +1,5 @@
 /**
- * Doubtful deposits, withdrawals and blocks that are set aside so that the others can go on. Start with
+ * Doubtful deposits, withdrawals and blocks that are set aside so that they do not block others. Start with
  * {@link io.unidatum.exchange.ledger.held.HeldItems}.
  */
 package io.unidatum.exchange.ledger.held;

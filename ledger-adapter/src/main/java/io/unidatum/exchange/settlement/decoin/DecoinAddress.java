@@ -4,7 +4,7 @@ import io.unidatum.exchange.network.keys.Secp256k1;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/** Addresses of the DeCoin chain: {@code DEC} and 40 hex digits, or {@code DECMS} and 40 of several signers. */
+/** DeCoin addresses: {@code DEC}, or {@code DECMS} for multisig, followed by 40 hex digits. */
 public final class DecoinAddress {
     private static final Pattern FORM = Pattern.compile("DEC(MS)?[0-9a-f]{40}");
 
@@ -15,7 +15,7 @@ public final class DecoinAddress {
         return "DEC" + HexFormat.of().formatHex(Secp256k1.hash160(publicKey));
     }
 
-    /** Says whether text has the form of an address. The node does not check recipients, so everybody else must. */
+    /** Whether the text is a well-formed address. The node does not validate recipients, so callers must. */
     public static boolean isValid(final String text) {
         return FORM.matcher(text).matches();
     }

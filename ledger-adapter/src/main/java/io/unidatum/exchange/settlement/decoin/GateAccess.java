@@ -4,21 +4,22 @@ import java.net.URI;
 import java.util.Objects;
 
 /**
- * How posts reach the node where there is more than one ledger adapter: by the gate beside it.
+ * The address, secret and protocol constants of the gate, through which posts go when there are several ledger
+ * adapters.
  *
  * @param url of the gate, without a trailing slash.
  */
 public record GateAccess(URI url, String secret) {
-    /** Header of a post: the token of the sender's term. */
+    /** The request header with the sender's fencing token. */
     public static final String TOKEN = "X-Fencing-Token";
 
-    /** Header of a post: the transfer's id. */
+    /** The request header with the transfer's id. */
     public static final String TRANSFER = "X-Transfer-Id";
 
-    /** Header of an answer of the gate's own: its code, see {@link GateCode}. What the node answered has none. */
+    /** The response header with the {@link GateCode}. It is absent from responses relayed from the node. */
     public static final String CODE = "X-Gate-Code";
 
-    /** Header of an answer of the gate's own: the greatest token that it has seen. */
+    /** The header of the gate's own responses that gives the highest token it has seen. */
     public static final String GREATEST = "X-Gate-Token";
 
     /** Path at which a term's token is announced by POST, before anything is looked up or posted. */

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.settlement.decoin;
 
 /**
- * Where a key stands below a master seed: BIP44's {@code m/44'/coin'/purpose'/0/index}.
+ * A key's BIP 44 derivation path: {@code m/44'/coin'/branch'/0/index}.
  *
  * @param index of the key in its branch, from 0.
- * @param oldSeed number of a seed that was replaced, from 1; 0 for the present one.
+ * @param oldSeed the number of a retired seed, starting at 1; 0 for the current seed.
  */
 public record KeyPath(Branch branch, int index, int oldSeed) {
     /** BIP43's purpose for BIP44. */
@@ -15,7 +15,7 @@ public record KeyPath(Branch branch, int index, int oldSeed) {
 
     private static final long HARDENED = 0x8000_0000L;
 
-    /** BIP44's account level: what a key is for. Never renumbered. */
+    /** A key's purpose, used as BIP 44's account level. The numbers must never change. */
     public enum Branch {
         /** Deposit addresses; the index is the account id. */
         DEPOSIT(0),
@@ -46,18 +46,18 @@ public record KeyPath(Branch branch, int index, int oldSeed) {
         }
     }
 
-    /** A path below the present seed. */
+    /** Creates a path under the current seed. */
     public KeyPath(final Branch branch, final int index) {
         this(branch, index, 0);
     }
 
-    /** Reads what {@link #toString} wrote. */
+    /** Parses the format of {@link #toString}. */
     public static KeyPath parse(final String text) {
         final String[] steps = text.split("'?/");
         return new KeyPath(Branch.values()[Integer.parseInt(steps[3])], Integer.parseInt(steps[5]));
     }
 
-    /** The same place below a seed that was replaced, counted from 1; 0 for the present one. */
+    /** Returns the same path under another seed: 0 for the current one, 1 or more for a retired one. */
     public KeyPath below(final int number) {
         return new KeyPath(branch, index, number);
     }

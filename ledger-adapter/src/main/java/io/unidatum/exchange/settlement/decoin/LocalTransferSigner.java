@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Signs with keys derived from master seeds in this process. Thread safe. */
 public final class LocalTransferSigner implements TransferSigner {
-    /** The present one first. */
+    /** The master keys: the current seed's first, then those of retired seeds. */
     private final List<Bip32Key> masters;
 
     private final Map<KeyPath, Key> keys = new ConcurrentHashMap<>();

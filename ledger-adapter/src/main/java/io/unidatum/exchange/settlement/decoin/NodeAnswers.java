@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 
-/** What a node's answers say. Those of the wrong kind are a {@link NodeException} in a {@link CompletionException}. */
+/** Parses the node's responses. Invalid ones throw a {@link CompletionException} that wraps a {@link NodeException}. */
 final class NodeAnswers {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
@@ -31,7 +31,7 @@ final class NodeAnswers {
         }
     }
 
-    /** A block of another shape must not count as one without deposits. */
+    /** Parses a block strictly, so that an unknown format is not mistaken for a block without deposits. */
     static NodeBlock block(final JsonNode node) {
         if (!node.path("index").isIntegralNumber()
                 || !node.path("hash").isTextual()
@@ -50,7 +50,7 @@ final class NodeAnswers {
                 continue;
             }
             final NodeTransaction transaction = transaction(entry);
-            // What is in a block is confirmed there, whether the block says so of each or not.
+            // Every transaction in a block is confirmed, regardless of its status field.
             transactions.add(new NodeTransaction(
                     transaction.id(),
                     transaction.sender(),
@@ -67,7 +67,9 @@ final class NodeAnswers {
                 List.copyOf(unreadable));
     }
 
-    /** A deposit's id and sender are stored, and PostgreSQL refuses a NUL character. */
+    /**
+     * Validates a transaction. Its id and sender may be stored, so they must not contain NUL, which PostgreSQL rejects.
+     */
     private static boolean isUnderstood(final JsonNode entry) {
         final JsonNode amount = entry.path("amount");
         return ID.matcher(entry.path("transaction_id").asText()).matches()
@@ -80,7 +82,7 @@ final class NodeAnswers {
                 && amount.doubleValue() >= 0;
     }
 
-    /** A history of another shape must not count as proof that nothing was paid. */
+    /** Parses a history strictly, so that an unknown format is not mistaken for proof that nothing was paid. */
     static List<NodeTransaction> history(final JsonNode list) {
 
         for (final JsonNode entry : list) {
@@ -113,7 +115,7 @@ final class NodeAnswers {
                 confirmed ? node.path("block_height").longValue() : -1);
     }
 
-    /** A stake stands within the validator's own entry once more. */
+    /** Parses the validators. The stake may be a number or an object with a nested {@code stake} field. */
     static List<NodeValidator> validators(final JsonNode list) {
         final List<NodeValidator> validators = new ArrayList<>();
         for (final JsonNode node : list) {
@@ -136,7 +138,7 @@ final class NodeAnswers {
         return saturated(balance);
     }
 
-    /** Whoever mints can make more than any number here holds. */
+    /** Clamps an amount to {@code Long.MAX_VALUE}, which minted amounts can exceed. */
     private static long saturated(final JsonNode number) {
         return number.decimalValue().min(MOST).longValue();
     }

@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A block as a node shows it.
+ * A block as reported by a node.
  *
- * @param transactions those that were understood.
- * @param unreadable the others.
+ * @param transactions the transactions that could be parsed.
+ * @param unreadable those that could not.
  */
 public record NodeBlock(
         long height,

@@ -2,7 +2,7 @@ package io.unidatum.exchange.settlement.decoin;
 
 import java.io.IOException;
 
-/** The node did not answer as it should. The message names the request and what came instead. */
+/** The node returned an unexpected response. The message describes the request and the response. */
 public final class NodeException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -1,19 +1,19 @@
 package io.unidatum.exchange.settlement.decoin;
 
 /**
- * A transfer as a node knows it.
+ * A transfer as reported by a node.
  *
- * @param id hex; unique for signed ones alone.
+ * @param id hex; unique only for signed transfers.
  * @param amount base units.
  * @param confirmed in a block; else pending.
  * @param height of its block, -1 while pending.
  */
 public record NodeTransaction(String id, String sender, String recipient, long amount, boolean confirmed, long height) {
     /**
-     * Whether somebody signed it. The node demands that of every sender with an address; those with a name, such as
-     * {@code system}, make DEC from nothing, for anybody who reaches the node.
+     * Whether the transfer is signed. The node requires a signature from every sender that is an address. Named senders
+     * such as {@code system} mint DEC, and any client of the node can use them.
      *
-     * @return false for coins that were made from nothing.
+     * @return false for minted coins.
      */
     public boolean isSigned() {
         return DecoinAddress.isValid(sender);

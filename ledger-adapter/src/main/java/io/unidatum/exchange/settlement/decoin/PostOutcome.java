@@ -1,16 +1,16 @@
 package io.unidatum.exchange.settlement.decoin;
 
-/** What became of posting a transfer. The detail is for people, and never parsed. */
+/** The result of posting a transfer. The detail is for display and is never parsed. */
 public record PostOutcome(Kind kind, String detail) {
-    /** What is known after a post. */
+    /** The state of the transfer after the post. */
     public enum Kind {
-        /** The node has it. */
+        /** The node accepted the transfer. */
         ACCEPTED,
-        /** The node said no; it may still have it from before. */
+        /** The node rejected the post, but may have the transfer from an earlier one. */
         REFUSED,
-        /** No connection came about: the node has not seen it. */
+        /** The request did not reach the node. */
         NOT_SENT,
-        /** It may have arrived: ask for its id before anything else. */
+        /** The transfer may have arrived, and must be looked up by id before it is posted again. */
         IN_DOUBT
     }
 }

@@ -23,7 +23,7 @@ public record Transfer(
     /** Sender of unsigned transfers that fund wallets on a development node. */
     public static final String SYSTEM = "system";
 
-    /** The longest metadata, characters of canonical JSON. */
+    /** The maximum length of the metadata, in characters of canonical JSON. */
     public static final int MAX_METADATA_LENGTH = 1_024;
 
     private static final char FIRST_PRINTABLE = 0x20;
@@ -53,7 +53,7 @@ public record Transfer(
         }
     }
 
-    /** What the sender signs: canonical JSON in ASCII, in a new array each time. */
+    /** Returns the bytes to sign, which are canonical JSON in ASCII, as a new array. */
     public byte[] signedBytes() {
         return ("{\"amount\": " + amount + ", \"metadata\": " + canonical(metadata) + ", \"nonce\": " + nonce
                         + ", \"recipient\": \"" + recipient + "\", \"sender\": \"" + sender + "\", \"timestamp\": "

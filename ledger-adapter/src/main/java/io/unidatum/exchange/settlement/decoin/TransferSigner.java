@@ -1,8 +1,8 @@
 package io.unidatum.exchange.settlement.decoin;
 
-/** Signs transfers for the wallets. Keys may live elsewhere: nothing else of settlement sees one. Thread safe. */
+/** Signs transfers for the wallets. No other part of settlement sees a key, so keys can be external. Thread safe. */
 public interface TransferSigner {
-    /** The number of replaced seeds whose keys the signer still has; 0 if there is only the present seed. */
+    /** Returns the number of retired seeds for which the signer still has keys. */
     default int oldSeeds() {
         return 0;
     }
@@ -10,6 +10,6 @@ public interface TransferSigner {
     /** The public key of a wallet: x and y, 64 bytes. */
     byte[] publicKey(KeyPath path);
 
-    /** Signs a transfer by ECDSA over one SHA-256 of its bytes: r and s, 64 bytes. */
+    /** Signs the single SHA-256 hash of the bytes with ECDSA, and returns r and s as 64 bytes. */
     byte[] sign(KeyPath path, byte[] signedBytes);
 }

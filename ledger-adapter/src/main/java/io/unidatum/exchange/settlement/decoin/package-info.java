@@ -1,7 +1,7 @@
 /**
- * What speaks to a DeCoin node: keys and addresses, transfers and their signed bytes, and the HTTP client.
+ * The DeCoin protocol: keys, addresses, transfer encoding and the HTTP client.
  *
- * <p>Knows nothing of accounts, trades or PostgreSQL. Curve arithmetic is Bouncy Castle's throughout. Start reading at
- * {@code Transfer}.
+ * <p>This package does not depend on accounts, trades or PostgreSQL. Bouncy Castle does all curve arithmetic. Start
+ * with {@code Transfer}.
  */
 package io.unidatum.exchange.settlement.decoin;

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks through the chain's blocks, in order and each once, for transfers to deposit addresses. How far it is stands
- * in one transaction with what was found. A block that does not follow the one before stops settlement: it is another
- * chain. Never blocks on the node.
+ * Scans DeCoin blocks in order for transfers to deposit addresses. Deposits and the scan position are committed
+ * together, so each block is recorded once. A block that does not link to the previous one indicates a different chain,
+ * and stops settlement. Never blocks on the node.
  */
 final class ChainScanner {
     private static final Logger LOGGER = LoggerFactory.getLogger(ChainScanner.class);
@@ -42,14 +42,14 @@ final class ChainScanner {
         unreadable = new UnreadableBlocks(records);
     }
 
-    /** {@return height of the next block to look at, -1 before it is known} */
+    /** Returns the height of the next block to scan; -1 until the position is loaded. */
     long nextHeight() {
         return position == null ? -1 : position.nextHeight();
     }
 
     int doWork(final long nowMs) throws SQLException {
         if (!transfers.isTrusted()) {
-            // What was asked of a node that is not trusted any more does not count.
+            // Discard outstanding requests, since the node is no longer trusted.
             asked.clear();
             retry = null;
             return 0;
@@ -68,7 +68,7 @@ final class ChainScanner {
 
     private void retryHeld(final long nowMs) throws SQLException {
         if (retry != null && retry.isDone()) {
-            // After a failure the block stays held, and has its next turn.
+            // After a failure the block stays held and is retried later.
             final NodeBlock block =
                     retry.exceptionally(failure -> Optional.empty()).join().orElse(null);
             retry = null;
@@ -159,7 +159,7 @@ final class ChainScanner {
         final Map<NodeTransaction, Integer> copies = new LinkedHashMap<>();
         transactions.stream()
                 .filter(transaction -> transaction.amount() > 0 && accounts.containsKey(transaction.recipient()))
-                // What an address sends itself, for a block's sake, is nothing new.
+                // A self-transfer that triggers a block is not a deposit.
                 .filter(transaction -> !transaction.sender().equals(transaction.recipient()))
                 .forEach(transaction -> copies.merge(transaction, 1, Integer::sum));
         return copies.entrySet().stream()
@@ -176,7 +176,7 @@ final class ChainScanner {
     /**
      * A transfer to a deposit address.
      *
-     * @param copies how often the block has it: more than once only what nobody signed.
+     * @param copies the number of times that it occurs in the block. Only unsigned transfers can repeat.
      */
     record Found(long account, NodeTransaction transaction, int copies) {}
 }

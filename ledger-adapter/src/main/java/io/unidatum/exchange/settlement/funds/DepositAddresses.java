@@ -14,7 +14,7 @@ record DepositAddresses(FundsContext context) {
             INSERT INTO deposit_addresses (account_id, address, wallet_id) VALUES (?, ?, ?)
             ON CONFLICT (account_id) DO NOTHING""";
 
-    /** The address of an account that exists. */
+    /** Returns an existing account's deposit address. */
     String of(final Connection connection, final int account) throws SQLException, IOException {
         final String known = Sql.find(connection, RECORDED, row -> row.getString(1), (long) account);
         if (known != null) {

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
 /**
- * Lets a DeCoin deposit pass only if its address's balance covers it, besides all that is credited there and not yet
- * swept. Otherwise it holds the deposit. Never blocks on the node.
+ * Approves a DeCoin deposit only if its address's balance covers it in addition to all credited, unswept deposits.
+ * Otherwise the deposit is held. Never blocks on the node.
  */
 final class DepositCover {
     /** The node deducts a transfer from the balance as soon as it has accepted it. */
@@ -41,7 +41,7 @@ final class DepositCover {
     private final Set<String> covered = new HashSet<>();
     private final Map<String, Request> requests = new HashMap<>();
 
-    /** What an address must have already, and whether a transfer from it may reach the node at any moment. */
+    /** The funds already claimed at an address, and whether a transfer from it may reach the node at any moment. */
     private record Claims(long units, boolean isChanging) {}
 
     private record Request(List<DepositCredits.Due> deposits, Claims before, CompletableFuture<Long> balance) {}
@@ -66,7 +66,8 @@ final class DepositCover {
                 .collect(Collectors.groupingBy(DepositCredits.Due::address));
         for (final List<DepositCredits.Due> deposits : byAddress.values()) {
             final DepositCredits.Due first = deposits.get(0);
-            // The records come first: a sweep in between then lowers the balance, and cannot hide a shortfall.
+            // Read the records before the balance: a sweep in between then lowers the balance, and cannot hide a
+            // shortfall.
             final Claims before = claims(first);
             requests.put(
                     first.address(),
@@ -74,7 +75,7 @@ final class DepositCover {
         }
     }
 
-    /** Judges the responses that have come, and returns how many deposits have passed. */
+    /** Processes the responses received so far, and returns the number of deposits approved. */
     int collect() throws SQLException {
         if (!transfers.isTrusted()) {
             requests.clear();
@@ -140,7 +141,7 @@ final class DepositCover {
                         coveredIds()));
     }
 
-    /** As one parameter of a statement. */
+    /** Returns Object so that the array is bound as one parameter instead of being expanded as varargs. */
     private Object coveredIds() {
         return covered.toArray(String[]::new);
     }

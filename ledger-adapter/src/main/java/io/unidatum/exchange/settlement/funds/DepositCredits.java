@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has deposits that lie deep enough credited, each by a command with the transaction's id, which the cluster carries
- * out once, for ever. Credited in the records is what the books say, see settlement's windows; until then a deposit is
- * asked for again. What nobody can be credited with is set aside with the reason, and what the address's balance does
- * not cover is held.
+ * Credits DeCoin deposits that have enough confirmations. Each command carries the transaction id, which the cluster
+ * never credits twice, so it is resent until the credit appears in the ledger. A netting window then marks the deposit
+ * as credited. Deposits that the cluster rejects permanently become unclaimed, and those not covered by their address's
+ * balance are held.
  */
 final class DepositCredits {
     private static final Logger LOGGER = LoggerFactory.getLogger(DepositCredits.class);
@@ -37,7 +37,7 @@ final class DepositCredits {
               AND NOT EXISTS (SELECT FROM deposits l WHERE l.deposit_id = decode(d.tx_id, 'hex')) AND %s
             ORDER BY CASE h.state WHEN 'held' THEN h.checked_at END NULLS FIRST, d.block_height, d.tx_id
             LIMIT 64""".formatted(HeldItems.IS_DUE);
-    /** What will not become otherwise by asking again. */
+    /** Rejections that a retry cannot resolve. */
     private static final Set<RejectReason> FINAL =
             EnumSet.of(RejectReason.UNKNOWN_ACCOUNT, RejectReason.RESERVED_ACCOUNT, RejectReason.BALANCE_OVERFLOW);
 

@@ -17,14 +17,14 @@ import java.util.concurrent.ExecutorService;
 import javax.sql.DataSource;
 
 /**
- * Deposits and withdrawals on the DeCoin chain: gives settlement the work to do in its thread, and customers their
- * addresses. Thread safe.
+ * DeCoin deposits and withdrawals. Supplies the work that runs on the settlement thread, and issues deposit addresses.
+ * Thread safe.
  */
 public final class Funds implements LedgerCompanion, FundsWork.Factory, DepositRoute {
     private final FundsContext context;
     private final ExecutorService executor;
 
-    /** Refunds can wait for the vault, and must not hold up deposits. */
+    /** Refunds have their own pool, since they may block on the vault and must not delay deposits. */
     private final ExecutorService refunds = ClusterCommands.threads("refunds");
 
     private final DepositAddresses addresses;
@@ -32,7 +32,7 @@ public final class Funds implements LedgerCompanion, FundsWork.Factory, DepositR
     private volatile FundsCycle cycle;
 
     /**
-     * Prepares; nothing runs yet. To be given to {@code SettlementContext.funds} and, as a companion, to the ledger.
+     * Creates the component. Set it as {@code SettlementContext.funds} and add it to the ledger's companions.
      *
      * @throws IllegalArgumentException if a setting is missing or wrong.
      */
@@ -59,7 +59,7 @@ public final class Funds implements LedgerCompanion, FundsWork.Factory, DepositR
         gateway = context.guard.apply(cluster);
     }
 
-    /** Nothing runs but what settlement asks for. */
+    /** Does nothing, since all work runs on the settlement thread. */
     @Override
     public void start(final DataSource dataSource) {}
 

@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 
-/** What {@link Funds} need to know of deposits, sweeps and payouts. Not to be changed afterwards. */
+/** The configuration of {@link Funds}. It must not be modified once in use. */
 public final class FundsContext {
     @Setting(
             name = "DEPOSIT_CONFIRMATIONS",
@@ -51,30 +51,30 @@ public final class FundsContext {
                     + "less is moved only when a withdrawal needs it")
     public long sweepMinimum = 100_000;
 
-    /** Where the keys of deposit addresses come from, read when the first is needed. */
+    /** The seed for deposit addresses, loaded on first use. */
     public Path seedFile;
 
-    /** Signs in place of a seed file. */
+    /** An alternative to the seed file. */
     public TransferSigner signer;
 
-    /** How often blocks and records are looked at. */
+    /** The interval at which the node and the database are polled. */
     public long pollMs = 500;
 
-    /** The pause before something that failed is tried again. */
+    /** The delay before a failed operation is retried. */
     public long retryMs = 2_000;
 
     public long commandTimeoutMs = 10_000;
 
-    /** For how long a withdrawal waits before an operator is told why. */
+    /** The time that a withdrawal may wait before the health report shows the reason. */
     public long timeoutMs = 30_000;
 
-    /** The operator's own checks of withdrawals, asked before one is paid. */
+    /** The operator's screening program, which is called before a withdrawal is paid. */
     public OperatorChecks checks = OperatorChecks.none();
 
-    /** What stands between DEC's withdrawals and the cluster. */
+    /** Wraps the cluster gateway, so that refunds can be cleared with the vault first. */
     public UnaryOperator<CommandGateway> guard = UnaryOperator.identity();
 
-    /** Where tests make the process die. */
+    /** Hooks at which tests simulate a crash. */
     CrashPoints<FundsStep> crashPoints = CrashPoints.none();
 
     void conclude() {

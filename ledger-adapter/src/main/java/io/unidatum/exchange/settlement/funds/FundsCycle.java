@@ -11,8 +11,8 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
- * The work of one session of settlement: find deposits, have them credited, pay withdrawals, end them, sweep. All that
- * it knows follows from PostgreSQL, so that it can begin again at any point. Confined to settlement's thread.
+ * The funds work of one settlement session: it finds, credits and sweeps deposits, and pays and completes withdrawals.
+ * All state derives from PostgreSQL, so it can restart at any point. Confined to the settlement thread.
  */
 final class FundsCycle implements FundsWork {
     private final TransferService transfers;
@@ -94,7 +94,7 @@ final class FundsCycle implements FundsWork {
         return work;
     }
 
-    /** The height of the next block to look at; -1 before it is known. Any thread may call this. */
+    /** Returns the height of the next block to scan; -1 until it is known. Thread safe. */
     long nextHeight() {
         return nextHeight;
     }
@@ -104,7 +104,7 @@ final class FundsCycle implements FundsWork {
         return waiting;
     }
 
-    /** What an operator should know; null if all is well. Any thread may call this. */
+    /** Returns the problem to report to operators; null if there is none. Thread safe. */
     String trouble() {
         return trouble;
     }

@@ -6,8 +6,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * A node makes no block without a transfer to put into it, so that where little happens a deposit or payout would wait
- * for its confirmations for good. While one does, and nothing else is pending, a transfer is made for the next block.
+ * Triggers blocks on an idle chain. The node produces no empty blocks, so a deposit or payout could wait for
+ * confirmations indefinitely. While one is waiting and the mempool is empty, this class sends a self-transfer.
  */
 final class MissingBlocks {
     static final String WAITING = """
@@ -45,7 +45,7 @@ final class MissingBlocks {
         return 1;
     }
 
-    /** Only once all blocks were looked through: the missing one may be there. */
+    /** Returns an account that needs a block; null if none does or the scan has not reached the tip. */
     private Long waiting(final Connection connection) throws SQLException {
         return Sql.find(
                 connection,

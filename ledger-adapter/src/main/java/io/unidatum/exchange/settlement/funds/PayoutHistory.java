@@ -14,9 +14,9 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 
 /**
- * Asks the chain, before a withdrawal is paid, whether one of the exchange's wallets has sent something to its address
- * that the records do not know: then they are older than the chain, as after a restore, and paying could be paying
- * twice. If the node cannot list an address's history, the blocks since the withdrawal was requested are searched.
+ * Checks the chain before a withdrawal is paid, for unrecorded transfers from our wallets to its address. Such a
+ * transfer means that the records are out of date, as after a restore, and the withdrawal may already have been paid.
+ * If the node cannot list the address's history, the blocks since the withdrawal request are searched instead.
  */
 final class PayoutHistory {
     private static final int MAX_QUESTIONS = 16;
@@ -40,7 +40,7 @@ final class PayoutHistory {
         this.retryMs = retryMs;
     }
 
-    /** {@return true once the chain has nothing unknown for this withdrawal; asks again the next time} */
+    /** Polls the check, and returns true if it found no unrecorded transfer. The result is not cached. */
     boolean isClear(final long withdrawalId, final String address, final long nowMs) throws SQLException {
         final Question question = questions.get(withdrawalId);
         if (question == null) {
@@ -81,17 +81,17 @@ final class PayoutHistory {
         }
     }
 
-    /** Why neither an address's history nor the blocks could be read; empty unless both have failed. */
+    /** Returns the error if both the history request and the block search have failed; otherwise empty. */
     Optional<String> doubt(final String address) {
         return Optional.ofNullable(failures.get(address)).map(Failure::doubt);
     }
 
-    /** Ends the pause after an address's failures. */
+    /** Resets the back-off for an address. */
     void retry(final String address, final long nowMs) {
         failures.computeIfPresent(address, (key, old) -> new Failure(1, nowMs, old.isSearchNext(), old.doubt()));
     }
 
-    /** What was asked before the node was suspected does not count. */
+    /** Cancels all lookups. Their results are invalid once the node is untrusted. */
     void forget() {
         forget(question -> true);
     }
@@ -129,7 +129,9 @@ final class PayoutHistory {
                         && !isInFlight(question -> question.address().equals(address));
     }
 
-    /** Only the first failure makes the node suspect. Checking it stops all payouts, and customers choose addresses. */
+    /**
+     * Only an address's first failure triggers a node recheck, or a customer's address could keep stalling all payouts.
+     */
     private void onFailure(final Question question, final String message, final long nowMs) {
         final Failure before = failures.getOrDefault(question.address(), Failure.NONE);
         final long retryAtMs = nowMs + (retryMs << Math.min(before.count(), MAX_DOUBLINGS));
@@ -148,7 +150,7 @@ final class PayoutHistory {
                 (Object) ids.toArray(String[]::new));
     }
 
-    /** Its doubt is null until a search has failed too. */
+    /** An address's back-off state. {@code doubt} is null until a block search has also failed. */
     private record Failure(int count, long retryAtMs, boolean isSearchNext, String doubt) {
         static final Failure NONE = new Failure(0, 0, false, null);
     }

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pays withdrawals of DEC that the books hold and that no living transfer is for. Those that can never be paid, because
- * of their address, are ended as failed; those that cannot be paid now wait.
+ * Pays accepted DEC withdrawals that have no open or confirmed transfer. Withdrawals to unusable addresses are failed,
+ * and those that cannot be paid yet are retried.
  */
 final class Payouts {
     private static final Logger LOGGER = LoggerFactory.getLogger(Payouts.class);
@@ -62,17 +62,17 @@ final class Payouts {
         history = new PayoutHistory(transfers, context.retryMs);
     }
 
-    /** {@return how many withdrawals could not be paid when they were last looked at} */
+    /** Returns the number of withdrawals that could not be paid in the last round. */
     int waiting() {
         return waiting;
     }
 
-    /** {@return why one has waited for some time, for an operator; null if none has} */
+    /** Returns the reason for a long delay, for operators; null if no withdrawal has waited that long. */
     String reason() {
         return reason;
     }
 
-    /** {@return true if a wallet's confirmed balance did not cover one of them} */
+    /** Whether any withdrawal is waiting, in which case sweeps should include small deposits. */
     boolean fundsAreMissing() {
         return waiting > 0;
     }
@@ -167,7 +167,7 @@ final class Payouts {
         return 1;
     }
 
-    /** Whether the chain shows that it has not been paid. No decision of operators replaces that. */
+    /** Whether the chain shows that the withdrawal is unpaid. Operators cannot override this check. */
     private boolean isClear(final Withdrawal withdrawal, final long nowMs) throws SQLException {
         if (history.isClear(withdrawal.id(), withdrawal.address(), nowMs)) {
             return !withdrawal.is(HeldItem.State.HELD)

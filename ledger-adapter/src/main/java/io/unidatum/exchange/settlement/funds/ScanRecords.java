@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The tables {@code chain_scan} and, for what is found, {@code chain_deposits}, for one chain. */
+/** Accesses one chain's rows in {@code chain_scan} and {@code chain_deposits}. */
 record ScanRecords(int chain, boolean takesMinted) {
     private static final String CREATE = """
             INSERT INTO chain_scan (chain, next_height)
@@ -18,7 +18,7 @@ record ScanRecords(int chain, boolean takesMinted) {
     private static final String ABANDON = """
             UPDATE chain_deposits SET state = 'unclaimed', reason = 'its chain was abandoned'
             WHERE state = 'pending' AND chain < ?""";
-    // The same transfer on a chain that began again is there again, but its id is credited once, for ever.
+    // A transfer can reappear on a new chain, but its id is never credited twice.
     private static final String FOUND = """
             INSERT INTO chain_deposits (tx_id, chain, account_id, address, sender, amount, block_height, last_height,
               state, reason, repeated) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
@@ -32,12 +32,12 @@ record ScanRecords(int chain, boolean takesMinted) {
     private static final String ADVANCE = """
             UPDATE chain_scan SET next_height = ?, last_hash = ?, updated_at = clock_timestamp()
             WHERE chain = ? AND next_height = ?""";
-    /** Nobody signed for it: it was made from nothing. */
+    /** The reason recorded for a deposit that was minted by an unsigned transfer. */
     private static final String MINTED = "MINTED";
 
     /**
-     * Loads how far the chain was read. Where nobody has a deposit address yet, nothing below the present height can be
-     * for one: reading begins there.
+     * Loads the scan position. If no deposit address has been issued, earlier blocks cannot contain deposits, so a new
+     * scan starts at the current height.
      */
     Position loadOrCreate(final Connection connection, final long nodeHeight) throws SQLException {
         Sql.change(connection, CREATE, chain, Math.max(0, nodeHeight));
@@ -49,7 +49,7 @@ record ScanRecords(int chain, boolean takesMinted) {
                 chain);
     }
 
-    /** {@return accounts by deposit address, for those of the addresses that are some} */
+    /** Maps the deposit addresses among the given addresses to their accounts. */
     Map<String, Long> accounts(final Connection connection, final List<String> addresses) throws SQLException {
         final Map<String, Long> accounts = new HashMap<>();
         // The node accepts any text as a recipient, even one that PostgreSQL refuses.
@@ -98,6 +98,6 @@ record ScanRecords(int chain, boolean takesMinted) {
         }
     }
 
-    /** How far a chain was read, with the hash of the last block; null if that was not read. */
+    /** The scan position. {@code lastHash} is the previous block's hash, or null if that block was not read. */
     record Position(long nextHeight, String lastHash) {}
 }

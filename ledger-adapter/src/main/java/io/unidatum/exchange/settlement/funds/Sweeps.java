@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Moves credited deposits from their addresses into custody wallets, the largest first, where it is worth it. What a
- * payout waits for is moved however little it is.
+ * Sweeps credited deposits into the custody wallets, largest first. Balances below the sweep minimum are swept only
+ * while a payout is waiting.
  */
 final class Sweeps {
     static final String UNSWEPT = """

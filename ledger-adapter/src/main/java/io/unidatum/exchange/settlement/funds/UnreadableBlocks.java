@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Holds the DeCoin blocks that have a transaction which was not understood and may be a deposit. A release starts a
- * block's retries again, and a rejection ends them.
+ * Holds DeCoin blocks with an unparseable transaction that may be a deposit. A release restarts a block's retries, and
+ * a rejection stops them.
  */
 record UnreadableBlocks(ScanRecords records) {
     private static final String NETWORK = "decoin";
 
-    /** With the usual pauses, these take about a day. */
+    /** With the default back-off, these attempts take about a day. */
     private static final int MAX_ATTEMPTS = 700;
 
     /** An attempt counts from its start, so that a block which the node no longer serves backs off too. */
@@ -32,7 +32,7 @@ record UnreadableBlocks(ScanRecords records) {
               ORDER BY checked_at LIMIT 1)
             RETURNING split_part(item, ':', 3)::bigint""".formatted(HeldItems.IS_DUE);
 
-    /** Holds a block that has been read, if it needs that. */
+    /** Holds a block if it has an unparseable transaction that may be a deposit. */
     void hold(final Connection connection, final NodeBlock block) throws SQLException {
         final Optional<NodeBlock.Unreadable> doubt = doubt(connection, block);
         if (doubt.isPresent()) {
@@ -45,7 +45,7 @@ record UnreadableBlocks(ScanRecords records) {
         }
     }
 
-    /** Ends the hold of a block that has been read again, if it is understood now. */
+    /** Clears a block's hold if the retry could parse all relevant transactions. */
     void clear(final Connection connection, final NodeBlock block) throws SQLException {
         if (doubt(connection, block).isEmpty()) {
             HeldItems.clear(connection, item(block));

@@ -14,11 +14,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ends withdrawals whose payouts lie deep enough in the chain. Asks again until the books say that they have ended. */
+/** Completes withdrawals whose payouts have enough confirmations, retrying until the ledger shows them as ended. */
 final class WithdrawalEnds {
     private static final Logger LOGGER = LoggerFactory.getLogger(WithdrawalEnds.class);
-    // A payout on a chain that was abandoned since has been paid none the less.
-    /** Lateral, so that few open payouts are looked up among many transfers, however small these once were. */
+    /**
+     * Selects confirmed payouts, including those on a chain that was later abandoned. The lateral join forces a lookup
+     * per open payout, even if the plan was cached while the tables were small.
+     */
     static final String PAID = """
             SELECT w.withdrawal_id, w.account_id, t.network_fee, t.tx_id
             FROM withdrawal_payouts p CROSS JOIN LATERAL (SELECT * FROM settlement_transfers s

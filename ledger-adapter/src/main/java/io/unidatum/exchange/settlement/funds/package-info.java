@@ -1,8 +1,7 @@
 /**
- * Money from and to the DeCoin chain: deposits are found in blocks and credited by commands, swept from their
- * addresses into custody wallets, and withdrawals are paid. {@link io.unidatum.exchange.settlement.funds.Funds} puts it
- * together; its work runs in settlement's thread, which alone makes transfers. What is in the books follows from the
- * journal only; the tables of {@code V6__funds.sql} say what was seen and done on chain. Start with {@link
- * io.unidatum.exchange.settlement.funds.FundsCycle}.
+ * DeCoin deposits, sweeps and withdrawals. {@link io.unidatum.exchange.settlement.funds.Funds} assembles the
+ * components, which run on the settlement thread because only that thread creates transfers. Ledger balances change
+ * only through commands and the journal; the tables of {@code V6__funds.sql} record the on-chain side. Start with
+ * {@link io.unidatum.exchange.settlement.funds.FundsCycle}.
  */
 package io.unidatum.exchange.settlement.funds;

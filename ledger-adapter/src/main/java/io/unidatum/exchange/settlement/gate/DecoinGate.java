@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gate as an HTTP server in the node's place: POST of transfers passes {@link PostGate}, GET passes through,
- * everything else is refused. Thread safe.
+ * An HTTP proxy in front of the DeCoin node. Posted transfers go through {@link PostGate}, GET requests are forwarded,
+ * and other methods are rejected. Thread safe.
  */
 public final class DecoinGate implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(DecoinGate.class);
@@ -91,12 +91,12 @@ public final class DecoinGate implements AutoCloseable {
         return gate;
     }
 
-    /** The port on which the gate stands in for the node. */
+    /** Returns the port on which the proxy listens. */
     public int port() {
         return server.getAddress().getPort();
     }
 
-    /** What {@code /health} says, as JSON-ready facts. */
+    /** Returns the body of {@code /health}. */
     public Map<String, Object> health() {
         final Map<String, Object> facts = new LinkedHashMap<>();
         final String problem = records.problem().isEmpty() ? gate.recordProblem() : records.problem();
@@ -132,7 +132,7 @@ public final class DecoinGate implements AutoCloseable {
     }
 
     private void serve(final HttpExchange exchange) throws IOException {
-        // Whatever happens: who asked is not left waiting.
+        // Always close the exchange, so that the client is not left waiting.
         try (exchange) {
             answer(exchange);
         }

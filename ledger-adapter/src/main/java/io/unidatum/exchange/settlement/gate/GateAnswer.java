@@ -6,7 +6,7 @@ import io.unidatum.exchange.settlement.decoin.GateCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** An answer to who posted; the code is null for what the node itself answered. */
+/** A response to the gate's client. {@code code} is null if the response is the node's. */
 record GateAnswer(int status, GateCode code, String contentType, byte[] body) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final String JSON = "application/json";
@@ -16,7 +16,7 @@ record GateAnswer(int status, GateCode code, String contentType, byte[] body) {
                 code.status(), code, JSON, json(Map.of("error", Map.of("code", code.name(), "message", message))));
     }
 
-    /** What the node answers to a transfer that it takes. */
+    /** Builds the equivalent of the node's success response, for a transfer that it already has. */
     static GateAnswer accepted(final String id) {
         return new GateAnswer(
                 200,

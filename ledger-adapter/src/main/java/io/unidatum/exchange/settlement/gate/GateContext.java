@@ -11,11 +11,11 @@ import java.util.Objects;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.SystemEpochClock;
 
-/** What a {@link DecoinGate} needs to know. Not thread safe; not to be changed after the launch. */
+/** The configuration of a {@link DecoinGate}. Not thread safe; it must not be modified after launch. */
 public final class GateContext {
     public static final int MIN_SECRET_LENGTH = 16;
 
-    /** For tests 0, for any free port, as the next. */
+    /** Tests set this and the status port to 0 to bind any free port. */
     @Setting(name = "DECOIN_GATE_PORT", text = "Port on which the gate accepts transfers from ledger adapters")
     public int port = 11_081;
 
@@ -28,30 +28,27 @@ public final class GateContext {
                     + "without it a paused adapter could send a transfer twice")
     public Path file = Path.of("DATA_DIR/decoin-gate/posts");
 
-    /** The DeCoin node that posts go on to. */
+    /** The DeCoin node to which requests are forwarded. */
     public URI nodeUrl;
 
     /** The host name or address to listen on. */
     public String host = "127.0.0.1";
 
-    /** The secret that adapters know. */
+    /** The secret shared with the ledger adapters. */
     public String secret = "";
 
-    /** How many of the newest ids are remembered. */
+    /** The number of recent transfer ids to retain. */
     int maxIds = 50_000;
 
-    /** How long the node may take for one answer. */
+    /** The timeout for each request to the node. */
     long timeoutMs = 5_000;
 
-    /**
-     * For how long after a post without an answer the same transfer is not posted again, even though the node does not
-     * know it.
-     */
+    /** The minimum time before a transfer is posted again, even if the node reports it as unknown. */
     public long quietMs = 5_000;
 
     EpochClock clock = SystemEpochClock.INSTANCE;
 
-    /** Where tests make the gate die. */
+    /** Hooks at which tests simulate a crash. */
     CrashPoints<GateStep> crashPoints = CrashPoints.none();
 
     void conclude() {

@@ -15,12 +15,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What the gate must not forget, in a file of lines: the greatest token and the newest ids with what became of them.
- * What is said to be recorded is on the disk; several that wait are synced at once. Thread safe.
+ * The gate's durable state, in a line-oriented file: the highest token, and recent transfer ids with their outcomes.
+ * Tokens and ids are flushed before their methods return, and concurrent callers share one flush. Thread safe.
  *
- * <p>Ids beyond the limit are dropped, the oldest first, and the greatest time that one of those was signed at is kept:
- * a transfer that was not signed later may have been posted before. The time is part of a transfer's id, so nobody can
- * make an old one look new.
+ * <p>Above the size limit the oldest ids are evicted, and the latest signing time among them is kept as a horizon. Any
+ * transfer signed at or before the horizon is treated as possibly posted. The signing time is part of the id, so an old
+ * transfer cannot be made to look new.
  */
 final class GateRecords implements AutoCloseable {
     /** Ids are not dropped before this age, however many there are. */
@@ -44,11 +44,11 @@ final class GateRecords implements AutoCloseable {
     private String problem = "";
 
     /**
-     * What is known of a transfer.
+     * The record of a posted transfer.
      *
      * @param timestamp when it was signed, s since 1970.
      * @param atMs when it was last sent to the node, ms since 1970.
-     * @param status HTTP status of the node's answer: 200 accepted, 4xx refused, 0 not known.
+     * @param status the HTTP status of the node's response: 200 if accepted, 4xx if refused, 0 if unknown.
      */
     record Posted(long timestamp, long atMs, int status, String answer) {
         boolean isRefused() {
@@ -62,9 +62,9 @@ final class GateRecords implements AutoCloseable {
     }
 
     /**
-     * Opens the file, or makes it.
+     * Opens or creates the file.
      *
-     * @throws IOException if it cannot be read or written, is damaged, or another gate has it.
+     * @throws IOException if it cannot be read or written, is damaged, or is locked by another gate.
      */
     static GateRecords open(final Path file, final int maxIds) throws IOException {
         final GateRecords records = new GateRecords(file.toAbsolutePath(), maxIds);
@@ -88,12 +88,12 @@ final class GateRecords implements AutoCloseable {
         return ids.size();
     }
 
-    /** Why nothing can be recorded; empty if it can. */
+    /** Returns the error that prevents writing; empty if there is none. */
     synchronized String problem() {
         return problem;
     }
 
-    /** What is known of a transfer; null if it was not posted for sure. */
+    /** Returns a transfer's record; null if it has definitely not been posted. */
     synchronized Posted find(final PostedTransfer transfer) {
         final Posted posted = ids.get(transfer.id());
         return posted == null && transfer.timestamp() <= horizon ? new Posted(transfer.timestamp(), 0, 0, "") : posted;
@@ -121,7 +121,7 @@ final class GateRecords implements AutoCloseable {
         sync(end);
     }
 
-    /** Records the node's answer. If that is lost, the node is asked by id. */
+    /** Records the node's response without flushing. If the record is lost, the transfer is looked up by id. */
     synchronized void answered(final PostedTransfer transfer, final int status, final String answer)
             throws IOException {
         final String kept = answer.length() <= MAX_ANSWER ? answer : "{\"detail\":\"\"}";
@@ -130,7 +130,7 @@ final class GateRecords implements AutoCloseable {
         ids.computeIfPresent(transfer.id(), (id, posted) -> new Posted(posted.timestamp, posted.atMs, status, kept));
     }
 
-    /** Records that no connection came about. */
+    /** Records that the connection failed, so the transfer was not sent. */
     synchronized void notSent(final PostedTransfer transfer) throws IOException {
         append("N " + transfer.id());
         ids.remove(transfer.id());
@@ -162,7 +162,7 @@ final class GateRecords implements AutoCloseable {
         }
     }
 
-    /** {@return the end of what is written now, for {@link #sync}} */
+    /** Appends a line, and returns its number for {@link #sync}. */
     private long append(final String line) throws IOException {
         if (!problem.isEmpty()) {
             throw new IOException(problem);
@@ -179,7 +179,7 @@ final class GateRecords implements AutoCloseable {
         return written;
     }
 
-    /** Half a line must not stand before the next one. */
+    /** Truncates a partly written line, which would corrupt the next one. */
     private void undo(final long size, final IOException cause) {
         try {
             channel.truncate(size);
@@ -207,11 +207,11 @@ final class GateRecords implements AutoCloseable {
             } catch (final IOException ex) {
                 synchronized (this) {
                     if (current != channel) {
-                        // The file was written anew, and synced, with all that was said before.
+                        // The file was compacted meanwhile, which flushed all earlier records.
                         synced = upTo;
                         return;
                     }
-                    // What is on the disk after a failed sync nobody knows.
+                    // After a failed fsync, the state of the file on disk is unknown.
                     problem = "the gate's file cannot be synced (" + ex.getMessage() + "): start the gate again";
                 }
                 throw ex;
@@ -239,7 +239,7 @@ final class GateRecords implements AutoCloseable {
             return;
         }
         final String text = Files.readString(file, StandardCharsets.US_ASCII);
-        // What follows the last line's end was being written when the gate died: nobody was told of it.
+        // Ignore an incomplete last line. It was interrupted by a crash and never acknowledged.
         final int end = text.lastIndexOf('\n') + 1;
         int number = 0;
         for (final String line : text.substring(0, end).split("\n")) {
@@ -282,7 +282,7 @@ final class GateRecords implements AutoCloseable {
         }
     }
 
-    /** Writes what is remembered into a new file, which then takes the old one's place. */
+    /** Compacts the file by writing the current state to a new one and renaming it. */
     private void rewrite() throws IOException {
         final Path next = file.resolveSibling(file.getFileName() + ".new");
         final FileChannel fresh = FileChannel.open(
@@ -301,7 +301,7 @@ final class GateRecords implements AutoCloseable {
             DurableFiles.write(fresh, text.toString());
             fresh.force(true);
         } catch (final IOException ex) {
-            // A full disk: the old file has all of it, too.
+            // The disk may be full. Keep the old file, which is still complete.
             fresh.close();
             Files.deleteIfExists(next);
             throw ex;

@@ -8,7 +8,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
-/** The node behind the gate. Blocks; thread safe. Nothing is sent twice. */
+/** The gate's blocking client for the node. It never retries. Thread safe. */
 final class GatedNode {
     private static final String JSON = "application/json";
     private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
@@ -22,7 +22,7 @@ final class GatedNode {
         http = new BoundedHttpClient(Duration.ofMillis(timeoutMs), MAX_RESPONSE_BYTES);
     }
 
-    /** Whether the last question was answered. */
+    /** Whether the node responded to the last request. */
     boolean answers() {
         return answers;
     }

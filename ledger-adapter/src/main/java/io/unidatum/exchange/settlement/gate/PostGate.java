@@ -13,9 +13,9 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * What is posted and what is not. A term's posts go side by side; a new term begins once those of the one before have
- * ended, so that whoever looks transfers up after its token was accepted sees all that there will be. Blocks; thread
- * safe.
+ * Fences and deduplicates posts. Posts run concurrently under a read lock, and a new term takes the write lock, so it
+ * begins only after the previous term's posts have finished. Lookups made after a token is accepted therefore see every
+ * transfer of earlier terms. Calls block. Thread safe.
  */
 final class PostGate {
     private final GateRecords records;
@@ -50,7 +50,7 @@ final class PostGate {
         return repeated.get();
     }
 
-    /** Why the last thing could not be recorded; empty if it could. */
+    /** Returns the error of the last write to the file; empty if it succeeded. */
     String recordProblem() {
         return recordProblem;
     }
@@ -102,7 +102,7 @@ final class PostGate {
         }
     }
 
-    /** What is said to a transfer that was posted before, or may have been; null if it is to be sent. */
+    /** Returns the response for a transfer that may have been posted before; null if it should be sent again. */
     private GateAnswer again(final PostedTransfer transfer, final GateRecords.Posted before) {
         repeated.incrementAndGet();
         if (before.isRefused()) {
@@ -154,7 +154,7 @@ final class PostGate {
                     answer.status(),
                     answer.status() == 200 ? "" : new String(answer.body(), java.nio.charset.StandardCharsets.UTF_8));
         } catch (final IOException ex) {
-            // The node knows it.
+            // The outcome can still be recovered from the node.
             recordProblem = String.valueOf(ex.getMessage());
         }
     }

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A transfer as it comes in, read strictly: what the gate and the node might understand differently is refused.
+ * An incoming transfer. Parsing is strict, and rejects input that the gate and the node might interpret differently.
  *
- * @param id computed from its signed members.
- * @param timestamp when it was signed, by its own word, which is part of the id; seconds since 1970.
+ * @param id computed from the signed fields.
+ * @param timestamp the signing time stated in the transfer, in epoch seconds. It is part of the id.
  */
 record PostedTransfer(String id, long timestamp, byte[] body) {
     private static final ObjectMapper MAPPER = JsonMapper.builder()
@@ -23,9 +23,9 @@ record PostedTransfer(String id, long timestamp, byte[] body) {
             .build();
 
     /**
-     * Reads one.
+     * Parses a request body.
      *
-     * @throws IllegalArgumentException if it is none that an adapter sends.
+     * @throws IllegalArgumentException if it is not in the format that adapters send.
      */
     static PostedTransfer read(final byte[] body) {
         try {

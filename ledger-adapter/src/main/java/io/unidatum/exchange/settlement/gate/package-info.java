@@ -1,6 +1,6 @@
 /**
- * The gate beside the DeCoin node that all posts of transfers pass where there is more than one ledger adapter: it lets
- * through those of the newest term only, and each transfer once. It holds no keys and no money, and needs nothing but
- * the node and a file. Start with {@link io.unidatum.exchange.settlement.gate.DecoinGate}.
+ * A fencing proxy for the DeCoin node, used when there are several ledger adapters. It forwards only the latest term's
+ * transfers, and each only once. It holds no keys or funds, and depends only on the node and one file. Start with
+ * {@link io.unidatum.exchange.settlement.gate.DecoinGate}.
  */
 package io.unidatum.exchange.settlement.gate;

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A signed statement with what stands behind it, and how the API shows them. Immutable. */
+/** A signed statement with its liability trees and reserves, and their JSON representations. Immutable. */
 record Edition(
         long number,
         String statement,
@@ -15,7 +15,7 @@ record Edition(
         List<Map<String, Object>> reserves,
         List<String> unreachable) {
 
-    /** What is kept of every statement. */
+    /** Returns the JSON fields that are stored for every statement. */
     static Map<String, Object> signed(final long number, final String statement, final String signature) {
         final Map<String, Object> json = new LinkedHashMap<>();
         json.put("number", number);

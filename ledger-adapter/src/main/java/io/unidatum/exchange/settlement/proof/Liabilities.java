@@ -14,21 +14,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** The sum trees of all assets that anybody has, after one event. Immutable. */
+/** The sum trees of all assets with a positive balance, at one journal sequence. Immutable. */
 record Liabilities(long sequence, SortedMap<String, SumTree> trees) {
     static final Liabilities NONE = new Liabilities(-1, new TreeMap<>());
 
     private static final String BALANCES = """
             SELECT asset_id, account_id, available + held FROM balances WHERE available + held > 0""";
     private static final int FETCH_SIZE = 10_000;
-    /** The old trees, the new ones and their input need half of that; the ledger must keep the rest. */
+    /**
+     * Heap bytes required per balance. The old trees, the new trees and their input use half; the ledger needs the
+     * rest.
+     */
     private static final int HEAP_PER_BALANCE = 256;
 
     private record Rows(String asset, LongStream.Builder accounts, LongStream.Builder balances) {}
 
     /**
-     * Builds the trees anew if the ledger has moved on. The ledger commits whole commands only, so one snapshot of it
-     * is a state that the exchange really had.
+     * Rebuilds the trees if the ledger has advanced. The ledger commits only complete commands, so any snapshot of it
+     * is a consistent state of the exchange.
      */
     Liabilities next(final Database database) throws SQLException {
         final Map<Integer, Rows> assets = new HashMap<>();

@@ -6,7 +6,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** What {@link Proofs} needs to know. Not to be changed afterwards. */
+/** The configuration of {@link Proofs}. It must not be modified once in use. */
 public final class ProofContext {
     @Setting(
             name = "PROOF_INTERVAL_S",
@@ -21,6 +21,6 @@ public final class ProofContext {
     /** Signs statements if there is no vault. */
     public Ed25519Key adapterKey;
 
-    /** Of the wallets on DeCoin; null if the exchange does not settle there. */
+    /** The seed of the DeCoin wallets; null if the exchange does not settle on DeCoin. */
     public Path decoinSeedFile;
 }

@@ -30,7 +30,9 @@ public final class Proofs implements LedgerCompanion {
     private static final Logger LOGGER = LoggerFactory.getLogger(Proofs.class);
     private static final String BY_NUMBER = "SELECT statement, signature FROM proof_statements WHERE number = ?";
     private static final long TICK_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Shorter troubles are those of PostgreSQL or the vault, which report them themselves. */
+    /**
+     * Failures degrade health only after this time. Shorter outages of PostgreSQL or the vault are reported elsewhere.
+     */
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final ProofContext context;
@@ -46,7 +48,7 @@ public final class Proofs implements LedgerCompanion {
     private long dueNs;
     private long retryNs;
 
-    /** Prepares; nothing runs yet. */
+    /** Creates the component without starting it. */
     public Proofs(final ProofContext context) {
         this.context = context;
     }

@@ -32,7 +32,7 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the statements of one term of the adapter. Blocks; not thread safe. */
+/** Builds and signs statements during one term of the adapter. Calls block. Not thread safe. */
 final class Publisher {
     private static final Logger LOGGER = LoggerFactory.getLogger(Publisher.class);
     private static final HexFormat HEX = HexFormat.of();
@@ -40,7 +40,7 @@ final class Publisher {
     private static final String INSERT = "INSERT INTO proof_statements VALUES (?, ?, ?, ?, ?)";
 
     private final ProofContext context;
-    /** Not part of the term, so that a long read does not delay another adapter's promotion. */
+    /** Unfenced, so that a long read does not delay another adapter's promotion. */
     private final Database reading;
 
     private final Database writing;
@@ -61,7 +61,7 @@ final class Publisher {
                 : new LocalTransferSigner(MasterSeed.load(context.decoinSeedFile));
     }
 
-    /** The next statement, signed and committed. */
+    /** Builds, signs and commits the next statement. */
     Edition publish() throws SQLException, NodeException {
         final Instant time = Instant.ofEpochSecond(Instant.now().getEpochSecond());
         liabilities = liabilities.next(reading);
@@ -96,7 +96,7 @@ final class Publisher {
                 liabilities.roots());
     }
 
-    /** A node that is down does not keep customers from checking their balances. */
+    /** Reads the reserves, skipping unreachable networks so that customers can still verify their balances. */
     private List<Reserve> onNetworks(final List<String> unreachable) throws SQLException {
         final List<Reserve> reserves = new ArrayList<>();
         for (final NetworkSettings network : context.custody.networks) {
@@ -132,7 +132,7 @@ final class Publisher {
         return new Signatures(key, HEX.formatHex(signature), Collections.nCopies(holders.size(), null));
     }
 
-    /** A transfer's signed bytes are a JSON object, which the message is not. Wallets of old seeds stay unsigned. */
+    /** Signs the reserves message, which is not JSON and so cannot be a transfer. Retired wallets stay unsigned. */
     private Map<String, Object> signedOnDecoin(final Reserve reserve, final String statement) {
         final byte[] key = decoin.publicKey(reserve.decoinKey());
         if (!DecoinAddress.of(key).equals(reserve.holder().address())) {

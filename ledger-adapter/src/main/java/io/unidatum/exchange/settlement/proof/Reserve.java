@@ -17,14 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one of the exchange's addresses has of an asset.
+ * The balance of an asset at one of the exchange's addresses.
  *
- * @param amount rounded down to the exchange's decimals. A token's can be more than a {@code long} counts.
- * @param height of the block after which it had that.
- * @param decoinKey null on other networks.
+ * @param amount rounded down to the exchange's decimals. A token balance can overflow a {@code long}.
+ * @param height the block height of the balance.
+ * @param decoinKey the key path on DeCoin; null on other networks.
  */
 record Reserve(Holder holder, String asset, BigDecimal amount, long height, KeyPath decoinKey) {
-    /** Of a network, the largest first: each costs a signature a minute. */
+    /** Only this many of a network's largest addresses are listed, since each needs a signature per statement. */
     private static final int MAX_ADDRESSES = 200;
 
     private static final String WALLETS = """
@@ -49,7 +49,7 @@ record Reserve(Holder holder, String asset, BigDecimal amount, long height, KeyP
                 MAX_ADDRESSES));
     }
 
-    /** Coins stay at deposit addresses until they are spent. */
+    /** Includes deposit addresses, since Bitcoin deposits are not swept. */
     static List<Reserve> onBitcoin(final NetworkSettings network, final Database database) throws SQLException {
         return database.transact(connection -> Sql.list(
                 connection,
@@ -64,7 +64,7 @@ record Reserve(Holder holder, String asset, BigDecimal amount, long height, KeyP
                 MAX_ADDRESSES));
     }
 
-    /** The wallets and the cold address, into which deposits are swept. */
+    /** Reads only the hot wallets and the cold address, since deposits are swept into them. */
     static List<Reserve> onEthereum(final NetworkSettings network, final EthereumPayments node, final Database database)
             throws SQLException, NodeException {
         final long height = database.transact(connection -> Sql.number(connection, HEIGHT, network.name()));

@@ -15,16 +15,18 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * A Merkle sum tree over the balances of one asset. Each balance is cut at random into leaves, which are salted and
- * shuffled, so that a neighbour's sum says little about anybody. Immutable.
+ * A Merkle sum tree over the balances of one asset. Each balance is split randomly into leaves, which are salted and
+ * shuffled, so that a sibling's sum reveals little about any other account. Immutable.
  */
 final class SumTree {
     private static final byte LEAF = 0;
     private static final byte PARENT = 1;
     private static final int LEAST_PARTS = 2;
-    /** A large balance gets one more leaf for each such share of the total, so that it does not stand out. */
+    /**
+     * A balance gets an extra leaf for each 1/32 of the total that it holds, so that large balances do not stand out.
+     */
     private static final int SHARES = 32;
-    /** Subtrees of up to so many leaves are hashed again when they are needed, which saves most of the memory. */
+    /** Subtrees of up to this many leaves are recomputed on demand, which saves most of the memory. */
     private static final int RECOMPUTED = 32;
 
     private static final int SALT_LENGTH = 16;
@@ -51,7 +53,7 @@ final class SumTree {
     record Leaf(String amount, String salt, List<Step> path) {}
 
     /**
-     * Builds it.
+     * Builds the tree.
      *
      * @param balances above 0, in base units, one for each owner; at least one.
      * @throws ArithmeticException if their sum overflows.
@@ -80,7 +82,7 @@ final class SumTree {
         return HexFormat.of().formatHex(root.hash());
     }
 
-    /** In order of their numbers; none if the account has no balance. */
+    /** Returns an account's leaves in part order; empty if it has no balance. */
     List<Leaf> leaves(final long account) {
         final Hasher hasher = new Hasher();
         final Map<Byte, Leaf> leaves = new TreeMap<>();
@@ -94,7 +96,7 @@ final class SumTree {
         return List.copyOf(leaves.values());
     }
 
-    /** Fisher and Yates' shuffle, done while the leaves are made. */
+    /** Splits the balances into leaves, and places them with an inside-out Fisher-Yates shuffle. */
     private void scatter(final long[] owners, final long[] balances, final long share) {
         final RandomGenerator random = new Hasher();
         int filled = 0;
@@ -116,12 +118,12 @@ final class SumTree {
         }
     }
 
-    /** For one thread. Salts and random numbers are hashes of the tree's secret and a counter. */
+    /** Derives salts and random numbers by hashing the tree's secret with a counter. Not thread safe. */
     private final class Hasher implements RandomGenerator {
         private final MessageDigest digest = Sha256.digest();
         private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_LENGTH);
         private ByteBuffer random = ByteBuffer.allocate(0);
-        /** Counts down, since leaves' salts have the numbers from 0 up. */
+        /** Counts down, since non-negative values are used for the leaves' salts. */
         private long counter;
 
         @Override
@@ -136,7 +138,7 @@ final class SumTree {
             return hash(buffer.clear().put(secret).putLong(at));
         }
 
-        /** The subtree over the leaves from one position up to another. */
+        /** Returns the root of the subtree over the leaves in [{@code from}, {@code to}). */
         Node node(final int index, final int from, final int to) {
             if (index < kept.length && kept[index] != null) {
                 return kept[index];

@@ -1,5 +1,6 @@
 /**
- * The proof of reserves. {@link io.unidatum.exchange.settlement.proof.Proofs} has a {@code SumTree} built over each
- * asset's balances, has the roots signed, and serves customers their leaves. docs/proof-of-reserves.md has the formats.
+ * The proof of reserves. {@link io.unidatum.exchange.settlement.proof.Proofs} builds a {@code SumTree} over each
+ * asset's balances, publishes the signed roots, and serves customers their leaves. docs/proof-of-reserves.md describes
+ * the formats.
  */
 package io.unidatum.exchange.settlement.proof;

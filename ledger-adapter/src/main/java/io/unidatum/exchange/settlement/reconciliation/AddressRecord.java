@@ -15,13 +15,13 @@ import java.util.TreeMap;
  *
  * @param unswept deposits that have not been moved to a wallet, credited or not.
  * @param uncredited deposits that are in no customer's balance.
- * @param lastBalance what a node reported earlier; null if none was asked.
+ * @param lastBalance the balance that a node last reported; null if it was never queried.
  * @param hasChanged whether the last balance may be out of date.
  */
 record AddressRecord(
         int account, BigInteger unswept, BigInteger uncredited, BigInteger lastBalance, boolean hasChanged) {
 
-    /** A deposit of any asset changes the address, since sweeping a token leaves some of the gas money there. */
+    /** A deposit of any asset marks the address as changed, since a token sweep leaves unused gas funding there. */
     private static final String USED = """
             WITH here AS (SELECT ?::text AS network, ?::text AS asset, ?::bigint AS height),
               arrived AS (SELECT n.*, n.asset = here.asset AND n.block_height <= height AND %s AS counts,

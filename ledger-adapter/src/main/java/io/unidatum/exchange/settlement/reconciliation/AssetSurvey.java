@@ -22,7 +22,7 @@ import java.util.function.Function;
 
 /** One attempt to compare an asset on all its networks, from one snapshot of the records. Not thread safe. */
 final class AssetSurvey {
-    /** The transactions of replaced blocks usually return in the next ones. */
+    /** The extra blocks to wait after a reorg, since its transactions are usually mined again soon. */
     private static final int BLOCKS_FOR_LOST_DEPOSITS = 3;
 
     private static final String NEXT_HEIGHT = "SELECT next_height FROM network_scans WHERE network = ?";
@@ -55,9 +55,9 @@ final class AssetSurvey {
     }
 
     /**
-     * Asks the nodes.
+     * Queries the nodes and compares their balances with the records.
      *
-     * @param accounts whose addresses are asked about even if they have not changed.
+     * @param accounts accounts whose addresses are queried even if unchanged.
      * @param asksAllNodes false to stop at the first node that responds. Otherwise the most favourable response counts,
      *     so that one faulty node cannot pause withdrawals.
      */
@@ -106,7 +106,10 @@ final class AssetSurvey {
         return differences;
     }
 
-    /** Empty if some of the asset is held where no network shows it, or a node has failed or is out of date. */
+    /**
+     * Returns the coverage; empty if some of the asset is held off chain or by a custodian, or a node failed or is
+     * stale.
+     */
     Optional<Coverage> coverage() {
         // Without a payout key, a custodian moves the funds to wallets that the exchange does not know.
         final boolean hasCustodian =
@@ -117,7 +120,8 @@ final class AssetSurvey {
         final BigDecimal deficit = owned.byCustomers().subtract(sum(NetworkComparison::backing));
         final BigDecimal fees = sum(each -> each.books().scaled(each.books().costs()));
         final BigDecimal loss = sum(NetworkComparison::loss);
-        // Network fees excuse a deficit, since a low reserve has its own alert, but they must not hide a loss.
+        // A deficit caused by network fees is tolerated, since a low reserve has its own alert. Fees must not mask a
+        // loss.
         final BigDecimal shortfall = deficit.subtract(fees).max(deficit.min(loss));
         return Optional.of(new Coverage(asset, shortfall, loss, scans));
     }

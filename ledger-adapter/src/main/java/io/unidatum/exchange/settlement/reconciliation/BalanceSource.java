@@ -6,10 +6,10 @@ import io.unidatum.exchange.client.BalancesPage;
 @FunctionalInterface
 public interface BalanceSource {
     /**
-     * Asks for a page.
+     * Requests a page of balances.
      *
-     * @param cursor 0 for the first, then what the page before says.
-     * @throws RuntimeException if the cluster does not answer.
+     * @param cursor 0 for the first page, or else the cursor from the previous page.
+     * @throws RuntimeException if the cluster does not respond.
      */
     BalancesPage page(long cursor);
 }

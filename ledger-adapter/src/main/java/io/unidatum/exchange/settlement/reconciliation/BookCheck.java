@@ -5,12 +5,12 @@ import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Whether the books agree with themselves: double entry, event by event and per asset. */
+/** Checks the ledger's double-entry invariants for each event and each asset. */
 final class BookCheck {
     private static final String CHECK = "books";
     private static final int MOST = 100;
 
-    /** By sequence, so that behind a checkpoint only new entries are read. */
+    /** Filters by sequence, so that only entries after the checkpoint are read. */
     private static final String IMBALANCES = """
             SELECT e.sequence, coalesce(a.name, 'asset ' || e.asset_id), e.amount FROM (SELECT sequence, asset_id,
                 sum(amount) AS amount FROM ledger_entries WHERE sequence > ? AND sequence <= ?
@@ -21,7 +21,7 @@ final class BookCheck {
             SELECT d.sequence FROM deposits d WHERE d.sequence > ? AND d.sequence <= ? AND NOT EXISTS
               (SELECT FROM ledger_entries e WHERE e.sequence = d.sequence) LIMIT ?""";
 
-    /** Counter accounts have few rows a day each; they are added up behind their own checkpoints. */
+    /** Sums each contra account from its own checkpoint. These accounts gain few rows per day. */
     private static final String COUNTER = """
             SELECT a.asset_id, a.name, coalesce((SELECT sum(available::numeric + held) FROM balances b
                 WHERE b.asset_id = a.asset_id), 0),
@@ -44,10 +44,10 @@ final class BookCheck {
     private BookCheck() {}
 
     /**
-     * Looks.
+     * Runs the checks and adds any differences to the report.
      *
-     * @param after events up to this one were looked at before; 0 for all.
-     * @param completeHistory not to rely on checkpoints.
+     * @param after the last sequence already checked; 0 to check all events.
+     * @param completeHistory true to ignore checkpoints.
      */
     static void run(final Connection connection, final long after, final boolean completeHistory, final Report report)
             throws SQLException {
@@ -75,7 +75,7 @@ final class BookCheck {
                 !completeHistory);
     }
 
-    /** Remembers the sums of counter accounts, once a run was clean. */
+    /** Checkpoints the contra accounts' sums after a clean run. */
     static void remember(final Connection connection, final long sequence) throws SQLException {
         Sql.change(connection, REMEMBER, sequence, sequence);
     }

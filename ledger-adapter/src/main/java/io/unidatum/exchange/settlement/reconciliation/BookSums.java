@@ -7,7 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Reads the books: balances as rows and as sums of entries. Each call is one snapshot, given by the caller. */
+/** Reads ledger balances, both as stored rows and as sums of entries, in the caller's snapshot. */
 final class BookSums {
     /** Entries of single accounts are found by the index on (account_id, asset_id, sequence). */
     private static final String PAGE = """
@@ -33,14 +33,14 @@ final class BookSums {
     private BookSums() {}
 
     /**
-     * What the books say of a balance.
+     * A balance according to the ledger.
      *
-     * @param available by its row; null without a row.
-     * @param rowSequence event that the row is of; -1 without a row.
+     * @param available the value in the balance row; null if there is no row.
+     * @param rowSequence the sequence of the row's last change; -1 if there is no row.
      */
     record Balance(BigDecimal summed, BigDecimal later, Long available, long held, long rowSequence, String asset) {}
 
-    /** Consumes a balance. */
+    /** Receives a state machine balance together with its ledger counterpart. */
     @FunctionalInterface
     interface Consumer {
         void accept(BalancesPage.Entry entry, Balance balance);
@@ -81,7 +81,7 @@ final class BookSums {
         }
     }
 
-    /** Remembers sums that were found right. */
+    /** Checkpoints the sums that were verified. */
     static void checkpoint(final Connection connection, final List<BalancesPage.Entry> entries, final long sequence)
             throws SQLException {
         Sql.change(

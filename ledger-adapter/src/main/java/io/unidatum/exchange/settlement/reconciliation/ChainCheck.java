@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** Whether the node knows what settlement's records say: each wallet's balance, and the transfers. */
+/** Compares settlement's recorded wallet balances and transfers with the DeCoin node. */
 final class ChainCheck {
     static final String NETWORK = "decoin";
 
     private static final String CHECK = "chain";
-    /** The records follow the chain within moments: what differs is looked at again before it is a difference. */
+    /** The records lag the chain slightly, so a mismatch is rechecked before it is reported. */
     private static final int ATTEMPTS = 5;
 
     private static final long PAUSE_MS = 400;
@@ -30,8 +30,8 @@ final class ChainCheck {
     /**
      * Constructs the check.
      *
-     * @param wallets how many of those that changed last are asked for.
-     * @param transfers how many of the newest are looked up.
+     * @param wallets the number of most recently changed wallets to check.
+     * @param transfers the number of most recent transfers to check.
      */
     ChainCheck(final Database database, final DecoinNodeClient node, final int wallets, final int transfers) {
         this.database = database;
@@ -100,7 +100,7 @@ final class ChainCheck {
         }
     }
 
-    /** By their blocks: to find one by its id the node looks through its whole chain. */
+    /** Verifies transfers by reading their blocks, since a lookup by id makes the node scan its whole chain. */
     private void transfers(final int chain, final Report report) throws SQLException {
         final Map<Long, List<String>> byHeight =
                 database.transact(connection -> CustodyRecords.confirmedTransfers(connection, chain, transfers));

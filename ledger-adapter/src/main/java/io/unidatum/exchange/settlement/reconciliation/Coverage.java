@@ -4,12 +4,12 @@ import java.math.BigDecimal;
 import java.util.Map;
 
 /**
- * How far the chains cover what customers own of one asset. Amounts are in units of 10<sup>-8</sup>. Doubts are
+ * The on-chain coverage of customers' balances in one asset. Amounts are in units of 10<sup>-8</sup>. Doubts are
  * resolved in the exchange's favour, since a shortfall pauses withdrawals.
  *
  * @param shortfall customers' balances less the funds that can pay them; zero or less if they are covered.
  * @param loss funds that were on a chain according to the records, but are missing or frozen.
- * @param scans how far each of the asset's networks had been read, by name.
+ * @param scans the scan position of each of the asset's networks, by name.
  */
 record Coverage(String asset, BigDecimal shortfall, BigDecimal loss, Map<String, Scan> scans) {
     /**
@@ -17,7 +17,7 @@ record Coverage(String asset, BigDecimal shortfall, BigDecimal loss, Map<String,
      * read again, which looks like a shortfall.
      *
      * @param height of the last block that was read.
-     * @param target the height up to which blocks must be read before a shortfall is believed.
+     * @param target the height up to which blocks must be read before a shortfall is treated as real.
      */
     record Scan(long height, long target) {}
 }

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What settlement's records say of wallets and transfers. Each call is one snapshot, given by the caller. */
+/** Queries settlement's wallet and transfer records, in the caller's snapshot. */
 final class CustodyRecords {
     static final String ASSET = "DEC";
 
@@ -67,15 +67,15 @@ final class CustodyRecords {
     private CustodyRecords() {}
 
     /**
-     * A wallet.
+     * A wallet's recorded balance.
      *
      * @param name such as {@code custody 3}.
-     * @param confirmed in blocks, by the records, with what nobody signed for.
-     * @param incoming what may be in a block although the records do not know it yet.
-     * @param outgoing what may have left although the records do not know it yet.
+     * @param confirmed the confirmed balance, including minted funds that are set aside.
+     * @param incoming amounts that may have arrived but are not yet in that balance.
+     * @param outgoing amounts that may have left but are not yet deducted.
      */
     record Wallet(int id, String name, String address, long confirmed, long incoming, long outgoing) {
-        /** What the node may say; it takes off what is pending. */
+        /** Whether the node's balance is within the expected range. The node deducts pending spends. */
         boolean explains(final long balance) {
             return FloatStep.isWithin(balance, confirmed - outgoing, confirmed + incoming);
         }
@@ -124,7 +124,7 @@ final class CustodyRecords {
                 chain);
     }
 
-    /** All DEC in the books must be in the wallets, external flows counted from the event that books them. */
+    /** Compares the ledger's total DEC with the wallets. Deposits and payouts count from their ledger events. */
     static void totals(final Connection connection, final int chain, final Report report) throws SQLException {
         Sql.each(
                 connection,

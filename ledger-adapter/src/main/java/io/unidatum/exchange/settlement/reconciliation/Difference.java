@@ -4,11 +4,11 @@ import io.unidatum.exchange.protocol.Decimal8;
 import java.math.BigDecimal;
 
 /**
- * Something that two records say differently.
+ * A discrepancy between two records.
  *
- * @param subject what it is about, such as {@code account 1001 DEC}.
- * @param expected by the record that the check trusts, base units of 10<sup>-8</sup>.
- * @param found in the other record, base units.
+ * @param subject the affected item, such as {@code account 1001 DEC}.
+ * @param expected the value in the trusted record, in base units.
+ * @param found the value in the other record, in base units.
  */
 public record Difference(String check, String subject, BigDecimal expected, BigDecimal found, String text) {
     static Difference of(
@@ -16,7 +16,7 @@ public record Difference(String check, String subject, BigDecimal expected, BigD
         return new Difference(check, subject, BigDecimal.valueOf(expected), BigDecimal.valueOf(found), text);
     }
 
-    /** The difference as one line for people to read. */
+    /** Formats the difference as one line of the report. */
     public String line() {
         return String.format(
                 "%-12s %-28s expected %s, found %s, difference %s: %s",

@@ -16,11 +16,11 @@ import java.util.Map;
  * The records of an asset on a network as of the last block that was read, in the asset's smallest units there.
  *
  * @param hash of that block; null if reading has only just begun.
- * @param atAddresses what transactions have left at deposit addresses.
- * @param ledger what customers have sent, less what they were paid.
+ * @param atAddresses the net amount that transactions have left at deposit addresses.
+ * @param ledger customers' deposits less their payouts.
  * @param inFlight payments that are in a block, while their amounts are still in customers' balances.
  * @param uncredited deposits that are in a block, but in no customer's balance.
- * @param lost credited deposits whose blocks were replaced.
+ * @param lost credited deposits that a reorg removed.
  * @param addresses the deposit addresses that have been used, by account.
  * @param coins the unspent outputs, on Bitcoin.
  */
@@ -41,7 +41,7 @@ record NetworkBooks(
     /** Selects the deposits that are in a block of the current chain. */
     static final String ON_CHAIN = "state NOT IN ('waiting', 'gone', 'lost', 'written_off')";
 
-    /** What left counts only as far as the books know what it was for. */
+    /** An outflow counts only if the ledger has a withdrawal or a correction that accounts for it. */
     private static final String SUMS = """
             WITH here AS (SELECT ?::text AS network, ?::text AS asset, ?::bigint AS height),
               flows AS (SELECT f.* FROM network_flows f JOIN here USING (network, asset) WHERE block_height <= height),

@@ -28,7 +28,7 @@ final class NetworkCheck {
     }
 
     /**
-     * A complete run asks about the address of every account, a quick one about those that have changed.
+     * A complete run queries every account's address, and a quick run only those that have changed.
      *
      * @param remember whether to store the balances for later quick runs.
      */
@@ -60,7 +60,10 @@ final class NetworkCheck {
         }
     }
 
-    /** Tries again, at last with every node, if anything is wrong: blocks can be replaced while they are counted. */
+    /**
+     * Retries after any mismatch or failure, since a reorg can occur during a survey. The last attempt queries all
+     * nodes.
+     */
     private AssetSurvey survey(final String asset, final Set<Integer> accounts, final Report report)
             throws SQLException, InterruptedException {
         for (int attempt = 1; ; attempt++) {

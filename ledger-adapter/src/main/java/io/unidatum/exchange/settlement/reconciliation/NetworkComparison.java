@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Compares the books of an asset on a network with one node's balances: wallets = ledger + reserve - costs. */
+/** Compares the records of an asset on a network with one node's balances: wallets = ledger + reserve - costs. */
 final class NetworkComparison {
     static final String CHECK = "networks";
 
@@ -39,7 +39,7 @@ final class NetworkComparison {
         frozen = sum(holdings.frozen().stream().map(NetworkHoldings.Holding::units));
         frozenOwned = sum(holdings.frozen().stream().map(this::owned));
         missingAtAddresses = books.atAddresses().subtract(atAddresses);
-        // Left-over gas money at an address hides some of an overstatement, hence the second bound.
+        // Unused gas funding at an address can hide part of an overstatement, so the total missing amount is also used.
         final BigInteger doubtful = sum(books.addresses().values().stream()
                 .filter(address ->
                         address.uncovered(balances.get(address.account())).signum() > 0)
@@ -55,7 +55,7 @@ final class NetworkComparison {
         return holdings;
     }
 
-    /** Whether the deposit addresses have less than the books, which an outdated balance could explain. */
+    /** Whether the deposit addresses hold less than recorded, which a stale cached balance could explain. */
     boolean lacksFundsAtAddresses() {
         return missingAtAddresses.compareTo(overstated) > 0;
     }
@@ -137,7 +137,10 @@ final class NetworkComparison {
         return notes;
     }
 
-    /** The part of a balance that backs the ledger. An uncredited deposit is owed to nobody yet. */
+    /**
+     * The part of a balance that backs the ledger. Uncredited deposits are excluded, since they are not yet
+     * liabilities.
+     */
     private BigInteger owned(final NetworkHoldings.Holding holding) {
         return holding.units()
                 .subtract(books.address(holding.account()).uncredited())

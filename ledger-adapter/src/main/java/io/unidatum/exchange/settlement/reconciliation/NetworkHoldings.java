@@ -19,9 +19,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What one node says that the exchange has of an asset, at the block of the books and in its smallest units. */
+/**
+ * The exchange's holdings of an asset according to one node, at the last scanned block, in the asset's smallest units.
+ */
 final class NetworkHoldings {
-    /** Stands for the wallets and the cold address where an account is expected. */
+    /** The pseudo account id for the hot wallets and the cold address. */
     static final int WALLETS = 0;
 
     private static final int PAGE = 200;
@@ -47,10 +49,10 @@ final class NetworkHoldings {
     }
 
     /**
-     * Asks about the wallets, the cold address, and every deposit address that has changed.
+     * Queries the wallets, the cold address, and every deposit address that has changed.
      *
-     * @param accounts whose addresses are asked about even if they have not changed.
-     * @throws NodeException also if the node's chain does not have the block of the books.
+     * @param accounts whose addresses are queried even if they have not changed.
+     * @throws NodeException if a request fails, or the node's chain lacks the last scanned block.
      */
     static NetworkHoldings read(
             final NetworkBooks books, final URI node, final Set<Integer> accounts, final Runnable onProgress)
@@ -65,7 +67,7 @@ final class NetworkHoldings {
         return holdings;
     }
 
-    /** The balances of the deposit addresses that the node was asked about, by account. */
+    /** The balances of the deposit addresses that were queried, by account. */
     Map<Integer, BigInteger> reported() {
         return reported;
     }
@@ -97,7 +99,7 @@ final class NetworkHoldings {
         final Addresses own = new Addresses(books.network());
         final Set<Integer> accounts = new TreeSet<>(extra);
         for (final AddressRecord address : books.addresses().values()) {
-            // Funds can be frozen or taken without a deposit or a sweep, so only leftovers count as unchanged.
+            // Funds can be frozen or stolen without a deposit or a sweep, so only dust balances are assumed unchanged.
             if (address.hasChanged() || address.lastBalance().compareTo(books.minimumDeposit()) >= 0) {
                 accounts.add(address.account());
             }
@@ -149,7 +151,7 @@ final class NetworkHoldings {
                 .isEmpty();
     }
 
-    /** The records say which coins there are, and the node what they are worth. */
+    /** Takes the list of coins from the records and their values from the node. */
     private void readCoins(final Set<Integer> extra) throws NodeException {
         final Map<Integer, BigInteger> recorded = new HashMap<>();
         books.addresses().keySet().forEach(account -> recorded.put(account, BigInteger.ZERO));

@@ -23,10 +23,10 @@ import javax.sql.DataSource;
 import org.postgresql.util.PSQLState;
 
 /**
- * One run after the other of the comparison of state machine, books and chain. Each balance is compared as of the event
- * at which the state machine told it, so trading goes on meanwhile and no difference is a matter of timing.
+ * Compares the state machine, the ledger and the chains. Each balance is compared at the sequence at which the state
+ * machine reported it, so trading can continue without causing false differences.
  *
- * <p>Not thread safe; blocks; reads only, unless it was told to remember.
+ * <p>Not thread safe. Calls block, and write nothing unless checkpoints are requested.
  */
 public final class Reconciler {
     private static final String CHECK = "balance";
@@ -43,7 +43,7 @@ public final class Reconciler {
     private final DecoinNodeClient node;
     private final List<NetworkSettings> networks;
 
-    /** The DeCoin node is null if there is none; other assets are on the networks. */
+    /** Creates a reconciler. {@code node} is null without DeCoin, and {@code networks} covers the other assets. */
     public Reconciler(
             final BalanceSource source,
             final DataSource dataSource,
@@ -56,11 +56,11 @@ public final class Reconciler {
     }
 
     /**
-     * Compares everything.
+     * Runs a reconciliation.
      *
      * @param completeHistory true to add up all entries and movements; false to rely on the checkpoints of clean runs.
-     * @param remember whether to leave checkpoints, if it is clean.
-     * @return what was found; never fails, but says why it could not be finished.
+     * @param remember whether to store checkpoints for the sums that match.
+     * @return the report, which includes the reason if the run could not finish.
      */
     public Report run(final boolean completeHistory, final boolean remember) {
         return run(completeHistory, remember, () -> {});
@@ -93,7 +93,9 @@ public final class Reconciler {
         }
     }
 
-    /** The ledger adapter makes the tables when it starts, and brings older ones up to date. */
+    /**
+     * Describes an SQL error. A missing table or column means that the ledger adapter has not yet migrated the schema.
+     */
     private static String cause(final SQLException ex) {
         final String state = ex.getSQLState();
         if (PSQLState.UNDEFINED_TABLE.getState().equals(state)
@@ -185,7 +187,7 @@ public final class Reconciler {
         return report.differenceCount() == before;
     }
 
-    /** What the books have a balance of and the state machine does not. */
+    /** Reports balances that exist in the ledger but not in the state machine. */
     private static void strangers(
             final Connection connection, final Set<Key> seen, final long since, final Report report)
             throws SQLException {

@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reconciles on a schedule beside the ledger: all entries in the first run and once a day, otherwise those behind the
- * checkpoints. A new difference is looked at again soon, since it may be money that was on its way. Thread safe.
+ * Runs reconciliation on a schedule. The first run and one run per day check all entries; the others start from the
+ * checkpoints. A new difference is rechecked early, since it may be caused by funds in flight. Thread safe.
  */
 public final class Reconciliation implements LedgerCompanion {
     private static final Logger LOGGER = LoggerFactory.getLogger(Reconciliation.class);
@@ -47,7 +47,7 @@ public final class Reconciliation implements LedgerCompanion {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(5);
     private static final long CLOSE_SECONDS = 5;
 
-    /** A single query of a complete run adds up the whole ledger. */
+    /** The limit is long because one query of a complete run sums the whole ledger. */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(30);
 
     private final Duration interval;
@@ -73,11 +73,11 @@ public final class Reconciliation implements LedgerCompanion {
     private volatile Report last;
 
     /**
-     * Prepares it; nothing runs yet.
+     * Creates the component without starting it.
      *
      * @param interval between the end of a run and the next; zero for none.
      * @param nodeUrl of the DeCoin node; null for none.
-     * @param networks on which other assets are.
+     * @param networks the networks of the other assets.
      * @param recoveredNetworks names the networks, DeCoin included, whose records have all payments that were signed.
      * @param hasDemoBalances whether this is a development exchange, whose balances need not be on a chain.
      */
@@ -110,7 +110,7 @@ public final class Reconciliation implements LedgerCompanion {
         cluster = newCluster;
     }
 
-    /** Until a run has ended the age counts from the start, so that the alert fires. */
+    /** Until the first run ends, the age is measured from start-up, so that the staleness alert can fire. */
     @Override
     public Map<String, Object> health() {
         final Map<String, Object> facts = new LinkedHashMap<>();

@@ -7,9 +7,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What a run found. Filled by the run's thread; not changed afterwards. */
+/** The result of a reconciliation run. It is filled by the run's thread and not modified afterwards. */
 public final class Report {
-    /** More are counted, not kept. */
+    /** Differences beyond this limit are counted but not stored. */
     private static final int MAX_KEPT = 1_000;
 
     private final Instant started = Instant.now();
@@ -49,12 +49,12 @@ public final class Report {
         return List.copyOf(differences);
     }
 
-    /** The number of all differences, also of those that are not kept. */
+    /** The total number of differences, including those that were not stored. */
     public long differenceCount() {
         return differenceCount;
     }
 
-    /** Why the run could not be finished; empty if it was. */
+    /** Returns the reason why the run could not finish; empty if it finished. */
     public String problem() {
         return problem;
     }
@@ -64,7 +64,7 @@ public final class Report {
         return balances;
     }
 
-    /** The journal sequence up to which the books' own sums were looked at. */
+    /** The journal sequence up to which the ledger's internal consistency was checked. */
     public long sequence() {
         return sequence;
     }
@@ -82,7 +82,7 @@ public final class Report {
         return finished;
     }
 
-    /** The whole report as lines for people to read. */
+    /** Formats the report as text. */
     public String text() {
         final StringBuilder text = new StringBuilder("Reconciliation at sequence ")
                 .append(sequence)

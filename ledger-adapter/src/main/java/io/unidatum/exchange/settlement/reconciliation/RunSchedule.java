@@ -3,8 +3,8 @@ package io.unidatum.exchange.settlement.reconciliation;
 import java.time.Duration;
 
 /**
- * Whether it is time to reconcile: an interval after the last run, or at once if that found a difference where the run
- * before it had found none, since money that is on its way is one for a moment. Confined to one thread.
+ * Schedules reconciliation runs at a fixed interval. A run that finds differences after one that found none is repeated
+ * immediately, since funds in flight can cause a transient difference. Confined to one thread.
  */
 final class RunSchedule {
     private final long intervalNs;
@@ -21,14 +21,14 @@ final class RunSchedule {
         return !hasRun || looksAgain || nowNs - lastEndNs >= intervalNs;
     }
 
-    /** A run has failed: the next comes after the interval. */
+    /** Records a failed run. The next one is due after the normal interval. */
     void failed(final long nowNs) {
         hasRun = true;
         looksAgain = false;
         lastEndNs = nowNs;
     }
 
-    /** A run has ended. */
+    /** Records a finished run. */
     void ended(final long nowNs, final long differences) {
         hasRun = true;
         looksAgain = differences > 0 && lastDifferences == 0;

@@ -16,7 +16,7 @@ final class SolvencyGuard {
     private static final Logger LOGGER = LoggerFactory.getLogger(SolvencyGuard.class);
     private static final int CONFIRMATIONS = 2;
 
-    /** A suspicion that stays unconfirmed for longer is followed up at the normal interval. */
+    /** After this many early runs, an unconfirmed shortfall is rechecked at the normal interval. */
     private static final int MAX_EARLY_RUNS = 8;
 
     private final Database database;

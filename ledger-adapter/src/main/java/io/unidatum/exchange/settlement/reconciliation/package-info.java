@@ -1,5 +1,5 @@
 /**
- * Proves that the state machine, the books in PostgreSQL and the DeCoin chain say the same, to the last base unit.
- * Start with {@link io.unidatum.exchange.settlement.reconciliation.Reconciler}; it only reads, but for its checkpoints.
+ * Verifies that the state machine, the ledger and the chains agree to the base unit. Start with
+ * {@link io.unidatum.exchange.settlement.reconciliation.Reconciler}, which writes nothing except its checkpoints.
  */
 package io.unidatum.exchange.settlement.reconciliation;

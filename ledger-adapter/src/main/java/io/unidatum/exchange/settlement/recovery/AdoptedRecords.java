@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Writes what the chain knows beyond the records, in the caller's transaction: first the list of what was found, then
- * from it the records that would be there if nothing had been forgotten.
+ * Restores missing records from the chain, in the caller's transaction. It first lists the transfers found in
+ * {@code settlement_adoptions}, then derives the lost records from that list.
  */
 record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddresses own) {
     private static final int PORTION = 10_000;
@@ -29,25 +29,28 @@ record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddress
             INSERT INTO settlement_wallets
               (wallet_id, kind, kind_index, key_path, address, next_nonce, confirmed, target)
             VALUES (?, 'deposit', ?, ?, ?, 0, 0, 0) ON CONFLICT DO NOTHING""";
-    /** Also of accounts that are not there any more, if the chain shows that the address was used. */
+    /** Restores deposit addresses, including those of accounts that no longer exist if the chain shows them in use. */
     private static final String ADDRESSES = """
             INSERT INTO deposit_addresses (account_id, address, wallet_id)
             SELECT id, address, -id FROM unnest(?::bigint[], ?::text[]) AS own (id, address)
             WHERE EXISTS (SELECT FROM accounts a WHERE a.account_id = id) OR address = ANY (?)
             ON CONFLICT DO NOTHING""";
-    /** Those that the books have are not money too much or too little until the blocks are looked through again. */
+    /**
+     * Restores deposits that the ledger has credited, so that they cause no imbalance before their blocks are
+     * rescanned.
+     */
     private static final String CREDITED = """
             INSERT INTO chain_deposits (tx_id, chain, account_id, address, sender, amount, block_height, state)
             SELECT ?, ?, ?, ?, ?, ?, ?, 'pending'
             WHERE EXISTS (SELECT FROM deposits WHERE deposit_id = decode(?, 'hex')) ON CONFLICT DO NOTHING""";
 
-    /** Lists what was found, in place of what was only shown before. */
+    /** Lists the transfers found, replacing the results of any earlier preview. */
     void list(final List<FoundTransfer> found) throws SQLException {
         Sql.change(connection, "DELETE FROM settlement_adoptions WHERE adopted_at IS NULL AND NOT taken_off");
         Sql.batch(connection, ADD, found, this::listed);
     }
 
-    /** The values of {@link #ADD}. */
+    /** Returns the parameters for {@link #ADD}. */
     private Object[] listed(final FoundTransfer one) {
         final ChainTransfer transfer = one.transfer();
         final boolean isNew = one.signed() != null;
@@ -70,7 +73,7 @@ record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddress
         };
     }
 
-    /** Makes records of what is listed, and of what follows from the same blocks. */
+    /** Records the listed transfers, and the wallets, addresses and deposits found in the same blocks. */
     void adopt(final List<FoundTransfer> found, final ChainView chain) throws SQLException {
         recordWallets(found);
         recordAddresses(chain);
@@ -78,12 +81,12 @@ record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddress
         final Object ids = chain.sent().stream().map(ChainTransfer::id).toArray(String[]::new);
         Sql.change(connection, AdoptionStatements.GIVE_UP, ids);
         for (final String statement : AdoptionStatements.ADOPT) {
-            // Not all of them change rows.
+            // Use execute(), since one of the statements is a query.
             Sql.execute(connection, statement);
         }
     }
 
-    /** Transfers refer to them. */
+    /** Creates the wallet rows that the adopted transfers reference. */
     private void recordWallets(final List<FoundTransfer> found) throws SQLException {
         final List<String> deposits = found.stream()
                 .map(one -> one.transfer().sender())

@@ -20,15 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the exchange's own transfers on chain that its records lack, and enters them as what they are: transfers
- * between wallets, sweeps, payouts. Everything that was found counts from then on as if it had never been forgotten, so
- * nothing is paid or moved twice. Only what the exchange itself has signed is taken; anything else means that somebody
- * has its keys.
+ * Finds the exchange's on-chain transfers that are missing from its records, and restores them as settlement transfers,
+ * sweeps or payouts. They then count as if they had never been lost, so nothing is paid or moved twice. Only transfers
+ * that the exchange could have created are adopted. Any other transfer from its addresses means that its keys are
+ * compromised.
  */
 public final class Adoption implements Recovery {
     private static final Logger LOGGER = LoggerFactory.getLogger(Adoption.class);
 
-    /** For {@code SettlementContext.recovery}. */
+    /** Creates an instance for {@code SettlementContext.recovery}. */
     public Adoption() {}
 
     @Override
@@ -38,7 +38,8 @@ public final class Adoption implements Recovery {
                 context.database().transact(connection -> KnownRecords.scanned(connection, context.chain()));
         try {
             final ChainView news = ChainView.read(context.node(), own, scanned.nextHeight(), scanned.lastHash());
-            // The records' last state was behind their blocks if these were read on after a restore.
+            // After a restore, the scan may already have passed the missing transfers. If none are found, read the
+            // whole chain.
             final boolean isAllKnown =
                     context.database().transact(connection -> KnownRecords.isAllKnown(connection, news));
             final ChainView chain =
@@ -81,7 +82,7 @@ public final class Adoption implements Recovery {
         return null;
     }
 
-    /** {@return a transfer that the exchange has not made, if there is one} */
+    /** Adds the missing transfers to {@code found}, and returns the first that the exchange did not create, if any. */
     private static Optional<ChainTransfer> find(
             final Connection connection, final OwnAddresses own, final ChainView chain, final List<FoundTransfer> found)
             throws SQLException {

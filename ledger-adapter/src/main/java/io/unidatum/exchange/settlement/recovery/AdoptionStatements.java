@@ -2,9 +2,9 @@ package io.unidatum.exchange.settlement.recovery;
 
 import java.util.List;
 
-/** How the records follow from the list of what was found. */
+/** The SQL statements that rebuild the records from {@code settlement_adoptions}. */
 final class AdoptionStatements {
-    /** What nobody waits for any more, or the chain has another payment of, must never be paid. */
+    /** Fails open payouts that are not on chain, if their withdrawals have ended or were paid by another transfer. */
     static final String GIVE_UP = """
             UPDATE settlement_transfers t SET state = 'failed', failed_at = clock_timestamp(),
               detail = 'the chain does not have it, and its withdrawal has ended or was paid by another one'
@@ -13,7 +13,7 @@ final class AdoptionStatements {
                   AND a.is_booked AND a.subject = t.withdrawal_id)
                 OR NOT EXISTS (SELECT FROM withdrawals w WHERE w.withdrawal_id = t.withdrawal_id AND w.state = 1))""";
 
-    /** What was made on the older records with a nonce that had been used, and that the node cannot have taken. */
+    /** Fails transfers that reused a nonce because the records were stale. The node cannot have accepted them. */
     private static final String FREE_NONCES = """
             UPDATE settlement_transfers t SET nonce = -transfer_id, state = 'failed',
               failed_at = coalesce(failed_at, clock_timestamp()),
@@ -22,7 +22,7 @@ final class AdoptionStatements {
             WHERE a.adopted_at IS NULL AND t.sender_wallet = a.sender_wallet AND t.nonce = a.nonce
               AND t.state <> 'confirmed'""";
 
-    /** They cover no trades: those since the records are covered again. */
+    /** Restored batches cover no trades. A new batch covers the trades since the backup again. */
     private static final String BATCHES = """
             INSERT INTO settlement_batches (batch_id, chain, journal_sequence, after_trade_id, last_trade_id, trades,
               merkle_root, transfers, amount, state, created_at, accepted_at, finished_at)
@@ -75,7 +75,7 @@ final class AdoptionStatements {
               GROUP BY wallet_id) AS moved
             WHERE w.wallet_id = moved.wallet_id""";
 
-    /** Of those whose last transfer was given up just now. */
+    /** Marks batches as failed if their last open transfer has just been failed. */
     private static final String FINISH_BATCHES = """
             UPDATE settlement_batches b SET state = 'failed', finished_at = clock_timestamp()
             WHERE state IN ('prepared', 'pending')
@@ -83,7 +83,7 @@ final class AdoptionStatements {
               AND NOT EXISTS (SELECT FROM settlement_transfers t WHERE t.batch_id = b.batch_id
                 AND t.state IN ('prepared', 'pending', 'stuck'))""";
 
-    /** Batches go on above what the chain names. */
+    /** Advances the batch id sequence past all ids found on chain. */
     private static final String NUMBERS = """
             SELECT setval('settlement_batch_ids', greatest((SELECT last_value FROM settlement_batch_ids), max(subject)))
             FROM settlement_adoptions WHERE kind = 'settlement' HAVING max(subject) IS NOT NULL""";
@@ -91,7 +91,7 @@ final class AdoptionStatements {
     private static final String ADOPTED =
             "UPDATE settlement_adoptions SET adopted_at = clock_timestamp() WHERE adopted_at IS NULL";
 
-    /** In this order. */
+    /** The statements, in execution order. */
     static final List<String> ADOPT =
             List.of(FREE_NONCES, BATCHES, TRANSFERS, REVIVE, PAYOUTS, WALLETS, FINISH_BATCHES, NUMBERS, ADOPTED);
 

@@ -8,12 +8,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A transfer with all that the node says of it. It does not tell the nonce.
+ * A transfer with all the fields that the node reports, which do not include the nonce.
  *
  * @param id hex.
  * @param amount base units.
  * @param metadata strings and longs; empty if it holds anything else, which the exchange never signs.
- * @param height of its block, -1 while it waits for one.
+ * @param height its block height; -1 while it is pending.
  */
 record ChainTransfer(
         String id,
@@ -25,18 +25,18 @@ record ChainTransfer(
         long height) {
     private static final String FEE = "fee";
 
-    /** What the exchange makes transfers for. */
+    /** The purpose of a transfer made by the exchange. */
     enum Kind {
         /** Between custody and clearing wallets. */
         SETTLEMENT("batch"),
         /** From a deposit address into its custody wallet. */
         SWEEP("sweep"),
-        /** For a withdrawal. */
+        /** The payment of a withdrawal. */
         PAYOUT("withdrawal"),
-        /** From a wallet to itself, so that there is a block. */
+        /** A self-transfer that makes the node produce a block. */
         BLOCK("block");
 
-        /** The entry of the metadata that only this kind has. */
+        /** The metadata key that identifies this kind. */
         private final String mark;
 
         Kind(final String mark) {
@@ -63,12 +63,12 @@ record ChainTransfer(
         return height >= 0;
     }
 
-    /** Burned beside the amount, base units. */
+    /** Returns the fee burned in addition to the amount, in base units. */
     long fee() {
         return metadata.get(FEE) instanceof Long fee ? fee : 0;
     }
 
-    /** {@return null if it is nothing that the exchange makes} */
+    /** Returns the kind; null if the metadata matches no transfer that the exchange makes. */
     Kind kind() {
         for (final Kind kind : Kind.values()) {
             if (metadata.get(kind.mark) instanceof Long && metadata.get(FEE) instanceof Long) {
@@ -78,7 +78,7 @@ record ChainTransfer(
         return null;
     }
 
-    /** The number of the batch, account or withdrawal that it was made for. */
+    /** Returns the id of the batch, account or withdrawal named in the metadata. */
     long subject() {
         return (Long) metadata.get(kind().mark);
     }

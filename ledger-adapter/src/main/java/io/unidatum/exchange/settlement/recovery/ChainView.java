@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * What the node's blocks from some height on say of the exchange's addresses, and what waits for a block. Not thread
+ * The transfers that involve the exchange's addresses, in the mempool and in all blocks from a given height. Not thread
  * safe.
  */
 final class ChainView {
@@ -36,11 +36,11 @@ final class ChainView {
     }
 
     /**
-     * Reads it. Blocks until the node has told everything.
+     * Reads the blocks and the mempool, blocking until done.
      *
      * @param from height of the first block to read.
      * @param lastHash of the block before it; null if that is not known.
-     * @throws CompletionException if the node does not answer, or has another chain.
+     * @throws CompletionException if the node does not respond, or is on a different chain.
      */
     static ChainView read(final DecoinNodeClient node, final OwnAddresses own, final long from, final String lastHash) {
         final ChainView view = new ChainView(node, own, from, lastHash);
@@ -48,17 +48,20 @@ final class ChainView {
         for (final JsonNode transfer : node.read("/mempool").join().orElseThrow()) {
             view.take(ChainTransfer.of(transfer, -1));
         }
-        // What went from the pool into a block meanwhile.
+        // Pick up transfers that were mined while the mempool was being read.
         view.readBlocks();
         return view;
     }
 
-    /** The exchange's own transfers, in the chain's order, then those that wait for a block. */
+    /**
+     * Returns the transfers from the exchange's addresses, including pending ones, in the order in which they were
+     * read.
+     */
     Collection<ChainTransfer> sent() {
         return sent.values();
     }
 
-    /** Transfers to deposit addresses, whoever sent them. */
+    /** Returns the confirmed transfers to deposit addresses, from any sender. */
     Collection<ChainTransfer> deposited() {
         return deposited.values();
     }

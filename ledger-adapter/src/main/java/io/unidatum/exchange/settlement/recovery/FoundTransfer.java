@@ -4,22 +4,22 @@ import io.unidatum.exchange.settlement.decoin.Transfer;
 import io.unidatum.exchange.settlement.recovery.ChainTransfer.Kind;
 
 /**
- * A transfer of the exchange that the chain has and the records have not, or have given up.
+ * One of the exchange's on-chain transfers that is missing from the records or marked there as failed.
  *
- * @param signed what was signed; null if the records have it as failed.
- * @param withdrawal that it paid; null if it is no payout, or the books do not know the withdrawal.
+ * @param signed the reconstructed transfer; null if it is recorded as failed.
+ * @param withdrawal the withdrawal that it paid; null if it is not a payout or the ledger lacks the withdrawal.
  */
 record FoundTransfer(ChainTransfer transfer, Transfer signed, RecordedWithdrawal withdrawal) {
     Kind kind() {
         return transfer.kind();
     }
 
-    /** {@return false if it paid what the books do not know: there the account still has the money} */
+    /** Returns false for a payout whose withdrawal is not in the ledger, so that the account was never debited. */
     boolean isBooked() {
         return kind() != Kind.PAYOUT || withdrawal != null;
     }
 
-    /** {@return whom it was made for; null if that is nobody, or not known} */
+    /** Returns the account of a sweep or payout; null for other kinds, or if it is unknown. */
     Long account() {
         return switch (kind()) {
             case SETTLEMENT, BLOCK -> null;
@@ -29,13 +29,15 @@ record FoundTransfer(ChainTransfer transfer, Transfer signed, RecordedWithdrawal
     }
 
     /**
-     * A withdrawal as the books have it.
+     * A withdrawal as recorded in the ledger.
      *
-     * @param amount to arrive there, base units.
-     * @param fee most that the chain may take beside it, base units.
+     * @param amount the amount to be received, in base units.
+     * @param fee the maximum network fee, in base units.
      */
     record RecordedWithdrawal(long id, long account, String address, long amount, long fee) {
-        /** Whether a transfer is its payment: a restored exchange may give a number again. */
+        /**
+         * Whether a transfer pays this withdrawal. The id alone is not enough, since a restored exchange may reuse ids.
+         */
         boolean isPaidBy(final ChainTransfer payout) {
             return payout.subject() == id
                     && address.equals(payout.recipient())

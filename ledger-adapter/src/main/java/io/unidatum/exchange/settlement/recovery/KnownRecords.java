@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the records and the books say of transfers that the chain shows. Reads only. */
+/** Read-only queries that match on-chain transfers with settlement's records and the ledger. */
 final class KnownRecords {
     private static final String WITHDRAWALS = """
             SELECT withdrawal_id, account_id, address, amount, fee FROM withdrawals
@@ -26,13 +26,13 @@ final class KnownRecords {
 
     private KnownRecords() {}
 
-    /** The first block that was not looked through, and the hash of the one before; null if that is not known. */
+    /** The next height to scan, and the previous block's hash, which is null if unknown. */
     record Scanned(long nextHeight, String lastHash) {}
 
     /** A transfer in the records. */
     record KnownTransfer(long nonce, boolean isFailed) {}
 
-    /** {@return the position of the chain's scan; its beginning if there was none} */
+    /** Returns the chain's scan position; height 0 if it has never been scanned. */
     static Scanned scanned(final Connection connection, final int chain) throws SQLException {
         final String query = "SELECT next_height, last_hash FROM chain_scan WHERE chain = ?";
         final Scanned scanned =
@@ -40,7 +40,7 @@ final class KnownRecords {
         return scanned == null ? new Scanned(0, null) : scanned;
     }
 
-    /** {@return false if the chain has a transfer of ours that the records have not, or have given up} */
+    /** Whether all of our on-chain transfers are recorded, and none is marked as failed. */
     static boolean isAllKnown(final Connection connection, final ChainView chain) throws SQLException {
         final Map<String, KnownTransfer> known = transfers(connection, chain.sent());
         return known.size() == chain.sent().size() && known.values().stream().noneMatch(KnownTransfer::isFailed);
@@ -58,7 +58,7 @@ final class KnownRecords {
         return known;
     }
 
-    /** {@return withdrawals whose numbers payouts name, by number} */
+    /** Returns the withdrawals that the payouts refer to, by id. */
     static Map<Long, RecordedWithdrawal> withdrawals(final Connection connection, final Collection<ChainTransfer> sent)
             throws SQLException {
         final Map<Long, RecordedWithdrawal> withdrawals = new HashMap<>();
@@ -73,12 +73,12 @@ final class KnownRecords {
         return withdrawals;
     }
 
-    /** {@return withdrawals that a recorded transfer has paid, or pays} */
+    /** Returns the ids of the withdrawals that already have a recorded payout on chain. */
     static List<Long> paid(final Connection connection, final Collection<ChainTransfer> sent) throws SQLException {
         return Sql.list(connection, PAID, row -> row.getLong(1), subjects(sent), ids(sent));
     }
 
-    /** {@return what nonces go on from at a height, by sender's address} */
+    /** Returns each sender's next nonce at a height, by address. */
     static Map<String, Long> nextNonces(final Connection connection, final long height) throws SQLException {
         final Map<String, Long> nonces = new HashMap<>();
         Sql.each(connection, NONCES, row -> nonces.put(row.getString(1), row.getLong(2)), height);

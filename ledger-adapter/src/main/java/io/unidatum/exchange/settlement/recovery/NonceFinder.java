@@ -14,19 +14,20 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * Finds the nonces of transfers, which the node does not tell: an id is the hash of all that was signed, so the right
- * nonce is the one that gives it. The node may also write times in a time zone of its own without naming it; that is
- * found in the same way, once. What fits no nonce was not signed by the exchange's own program. Not thread safe.
+ * Recovers transfers' nonces, which the node does not report. A transfer's id is the hash of its signed fields, so
+ * candidate nonces are tried until the hash matches. The node may also report timestamps in an unspecified time zone,
+ * whose offset is found by the same search and then reused. If no nonce matches, the exchange did not create the
+ * transfer. Not thread safe.
  */
 final class NonceFinder {
-    /** Nonces are given one after the other; refused transfers leave gaps. */
+    /** The size of the first search. Nonces are sequential, but rejected transfers leave gaps. */
     private static final int NEAR = 1_000;
 
     private static final int FAR = 20_000;
     private static final long ZONE_STEP_S = 900;
     private static final int WESTMOST = -48;
     private static final int EASTMOST = 56;
-    /** How far daylight saving can move a zone. */
+    /** The maximum daylight saving shift, in 15-minute steps. */
     private static final int SAVING = 4;
 
     private final Map<String, Long> next;
@@ -38,16 +39,16 @@ final class NonceFinder {
         this.next = new HashMap<>(next);
     }
 
-    /** A sender's transfer whose nonce is known. */
+    /** Advances a sender's next nonce past one that is known. */
     void know(final String sender, final long nonce) {
         next.merge(sender, Math.max(0, nonce + 1), Math::max);
     }
 
     /**
-     * What was signed.
+     * Reconstructs a transfer's signed fields.
      *
-     * @param transfer of the sender, later on chain than those before.
-     * @return it; empty if the exchange cannot have signed it.
+     * @param transfer the next transfer; each sender's must be passed in chain order.
+     * @return the reconstruction; empty if the exchange cannot have signed the transfer.
      */
     Optional<Transfer> find(final ChainTransfer transfer) {
         final Optional<Transfer> near = search(transfer, NEAR, times(transfer.timestamp(), List.of(zoneS)));

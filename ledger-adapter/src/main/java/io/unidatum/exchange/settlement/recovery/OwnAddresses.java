@@ -20,14 +20,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * All addresses that the exchange has the keys of: those in the records, and those that it may have used or handed out
- * since, which follow from the accounts. Immutable.
+ * All addresses whose keys the exchange holds: those in the records, and those derived from account ids because they
+ * may have been used or issued since the backup. Immutable.
  *
  * @param wallets wallet ids of custody and clearing wallets by address.
  * @param deposits accounts by deposit address.
  */
 record OwnAddresses(Map<String, Integer> wallets, Map<String, Long> deposits) {
-    /** Accounts that an older state of the exchange does not know may have had addresses, too. */
+    /** The number of ids to derive beyond the last known account, to cover accounts lost in a restore. */
     private static final int BEYOND_THE_LAST = 1_000;
 
     private static final String ACCOUNTS = "SELECT account_id FROM accounts WHERE account_id BETWEEN "
@@ -77,13 +77,13 @@ record OwnAddresses(Map<String, Integer> wallets, Map<String, Long> deposits) {
         };
     }
 
-    /** The wallet with an address of ours; deposit addresses have one, too. */
+    /** Returns the wallet id of one of our addresses, which may be a deposit address. */
     int walletOf(final String address) {
         final Integer wallet = wallets.get(address);
         return wallet == null ? -Math.toIntExact(deposits.get(address)) : wallet;
     }
 
-    /** Two thousand a second or so on each processor. */
+    /** Derives addresses in parallel, at about 2,000 per second per core. */
     private static Map<String, Long> derive(
             final TransferSigner signer, final Stream<Long> accounts, final Function<Long, KeyPath> path) {
         return accounts.parallel()
@@ -91,7 +91,10 @@ record OwnAddresses(Map<String, Integer> wallets, Map<String, Long> deposits) {
                         account -> DecoinAddress.of(signer.publicKey(path.apply(account))), Function.identity()));
     }
 
-    /** Customers and sub-accounts are numbered apart, so both may have gone on. The latter have only wallets. */
+    /**
+     * Customers and sub-accounts have separate id ranges, and both may have grown. Sub-accounts have only custody
+     * wallets.
+     */
     private static NavigableSet<Long> accounts(final Connection connection, final boolean isSegregated)
             throws SQLException {
         final NavigableSet<Long> accounts = new TreeSet<>(Sql.list(connection, ACCOUNTS, row -> row.getLong(1)));

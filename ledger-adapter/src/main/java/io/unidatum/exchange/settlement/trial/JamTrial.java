@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Fills a block to its last unit, then sends a unit more than one carries: afterwards the node must be started anew,
- * and its chain is gone. For a node that was started to be tried. Blocks. Whoever calls this has been told.
+ * Fills a block exactly, then exceeds its capacity by one unit. This is destructive: the node must be restarted and
+ * loses its chain, so use only a disposable node. The caller must warn the user first. Calls block.
  */
 public final class JamTrial {
     private static final long REWARD = 50;
@@ -24,7 +24,7 @@ public final class JamTrial {
     /**
      * Prepares the trial.
      *
-     * @param timeout for how long nothing must be mined before the node counts as jammed.
+     * @param timeout the time without a block after which the node counts as jammed.
      */
     public JamTrial(final DecoinNodeClient node, final Consumer<Finding> findings, final Duration timeout) {
         this.node = node;

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Asks a node what the exchange would ask it, and sends it nothing. Blocks. A node that does not answer ends a trial by
- * a {@link CompletionException}.
+ * Runs read-only, blocking checks of the queries that the exchange uses. If the node does not respond, the trial ends
+ * with a {@link CompletionException}.
  */
 public final class NodeTrial {
     private static final int LAST_BLOCKS = 10;
@@ -26,7 +26,7 @@ public final class NodeTrial {
     private final DecoinNodeClient node;
     private final Consumer<Finding> findings;
 
-    /** Prepares trials that tell each finding as it comes. */
+    /** Creates a trial that reports each finding immediately. */
     public NodeTrial(final DecoinNodeClient node, final Consumer<Finding> findings) {
         this.node = node;
         this.findings = findings;
@@ -85,7 +85,7 @@ public final class NodeTrial {
                                 + " base units: the exchange leaves no room for that");
     }
 
-    /** The dearest question that the exchange has: the node looks through its whole chain. */
+    /** Times the most expensive query: a lookup of an unknown id, for which the node scans its whole chain. */
     private void unknown() {
         final long startNs = System.nanoTime();
         final Optional<?> found = node.transaction(UNKNOWN).join();

@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Sends a node some transfers of a few base units, made from nothing for a key that is thrown away. None of them harms
- * it. Blocks. Whoever calls this has been told.
+ * Tests a node with a few small transfers, using DEC minted for a throwaway key. They do not harm the node, but the
+ * caller must warn the user first. Calls block.
  */
 public final class TransferTrial {
-    /** What is made from nothing, base units. */
+    /** The total amount minted, in base units. */
     public static final long MINTED = 1_000;
 
     private final DecoinNodeClient node;
@@ -23,13 +23,13 @@ public final class TransferTrial {
     private final TrialWallet wallet = new TrialWallet();
     private final TrialWallet other = new TrialWallet();
 
-    /** Prepares trials that tell each finding as it comes. */
+    /** Creates a trial that reports each finding immediately. */
     public TransferTrial(final DecoinNodeClient node, final Consumer<Finding> findings) {
         this.node = node;
         this.findings = findings;
     }
 
-    /** Runs all of them, unless the node does not even make blocks. */
+    /** Runs the checks, stopping early if minting or a plain transfer fails. */
     public void run() {
         if (mint() && transfer()) {
             refusals();
@@ -37,7 +37,7 @@ public final class TransferTrial {
         }
     }
 
-    /** {@return false if nothing can be tried} */
+    /** Mints the test funds. Returns false if that fails, in which case no other check can run. */
     private boolean mint() {
         final Transfer minted = wallet.minted(MINTED / 2, 0);
         if (post(minted.unsignedBody()) != PostOutcome.Kind.ACCEPTED) {
@@ -96,7 +96,7 @@ public final class TransferTrial {
         tell(isForgeryRefused, "another's key", isForgeryRefused ? "refused" : "accepted: anybody can spend anything");
     }
 
-    /** By this the exchange has a block made when a deposit waits for one. */
+    /** Checks the self-transfer with which the exchange triggers a block for a waiting deposit. */
     private void self() {
         final Transfer transfer = wallet.transfer(wallet.address(), 1, 1);
         final boolean isMined = post(wallet.signed(transfer)) == PostOutcome.Kind.ACCEPTED && isMined(transfer);

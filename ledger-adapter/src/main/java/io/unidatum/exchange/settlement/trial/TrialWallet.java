@@ -10,7 +10,7 @@ import java.security.SecureRandom;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A key that nobody keeps. */
+/** A wallet with a random throwaway key. */
 final class TrialWallet {
     private static final int SEED_BYTES = 32;
     private static final KeyPath PATH = new KeyPath(KeyPath.Branch.CUSTODY, 0);
@@ -33,7 +33,7 @@ final class TrialWallet {
         return new Transfer(address(), recipient, amount, metadata(), nonce, System.currentTimeMillis() / 1_000);
     }
 
-    /** What makes coins for this wallet. */
+    /** Builds an unsigned transfer that mints coins for this wallet. */
     Transfer minted(final long amount, final long nonce) {
         return new Transfer(Transfer.SYSTEM, address(), amount, metadata(), nonce, System.currentTimeMillis() / 1_000);
     }

@@ -8,16 +8,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** For a block to come. */
+/** Polling helpers for trials that wait for a block. */
 final class Waiting {
-    /** A node that starts makes its first block after some seconds, later ones every two. */
+    /** A node produces its first block several seconds after starting, and later ones every two seconds. */
     static final Duration DEADLINE = Duration.ofSeconds(30);
 
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private Waiting() {}
 
-    /** {@return false if it did not become so in time} */
+    /** Polls until the condition holds; returns false on timeout. */
     static boolean until(final BooleanSupplier condition, final Duration within) {
         final long deadlineNs = System.nanoTime() + within.toNanos();
         while (!condition.getAsBoolean()) {

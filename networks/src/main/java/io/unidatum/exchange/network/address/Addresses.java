@@ -17,13 +17,13 @@ public final class Addresses {
     private final String cold;
 
     /**
-     * Derives those of the wallets.
+     * Derives the hot wallets' addresses.
      *
-     * @throws IllegalArgumentException if a key or the cold address is mistyped.
+     * @throws IllegalArgumentException if a key or the cold address is invalid.
      */
     public Addresses(final NetworkSettings settings) {
         this.settings = settings;
-        // BIP44's external chain: the account's number is the address's in any wallet program.
+        // BIP 44's external chain, so the account id is the address index in any standard wallet software.
         deposits = settings.depositPublicKey().child(0);
         wallets = settings.payoutPublicKey().stream()
                 .flatMap(key -> IntStream.range(0, settings.isBitcoin() ? 1 : settings.payoutWallets())
@@ -36,17 +36,17 @@ public final class Addresses {
                                 settings.name() + ": cold_address is mistyped, or of another network"));
     }
 
-    /** The address at which an account's owner pays in. */
+    /** Derives an account's deposit address. */
     public String deposit(final int account) {
         return of(deposits.child(account));
     }
 
-    /** Of the wallets that pay withdrawals; none without their key. */
+    /** Returns the hot wallets' addresses; empty if no payout key is set. */
     public List<String> wallets() {
         return wallets;
     }
 
-    /** Null if there is none. */
+    /** Returns the cold address, or null if none is set. */
     public String cold() {
         return cold;
     }

@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a withdrawal goes. The cluster knows no networks and keeps an address as letters and digits. An address of
- * Ethereum is also one of every network like it, so the customer's choice follows it there: {@code 0x...on42161}.
+ * The destination of a withdrawal. The cluster is unaware of networks and stores an address as an alphanumeric string.
+ * An Ethereum address is valid on every EVM network, so the chosen chain id is appended to it: {@code 0x...on42161}.
  *
- * @param chain as {@link NetworkSettings#id} has it; null for the asset's first network that has such addresses.
+ * @param chain a {@link NetworkSettings#id}; null for the asset's first network on which the address is valid.
  */
 public record Destination(String address, String chain) {
     private static final String ETHEREUM = "eip155:";
@@ -22,7 +22,7 @@ public record Destination(String address, String chain) {
     /** The zero address, the precompiled contracts up to 0x1ff, and DeCoin's zero address. */
     private static final Pattern OWNERLESS = Pattern.compile("0x0{37}[01][0-9a-fA-F]{2}|DEC(MS)?0{40}");
 
-    /** Reads an address as the journal has it. */
+    /** Parses an address in the journal's format. */
     public static Destination parse(final String stored) {
         final Matcher parts = WITH_CHAIN.matcher(stored);
         return parts.matches()
@@ -31,10 +31,10 @@ public record Destination(String address, String chain) {
     }
 
     /**
-     * Brings an address into the one form in which it is stored and compared.
+     * Converts an address to the canonical form in which it is stored and compared.
      *
-     * @param chain as {@link NetworkSettings#id} has it.
-     * @return empty if it is mistyped, or of another network.
+     * @param chain a {@link NetworkSettings#id}.
+     * @return empty if the address is invalid on that chain.
      */
     public static Optional<String> canonical(final String chain, final String address) {
         return chain.startsWith(ETHEREUM)
@@ -56,20 +56,21 @@ public record Destination(String address, String chain) {
                 : Optional.empty();
     }
 
-    /** The address for the journal. */
+    /** Returns the address in the journal's format. */
     public String stored() {
         return chain != null && chain.startsWith(ETHEREUM)
                 ? address + "on" + chain.substring(ETHEREUM.length())
                 : address;
     }
 
-    /** The address on a network; empty if it is none there, or is meant for another one. */
+    /** Returns the canonical address on a network; empty if it is invalid there or another chain was chosen. */
     public Optional<String> on(final NetworkSettings network) {
         return chain == null || chain.equals(network.id()) ? canonical(network.id(), address) : Optional.empty();
     }
 
     /**
-     * The network that pays an asset to here. If none can, it is the asset's first one, which gives the money back.
+     * Selects the network that pays an asset to this destination. If none matches, the asset's first paying network is
+     * selected, and refunds the withdrawal.
      *
      * @return null if no network pays the asset.
      */

@@ -1,2 +1,2 @@
-/** Where withdrawals go: addresses of all kinds of networks, and which network is meant. Needs no node and no key. */
+/** Address derivation and validation for all networks, and routing of withdrawals. Needs no node or private key. */
 package io.unidatum.exchange.network.address;

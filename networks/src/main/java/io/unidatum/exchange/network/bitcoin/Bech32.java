@@ -3,7 +3,7 @@ package io.unidatum.exchange.network.bitcoin;
 import java.io.ByteArrayOutputStream;
 import java.util.Locale;
 
-/** SegWit addresses (BIP 173, and BIP 350 from version 1 on). */
+/** Encodes SegWit addresses: BIP 173 for witness version 0, BIP 350 for later versions. */
 final class Bech32 {
     private static final String DIGITS = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
     private static final int[] GENERATOR = {0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3};
@@ -17,7 +17,7 @@ final class Bech32 {
 
     private Bech32() {}
 
-    /** What an address pays to. */
+    /** A witness program. */
     record Program(int version, byte[] bytes) {}
 
     static String encode(final String prefix, final Program program) {
@@ -34,7 +34,7 @@ final class Bech32 {
         return text.toString();
     }
 
-    /** What an address pays to; null if it is mistyped or begins with something else. */
+    /** Decodes an address; returns null if it is invalid or has a different prefix. */
     static Program decode(final String prefix, final String address) {
         final String text = address.toLowerCase(Locale.ROOT);
         if (!address.equals(text) && !address.equals(address.toUpperCase(Locale.ROOT))
@@ -85,7 +85,7 @@ final class Bech32 {
         return next;
     }
 
-    /** Packs bits anew; null if what is left over is not zero. */
+    /** Regroups bits. Without {@code fill}, returns null if the input's padding is invalid. */
     private static byte[] convert(final byte[] from, final int fromBits, final int toBits, final boolean fill) {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         int held = 0;

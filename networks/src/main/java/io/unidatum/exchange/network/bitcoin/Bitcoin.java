@@ -31,8 +31,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Bitcoin, by a node such as Bitcoin Core or btcd. Blocks are read as they are, so that no node's JSON matters, nor
- * whether it has a wallet or an index.
+ * Reads Bitcoin from a node such as Bitcoin Core or btcd. It parses raw blocks, so it does not depend on a node's JSON
+ * block format, wallet or transaction index.
  */
 public final class Bitcoin implements Network {
     /** The error code for a transaction that is in a block, where a node without an index cannot look it up. */
@@ -49,9 +49,9 @@ public final class Bitcoin implements Network {
     private volatile Head lastHead;
 
     /**
-     * Constructs a view of the network; nothing is asked yet.
+     * Creates a client without contacting the node.
      *
-     * @param url of one of its nodes.
+     * @param url the node's URL.
      * @throws IllegalArgumentException if a setting is wrong.
      */
     public Bitcoin(final NetworkSettings settings, final URI url) {

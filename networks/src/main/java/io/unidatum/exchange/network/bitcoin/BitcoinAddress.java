@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Addresses, and the scripts that outputs have for them. */
+/** Converts between addresses and output scripts. */
 public final class BitcoinAddress {
     private static final Pattern TO_KEY = Pattern.compile("76a914([0-9a-f]{40})88ac");
     private static final Pattern TO_SCRIPT = Pattern.compile("a914([0-9a-f]{40})87");
@@ -19,12 +19,12 @@ public final class BitcoinAddress {
 
     private BitcoinAddress() {}
 
-    /** The one form of an address; empty if it is mistyped or of another chain. */
+    /** Returns the canonical form of an address; empty if it is invalid on the chain. */
     public static Optional<String> canonical(final String text, final BitcoinChain chain) {
         return script(text, chain).flatMap(script -> ofScript(script, chain));
     }
 
-    /** The address that pays to a key by SegWit's version 0. */
+    /** Returns the P2WPKH address of a public key. */
     public static String of(final byte[] compressedKey, final BitcoinChain chain) {
         return Bech32.encode(chain.prefix(), new Bech32.Program(0, Secp256k1.hash160(compressedKey)));
     }
@@ -51,12 +51,12 @@ public final class BitcoinAddress {
         return older.matches() ? Optional.of(base58(chain.scriptVersion(), older.group(1))) : Optional.empty();
     }
 
-    /** The script that pays to an address; empty if it is mistyped or of another chain. */
+    /** Returns the output script for an address; empty if it is invalid on the chain. */
     public static Optional<byte[]> script(final String address, final BitcoinChain chain) {
         final Bech32.Program program = Bech32.decode(chain.prefix(), address);
         if (program != null) {
             final byte[] bytes = program.bytes();
-            // Version 0 has only these two: anything else could never be spent.
+            // A version 0 program of any length other than 20 or 32 bytes is unspendable.
             return program.version() == 0 && bytes.length != HASH_LENGTH && bytes.length != 32
                     ? Optional.empty()
                     : Optional.of(ByteBuffer.allocate(2 + bytes.length)

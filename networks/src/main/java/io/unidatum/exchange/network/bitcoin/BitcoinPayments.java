@@ -15,10 +15,10 @@ import java.util.Optional;
 
 /** Reads fee rates and coins from Bitcoin nodes. Blocks for a bounded time. Thread safe. */
 public final class BitcoinPayments {
-    /** In how many blocks a payment should be. */
+    /** The confirmation target for fee estimates, in blocks. */
     private static final int BLOCKS = 3;
 
-    /** From bitcoins for 1,000 bytes to the smallest units for one. */
+    /** The decimal shift from BTC/kvB to sat/vB. */
     private static final int RATE_DIGITS = 5;
 
     private static final int DECIMALS = 8;
@@ -26,12 +26,12 @@ public final class BitcoinPayments {
     private final List<JsonRpc> nodes;
     private final BitcoinChain chain;
 
-    /** Constructs it; nothing is asked yet. */
+    /** Creates a client without contacting the nodes. */
     public BitcoinPayments(final NetworkSettings network) {
         this(network, network.nodes());
     }
 
-    /** Constructs it for some of a network's nodes. Coins are looked up at the first. */
+    /** Creates a client for the given nodes. Coins are looked up on the first. */
     public BitcoinPayments(final NetworkSettings network, final List<URI> urls) {
         nodes = urls.stream().map(JsonRpc::new).toList();
         chain = BitcoinChain.of(network.chain());
@@ -58,7 +58,7 @@ public final class BitcoinPayments {
                 rate(estimate), rate(optional(node, "getmempoolinfo").path("mempoolminfee")));
     }
 
-    /** What a coin is worth by the newest block, in the smallest units; 0 if the address does not have it. */
+    /** Returns a coin's value in satoshis at the tip; 0 if it is not an unspent output of the address. */
     public long worth(final String coin, final String address) throws NodeException {
         final String[] parts = coin.split(":");
         final JsonNode output = nodes.get(0).call("gettxout", parts[0], Integer.parseInt(parts[1]), false);
@@ -83,7 +83,7 @@ public final class BitcoinPayments {
         }
     }
 
-    /** Converts BTC/kvB to sat/vB; 0 for none. The bounds keep a wild number from overflowing a fee. */
+    /** Converts BTC/kvB to sat/vB; 0 for none. The bounds keep an extreme estimate from overflowing a fee. */
     private static long rate(final JsonNode perKilobyte) {
         if (perKilobyte.decimalValue().signum() <= 0) {
             return 0;

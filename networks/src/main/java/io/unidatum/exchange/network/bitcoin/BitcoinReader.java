@@ -9,9 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Reads blocks as they are on the chain: nodes write them alike in bytes, but not in JSON. Not thread safe.
- */
+/** Parses raw blocks and transactions, whose format, unlike their JSON, is the same on all nodes. Not thread safe. */
 final class BitcoinReader {
     private static final int HASH_LENGTH = 32;
     private static final int PARENT_AT = 4;
@@ -27,7 +25,7 @@ final class BitcoinReader {
 
     /** An output that a transaction spends. */
     record Spent(String transaction, int output) {
-        /** Only a block's first transaction has this: it makes new coins. */
+        /** Whether this is the null outpoint of a coinbase transaction. */
         boolean isNothing() {
             return output == -1;
         }
@@ -41,7 +39,7 @@ final class BitcoinReader {
      * Reads a block, one transaction at a time.
      *
      * @return the hash of its parent.
-     * @throws IllegalArgumentException if it is none.
+     * @throws IllegalArgumentException if the block is malformed.
      */
     static String block(final byte[] bytes, final Consumer<Transaction> transactions) {
         try {
@@ -64,7 +62,7 @@ final class BitcoinReader {
     /**
      * Reads a transaction.
      *
-     * @throws IllegalArgumentException if it is none.
+     * @throws IllegalArgumentException if it is malformed.
      */
     static Transaction transaction(final byte[] bytes) {
         try {
@@ -100,7 +98,7 @@ final class BitcoinReader {
                 bytes();
             }
         }
-        // The id leaves out what signatures are in.
+        // The transaction id excludes the witness data.
         final ByteBuffer hashed = ByteBuffer.allocate(2 * Integer.BYTES + end - body);
         hashed.put(buffer.array(), begin, Integer.BYTES)
                 .put(buffer.array(), body, end - body)
@@ -109,12 +107,12 @@ final class BitcoinReader {
         return new Transaction(id(hashed.array()), spends, outputs);
     }
 
-    /** The id of a transaction's bytes without its signatures. */
+    /** Computes the id of a transaction serialized without witness data. */
     static String id(final byte[] bytes) {
         return reversed(Secp256k1.sha256(Secp256k1.sha256(bytes)));
     }
 
-    /** Hashes are shown from their last byte to their first. */
+    /** Formats a hash in reverse byte order, as Bitcoin displays it. */
     static String reversed(final byte[] hash) {
         final byte[] turned = new byte[hash.length];
         for (int i = 0; i < hash.length; i++) {

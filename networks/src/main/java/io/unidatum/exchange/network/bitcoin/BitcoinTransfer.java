@@ -13,7 +13,7 @@ import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.DERSequence;
 
-/** A transaction that spends coins of keys (BIP 143), and can be replaced by one that offers more (BIP 125). */
+/** Builds and signs transactions that spend P2WPKH outputs (BIP 143) and signal replace-by-fee (BIP 125). */
 public final class BitcoinTransfer {
     private static final int VERSION = 2;
     private static final int REPLACEABLE = 0xfffffffd;
@@ -22,7 +22,7 @@ public final class BitcoinTransfer {
     private static final byte UNSIGNED_TRANSACTION = 0;
     private static final byte SPENT_OUTPUT = 1;
 
-    /** Bytes that a fee is paid for: what every transaction has, then for each input, and for each output's amount. */
+    /** Sizes in vB of a transaction's fixed overhead, of an input, and of an output without its script. */
     private static final int EMPTY = 11;
 
     private static final int INPUT = 68;
@@ -34,17 +34,17 @@ public final class BitcoinTransfer {
      * A coin to be spent.
      *
      * @param id {@code TRANSACTION:OUTPUT}.
-     * @param secret of its address; null if that is not here.
+     * @param secret the private key of its address; null for an unsigned transaction.
      */
     public record Input(String id, long units, BigInteger secret) {}
 
-    /** What an address gets. */
+    /** An amount in satoshis paid to an address. */
     public record Output(String address, long units) {}
 
-    /** A signed transaction: the id under which the network knows it, and what is sent, in hex. */
+    /** A signed transaction's id and serialized bytes, in hex. */
     public record Signed(String id, String raw) {}
 
-    /** How many bytes a fee is paid for. */
+    /** Estimates a transaction's size in vB. */
     public static int size(final int inputs, final List<String> recipients, final BitcoinChain chain) {
         int size = EMPTY + INPUT * inputs;
         for (final String recipient : recipients) {
@@ -53,7 +53,7 @@ public final class BitcoinTransfer {
         return size;
     }
 
-    /** Signs it with the keys of all coins. */
+    /** Builds a transaction and signs each input with its key. */
     public static Signed sign(final List<Input> inputs, final List<Output> outputs, final BitcoinChain chain) {
         final byte[] outpoints =
                 joined(inputs.stream().map(BitcoinTransfer::outpoint).toList());
@@ -85,9 +85,9 @@ public final class BitcoinTransfer {
     }
 
     /**
-     * The same for a wallet program to sign elsewhere: a PSBT (BIP 174) in base64.
+     * Builds a PSBT (BIP 174) in Base64, for signing in an external wallet.
      *
-     * @param owner the SegWit address that has all of the coins.
+     * @param owner the SegWit address that holds all of the inputs.
      */
     public static String unsigned(
             final List<Input> inputs, final String owner, final List<Output> outputs, final BitcoinChain chain) {
@@ -151,7 +151,7 @@ public final class BitcoinTransfer {
         return joined(List.of(count(bytes.length), bytes));
     }
 
-    /** No transaction here has more than 65,535 of anything. */
+    /** Encodes a CompactSize integer of up to 65,535, which suffices for the transactions built here. */
     private static byte[] count(final int count) {
         return count < 0xfd
                 ? new byte[] {(byte) count}

@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is kept of a response to {@code eth_getBlockByNumber}.
+ * The relevant fields of an {@code eth_getBlockByNumber} response.
  *
  * @param ids of all its transactions, in order.
- * @param transactions by id; one that the response only names, or that was not understood, is missing.
+ * @param transactions by id, excluding those that are malformed or for which the response has only the id.
  */
 record BlockBody(
         long height,
@@ -35,7 +35,7 @@ record BlockBody(
     /**
      * A transaction, whose recipient is null if it creates a contract.
      *
-     * @param maxFee its fee if it has used all of its gas; 0 if the node does not say.
+     * @param maxFee its fee if it has used all of its gas; 0 if the node omits the gas fields.
      */
     record Transaction(String id, String from, String to, BigInteger value, BigInteger maxFee) {
         static Transaction read(final JsonParser parser) throws IOException {
@@ -93,7 +93,7 @@ record BlockBody(
         try {
             transactions.put(id, Transaction.of(fields));
         } catch (final NodeException ex) {
-            // It is requested again by itself, and becomes a doubt if that fails too.
+            // The transaction is requested again individually, and reported as a Doubt if that fails too.
         }
         return id;
     }

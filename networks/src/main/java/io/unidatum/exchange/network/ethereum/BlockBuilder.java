@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects what a block has done. Not thread safe. */
+/** Accumulates a block's transfers and fees into a {@link Block}. Not thread safe. */
 final class BlockBuilder {
     private static final String NOBODY = "0x" + "0".repeat(40);
 
@@ -67,7 +67,7 @@ final class BlockBuilder {
         transfers.forEach(transfer -> add(id, transfer.asset(), transfer.movement()));
     }
 
-    /** Adds a doubt; the transaction is null if only its id is known. */
+    /** Marks a transaction as incompletely reported. {@code transaction} is null if only its id is known. */
     void addDoubt(
             final String id, final BlockBody.Transaction transaction, final boolean hasReceipt, final String reason) {
         doubts.add(new Doubt(id, transaction == null ? "" : address(transaction.from()), hasReceipt, reason));
@@ -85,8 +85,8 @@ final class BlockBuilder {
     }
 
     /**
-     * Tracers have invented such payments, and unlike a deposit, the reserve is not checked against a balance. If the
-     * payment is real, reconciliation notes it as a surplus.
+     * Tracers have reported self-destruct payments that never happened, and unlike a deposit, the reserve is not
+     * checked against a balance. If the payment is real, reconciliation notes it as a surplus.
      */
     private boolean mayInflateTheReserve(final Movement movement) {
         return movement.isSelfDestruct()

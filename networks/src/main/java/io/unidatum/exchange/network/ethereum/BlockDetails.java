@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The transactions, receipts and traces of one block. Whatever the responses for the whole block lack is requested for
- * each transaction, and what is still missing then becomes a doubt. Not thread safe.
+ * The transactions, receipts and traces of one block. Data missing from the block-level responses is requested per
+ * transaction. A transaction that is still incomplete is reported as a {@code Doubt}. Not thread safe.
  */
 final class BlockDetails {
     static final RpcCall PROBE = RpcCall.of("eth_chainId");
@@ -96,7 +96,7 @@ final class BlockDetails {
         }
     }
 
-    /** Traces cheap transactions first, so that a stranger's heavy ones cannot use up the time for them. */
+    /** Traces cheap transactions first, so that expensive third-party transactions cannot exhaust the time limit. */
     void completeTraces(final Reply<Map<String, Trace>> ofBlock) throws NodeException {
         isTraced = true;
         if (ofBlock.succeeded()) {
@@ -168,7 +168,9 @@ final class BlockDetails {
         }
     }
 
-    /** Logs and trace tell everything but the fee, which matters only in the exchange's own transactions. */
+    /**
+     * The logs and the trace provide everything but the fee, which matters only for the exchange's own transactions.
+     */
     private void addWithoutReceipt(final BlockBuilder block, final Transaction transaction) {
         final String id = transaction.id();
         final Trace trace = traces.get(id);

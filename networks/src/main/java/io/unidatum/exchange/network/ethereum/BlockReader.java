@@ -19,11 +19,11 @@ import java.util.stream.LongStream;
 
 /**
  * Reads a run of blocks from one node in two round trips: one batch for the blocks, then one for their receipts and one
- * for their traces at the same time. Those are requested by hash, since a height means another block after a
- * reorganisation. Thread safe.
+ * for their traces at the same time. Those are requested by hash, since a reorg can change the block at a height.
+ * Thread safe.
  */
 final class BlockReader {
-    /** Bounds the memory for a run of several blocks: everything that is kept costs thousands of gas. */
+    /** Limits the gas in a run of blocks. This bounds memory, since each retained item costs thousands of gas. */
     private static final long MAX_GAS = 100_000_000;
 
     /** A run ends early if fallbacks make it slow, so that what has been read is recorded. */
@@ -90,7 +90,7 @@ final class BlockReader {
         long gas = 0;
         for (final Reply<Optional<BlockBody>> reply : node.nextBatch(reader, calls, BlockDetails.PROBE)) {
             final long height = from + bodies.size();
-            // A block that is too large with its transactions can still be had with their ids.
+            // If the full block is too large, request it with transaction ids only.
             final BlockBody body = (reply.succeeded()
                             ? reply.result()
                             : node.call(reader, BLOCK, Quantity.of(height), false))

@@ -16,13 +16,13 @@ import java.util.Set;
 
 /**
  * Reads the output of a {@code callTracer} from a stream, and keeps only the calls that moved ether. A call counts only
- * if neither it nor any call around it failed: what is inside a failed call never happened, although it shows no error
- * of its own.
+ * if neither it nor any call around it failed: calls nested in a failed call are reverted, although they show no error
+ * of their own.
  */
 final class CallTraces {
     private static final Set<String> CARRIERS = Set.of("call", "create", "create2", "selfdestruct");
 
-    /** These may name a value too, but run in the caller's own account. */
+    /** Call types that may report a value but move no ether out of the caller's account. */
     private static final Set<String> OTHERS = Set.of("delegatecall", "callcode", "staticcall");
 
     private static final Set<String> FRAME = Set.of("type", "from", "to", "value", "error");
@@ -33,7 +33,7 @@ final class CallTraces {
      * The trace of a transaction.
      *
      * @param outer the transaction's own call; null if the trace was not understood.
-     * @param inner what contracts paid.
+     * @param inner the ether transfers made by contracts.
      */
     record Trace(Movement outer, boolean succeeded, List<Movement> inner) {
         static final Trace NOT_UNDERSTOOD = new Trace(null, false, List.of());
@@ -53,7 +53,7 @@ final class CallTraces {
         return traces;
     }
 
-    /** Open frames are kept in a list, not on this thread's stack: anybody can make calls a thousand deep. */
+    /** Parses a trace iteratively, since any transaction can nest calls 1,024 deep and overflow the thread's stack. */
     static Trace ofTransaction(final JsonParser parser) throws IOException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             parser.skipChildren();
@@ -137,7 +137,9 @@ final class CallTraces {
             }
         }
 
-        /** The tracer of anvil 1.7.1 leaves the frame blank if a contract that names itself has moved nothing. */
+        /**
+         * anvil 1.7.1 emits a blank frame for a self-destruct that names the contract as beneficiary and moves nothing.
+         */
         private boolean isBlankSelfDestruct() {
             return "selfdestruct".equals(fields.text("type"))
                     && fields.text("from").matches("0x0{40}")

@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ethereum, or a network like it. Ether counts wherever it came from, also out of a contract, by the node's traces;
- * tokens by the events of the contracts that are listed, whoever called them.
+ * Reads Ethereum or another EVM network. Ether transfers are taken from transactions and, for those made by contracts,
+ * from traces. Token transfers are taken from the events of the listed contracts, regardless of the caller.
  */
 public final class Ethereum implements Network {
-    /** While no block comes, the final one is requested only this often. */
+    /** The interval at which the finalized block is requested while the tip is unchanged. */
     private static final long FINALITY_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final NetworkSettings settings;
@@ -33,10 +33,11 @@ public final class Ethereum implements Network {
     private record Finality(String newest, long height, long readAtNs) {}
 
     /**
-     * Constructs a view of the network; nothing is asked yet.
+     * Creates a client without contacting the node.
      *
-     * @param url of one of its nodes.
-     * @param wallets of the exchange: the ether that they send to addresses is for fees, not a deposit.
+     * @param url the node's URL.
+     * @param wallets the exchange's hot wallets. Ether that they send to deposit addresses is gas funding, not a
+     *     deposit.
      * @throws IllegalArgumentException if a setting is wrong.
      */
     public Ethereum(final NetworkSettings settings, final URI url, final List<String> wallets) {

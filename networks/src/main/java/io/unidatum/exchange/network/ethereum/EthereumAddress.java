@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bouncycastle.crypto.digests.KeccakDigest;
 
-/** Addresses with their checksum in the case of their letters (EIP-55). */
+/** Derives and validates addresses with the mixed-case checksum of EIP-55. */
 public final class EthereumAddress {
     private static final Pattern FORM = Pattern.compile("0[xX][0-9a-fA-F]{40}");
     private static final int LENGTH = 20;
@@ -23,7 +23,9 @@ public final class EthereumAddress {
         return checked(HexFormat.of().formatHex(hash, hash.length - LENGTH, hash.length));
     }
 
-    /** The one form of an address; empty if it has none. Letters of one case carry no checksum. */
+    /**
+     * Returns the checksummed address; empty if it is invalid. All-lowercase or all-uppercase input has no checksum.
+     */
     public static Optional<String> canonical(final String text) {
         if (!FORM.matcher(text).matches()) {
             return Optional.empty();
@@ -35,7 +37,7 @@ public final class EthereumAddress {
         return hasChecksum && !checked.endsWith(digits) ? Optional.empty() : Optional.of(checked);
     }
 
-    /** The address in the last 20 bytes of a word of 32, as logs have it. */
+    /** Extracts the address from the last 20 bytes of a 32-byte log topic. */
     static String ofWord(final String word) {
         return checked(word.substring(word.length() - 2 * LENGTH).toLowerCase(Locale.ROOT));
     }

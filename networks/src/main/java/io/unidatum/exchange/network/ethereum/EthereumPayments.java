@@ -17,15 +17,17 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Prices and simulates payments on one EVM node. Gas is estimated each time, since forks change its costs.
- * Clients share neither codes nor wording for a failed execution, so a failure is attributed by running a control that
- * differs in one respect. Blocks for a bounded time. Thread safe.
+ * Prices and simulates payments on one EVM node. Gas is estimated each time, since forks change its costs. Clients
+ * share neither codes nor wording for a failed execution, so the cause is isolated with a control call that differs in
+ * one respect, such as the recipient. Blocks for a bounded time. Thread safe.
  */
 public final class EthereumPayments {
-    /** A contract may need more by the time that it runs. */
+    /** A margin on gas estimates, since a contract may need more gas by the time the transaction is mined. */
     private static final int GAS_PERCENT = 125;
 
-    /** A recipient that takes more gas than this many ordinary payments has the exchange pay for work of its own. */
+    /**
+     * Limits gas to this multiple of an ordinary payment, so that a recipient cannot run costly code at our expense.
+     */
     private static final int MAX_GAS_FACTOR = 10;
 
     private static final int PERCENT = 100;
@@ -41,18 +43,18 @@ public final class EthereumPayments {
     private final JsonRpc node;
     private final EthereumBalances balances;
 
-    /** Constructs it; nothing is asked yet. */
+    /** Creates a client without contacting the node. */
     public EthereumPayments(final URI url) {
         node = new JsonRpc(url);
         balances = new EthereumBalances(url);
     }
 
-    /** What an address has after one of the newest blocks, in the asset's smallest units. */
+    /** Returns an address's balance after a recent block, in the asset's smallest units. */
     public BigInteger balance(final String address, final NetworkAsset asset, final long height) throws NodeException {
         return balances.at(address, asset, height);
     }
 
-    /** The number of an address's next transaction, after one of the newest blocks. */
+    /** Returns an address's next nonce after a recent block. */
     public long nonce(final String address, final long height) throws NodeException {
         return Quantity.readLong(node.call("eth_getTransactionCount", address, Quantity.of(height))
                 .asText());
@@ -69,7 +71,7 @@ public final class EthereumPayments {
         return price(controlled(() -> estimate(call.fields()), () -> intrinsicGas(call), NodeException::getMessage));
     }
 
-    /** What an amount of gas costs now. */
+    /** Returns the current price for a gas limit. */
     public Price price(final long gas) throws NodeException {
         final BigInteger priority = Quantity.read(node.call("eth_maxPriorityFeePerGas"));
         final JsonNode newest = node.call("eth_getBlockByNumber", "latest", false);
@@ -81,9 +83,9 @@ public final class EthereumPayments {
     /**
      * Prices a payment to a customer, and simulates it with that price and gas limit, which contracts can read.
      *
-     * @param feeLimit what the sender has for the fee; a higher price is returned without a simulation.
+     * @param feeLimit the maximum total fee; a higher price is returned without a simulation.
      * @throws NodeException with {@link NodeException#isRefusal} and a message for the customer if the recipient is at
-     *     fault. A frozen sender or a paused token is no refusal.
+     *     fault. A frozen sender or a paused token is not a refusal.
      */
     public Price payoutPrice(
             final String sender,
@@ -123,11 +125,11 @@ public final class EthereumPayments {
         if (gas > baseline.gas() * MAX_GAS_FACTOR) {
             throw new NodeException("paying this address takes too much gas", true);
         }
-        // The recipient may send its tokens away first, and the payment then has to create its balance anew.
+        // The recipient may empty its token balance first, and writing to a zero balance costs more gas.
         return call.asset().contract() == null ? gas : Math.max(gas, baseline.gas());
     }
 
-    /** The dearest ordinary payment is one to an unused address. */
+    /** Estimates a payment to an unused address, which is the most expensive ordinary payment. */
     private Baseline baseline(final Call call) throws NodeException {
         try {
             final Call toUnused = call.to(unusedAddress());

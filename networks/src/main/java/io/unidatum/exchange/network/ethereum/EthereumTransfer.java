@@ -13,7 +13,7 @@ import org.bouncycastle.util.BigIntegers;
 /**
  * A transaction that sends ether or a token (EIP-1559).
  *
- * @param nonce number of the sender's transaction.
+ * @param nonce the sender's nonce.
  * @param units in the asset's smallest unit.
  */
 public record EthereumTransfer(
@@ -23,10 +23,10 @@ public record EthereumTransfer(
     private static final int WORD = 32;
     private static final int PREFIX = 2;
 
-    /** A signed transaction: the id under which the network knows it, and what is sent, in hex. */
+    /** A signed transaction's id and serialized bytes, in hex. */
     public record Signed(String id, String raw) {}
 
-    /** Signs it with the sender's key. */
+    /** Signs the transaction with the sender's private key. */
     public Signed sign(final BigInteger secret) {
         final List<Object> fields = fields();
         final Secp256k1.Signature signature = Secp256k1.signHash(secret, EthereumAddress.keccak(typed(fields)));
@@ -38,7 +38,7 @@ public record EthereumTransfer(
         return new Signed("0x" + hex.formatHex(EthereumAddress.keccak(raw)), "0x" + hex.formatHex(raw));
     }
 
-    /** The same for a wallet program to sign elsewhere, in hex. */
+    /** Returns the unsigned transaction in hex, for signing in an external wallet. */
     public String unsigned() {
         return "0x" + HexFormat.of().formatHex(typed(fields()));
     }
@@ -56,7 +56,7 @@ public record EthereumTransfer(
                 List.of()));
     }
 
-    /** What is called at a token's contract; nothing for ether. */
+    /** Returns the calldata of an ERC-20 transfer; empty for ether. */
     static byte[] data(final String recipient, final NetworkAsset asset, final BigInteger units) {
         if (asset.contract() == null) {
             return new byte[0];

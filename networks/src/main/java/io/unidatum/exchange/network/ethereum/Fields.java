@@ -24,7 +24,7 @@ final class Fields {
     /** Several times as many transactions or transfers as 200 million gas can pay for. */
     static final int MAX_ITEMS = 100_000;
 
-    /** A word of 32 bytes in hex. */
+    /** The length of a 32-byte word in hex, including the 0x prefix. */
     private static final int WORD_LENGTH = 66;
 
     private static final Pattern ADDRESS = Pattern.compile("0x[0-9a-f]{40}");
@@ -82,7 +82,9 @@ final class Fields {
         }
     }
 
-    /** The current value in lower case; a placeholder that matches no form if it is longer than a word. */
+    /**
+     * Returns the current value in lower case, or an invalid placeholder if it is a structure or longer than a word.
+     */
     static String text(final JsonParser parser) throws IOException {
         if (parser.currentToken().isStructStart() || parser.getTextLength() > WORD_LENGTH) {
             parser.skipChildren();
@@ -138,7 +140,7 @@ final class Fields {
         return text(name);
     }
 
-    /** Reads the value at which the parser stands. */
+    /** Consumes the parser's current value. */
     @FunctionalInterface
     interface OtherField {
         void read(String name, Fields readSoFar) throws IOException;

@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What all nodes of a network agree has become of a withdrawal's payment. */
+/** The outcome of a withdrawal's payment, as agreed by all nodes of its network. */
 public enum PaymentOutcome {
-    /** It has not reverted. */
+    /** The payment was mined and did not revert. */
     EXECUTED,
 
-    /** It has reverted in a confirmed block. Its nonce is used, so no version of it can pay any more. */
+    /** The payment reverted in a confirmed block. Its nonce is used, so no other version can be mined. */
     REVERTED,
 
     UNKNOWN;
 
     private static final Set<String> RECEIPT = Set.of("status", "blockNumber");
 
-    /** Asks every node. Blocks for a bounded time. */
+    /** Queries every node. Blocks for a bounded time. */
     public static PaymentOutcome of(final NetworkSettings network, final Payment payment) throws NodeException {
         final Set<PaymentOutcome> outcomes = EnumSet.noneOf(PaymentOutcome.class);
         for (final URI node : network.nodes()) {

@@ -6,7 +6,7 @@ import io.unidatum.exchange.network.NodeException.Kind;
 import java.math.BigInteger;
 import java.util.regex.Pattern;
 
-/** Numbers as nodes write them. */
+/** Encodes and parses the hex quantities of Ethereum's JSON-RPC. */
 final class Quantity {
     private static final int HEX = 16;
     private static final int PREFIX = 2;

@@ -90,7 +90,7 @@ final class Receipts {
         return Fields.list(parser, this::transfer);
     }
 
-    /** Anybody's contract can emit such events, but only under its own address. */
+    /** Parses a listed token's transfer. Any contract can emit a Transfer event, but only under its own address. */
     private Optional<TokenTransfer> transfer(final JsonParser parser) throws IOException {
         final List<String> topics = new ArrayList<>();
         final Fields log = Fields.read(parser, LOG, (name, fields) -> {

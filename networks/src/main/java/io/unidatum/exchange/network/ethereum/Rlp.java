@@ -5,7 +5,7 @@ import java.math.BigInteger;
 import java.util.List;
 import org.bouncycastle.util.BigIntegers;
 
-/** Writes bytes, numbers and lists as Ethereum does. */
+/** Ethereum's Recursive Length Prefix (RLP) encoding. */
 final class Rlp {
     private static final int SHORT = 55;
     private static final int BYTES = 0x80;
@@ -13,7 +13,7 @@ final class Rlp {
 
     private Rlp() {}
 
-    /** Writes bytes, a {@link BigInteger} of 0 or more, or a list of such. */
+    /** Encodes a byte array, a non-negative {@link BigInteger}, or a list of these. */
     static byte[] encode(final Object value) {
         if (value instanceof BigInteger number) {
             return encode(number.signum() == 0 ? new byte[0] : BigIntegers.asUnsignedByteArray(number));

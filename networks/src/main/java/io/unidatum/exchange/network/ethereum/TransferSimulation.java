@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 
-/** Has a node run a token transfer without sending it. The sender needs no ether for that. Thread safe. */
+/** Simulates a token transfer with {@code eth_call}, for which the sender needs no ether. Thread safe. */
 public final class TransferSimulation {
     /** Some tokens, such as USDT, return nothing. */
     private static final String NOTHING = "0x";
@@ -21,8 +21,9 @@ public final class TransferSimulation {
     }
 
     /**
-     * Says why a transfer would not succeed after a recent block; empty if it would. Clients word failures in many
-     * ways, so any error counts. Read the sender's balance at that height first, to rule out a node without the state.
+     * Returns the reason why a transfer would fail after a recent block; empty if it would succeed. Clients word
+     * failures in many ways, so any error counts. Read the sender's balance at that height first, to rule out a node
+     * without the state.
      *
      * @throws NodeException if the node does not respond, or its response is not understood.
      */

@@ -1,2 +1,5 @@
-/** Ethereum and the networks that are like it. Start with {@link io.unidatum.exchange.network.ethereum.Ethereum}. */
+/**
+ * Blocks, addresses and transactions of Ethereum and other EVM networks. Start with
+ * {@link io.unidatum.exchange.network.ethereum.Ethereum}.
+ */
 package io.unidatum.exchange.network.ethereum;

@@ -23,17 +23,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads the exchange's networks, and opens them. */
+/** Loads {@code NETWORKS_FILE} and creates clients for its networks. */
 public final class NetworkFile {
     private static final int SEED_BYTES = 32;
 
     private NetworkFile() {}
 
     /**
-     * Reads a file.
+     * Loads and validates a networks file.
      *
-     * @param file with an array of networks in JSON; see {@link NetworkSettings}.
-     * @throws IllegalArgumentException saying what is wrong and where.
+     * @param file a JSON array of {@link NetworkSettings}.
+     * @throws IllegalArgumentException with the error and its location.
      */
     public static List<NetworkSettings> load(final Path file) {
         try {
@@ -49,9 +49,9 @@ public final class NetworkFile {
     }
 
     /**
-     * Reads a file's text.
+     * Parses and validates the content of a networks file.
      *
-     * @throws IllegalArgumentException saying what is wrong and where.
+     * @throws IllegalArgumentException with the error and its location.
      */
     public static List<NetworkSettings> parse(final String text) {
         final List<NetworkSettings> networks = NetworkJson.read(text.replace("\uFEFF", ""));
@@ -69,7 +69,7 @@ public final class NetworkFile {
         return networks;
     }
 
-    /** The usual settings for the chain that a node is on, to try the node with; nobody has their key. */
+    /** Returns default settings for testing a node on its chain. The deposit key comes from a discarded random seed. */
     public static NetworkSettings usual(final URI url) throws NodeException {
         final JsonRpc node = new JsonRpc(url);
         final ObjectNode network = JsonNodeFactory.instance.objectNode();
@@ -103,12 +103,12 @@ public final class NetworkFile {
         return parse("[" + network + "]").get(0);
     }
 
-    /** A network as each of its nodes has it, the first one first. */
+    /** Creates a client for each of the network's nodes, in the configured order. */
     public static List<Network> open(final NetworkSettings network) {
         return network.nodes().stream().map(node -> open(network, node)).toList();
     }
 
-    /** A network as a node has it. */
+    /** Creates a client for one node. */
     public static Network open(final NetworkSettings network, final URI node) {
         final Addresses own = new Addresses(network);
         return network.isBitcoin() ? new Bitcoin(network, node) : new Ethereum(network, node, own.wallets());

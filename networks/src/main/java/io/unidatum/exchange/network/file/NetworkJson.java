@@ -53,7 +53,9 @@ final class NetworkJson {
         }
     }
 
-    /** Jackson would take these for missing values, and so silently lift a limit or switch withdrawals on. */
+    /**
+     * Rejects empty values. Jackson would treat them as missing, and so silently lift a limit or switch withdrawals on.
+     */
     private static void refuseEmptyValues(final String text) throws IOException {
         try (JsonParser parser = MAPPER.createParser(text)) {
             if (parser.nextToken() != JsonToken.START_ARRAY) {

@@ -3,7 +3,7 @@ package io.unidatum.exchange.network.keys;
 import java.math.BigInteger;
 import java.util.Arrays;
 
-/** Text with a checksum, as Bitcoin writes keys. */
+/** Bitcoin's Base58Check encoding. */
 public final class Base58 {
     private static final String DIGITS = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
     private static final BigInteger BASE = BigInteger.valueOf(DIGITS.length());
@@ -26,10 +26,10 @@ public final class Base58 {
     }
 
     /**
-     * Reads text.
+     * Decodes text and verifies its checksum.
      *
      * @return the bytes without their checksum.
-     * @throws IllegalArgumentException if it is mistyped; the message does not quote it.
+     * @throws IllegalArgumentException if the text is invalid; the message does not quote it.
      */
     public static byte[] decode(final String text) {
         BigInteger value = BigInteger.ZERO;

@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.util.BigIntegers;
 
-/** A private key of BIP32's tree. Immutable; never printed. */
+/** A BIP 32 extended private key. Immutable; {@link #toString} does not reveal it. */
 public final class Bip32Key {
     private final Bip32Node node;
     private final BigInteger secret;
@@ -46,7 +46,7 @@ public final class Bip32Key {
         return secret;
     }
 
-    /** The public half, from which public keys below it can be derived without any secret. */
+    /** Returns the extended public key, from which non-hardened child public keys can be derived. */
     public Bip32PublicKey publicKey() {
         return new Bip32PublicKey(node);
     }

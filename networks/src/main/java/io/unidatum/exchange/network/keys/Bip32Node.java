@@ -10,7 +10,7 @@ import org.bouncycastle.crypto.params.KeyParameter;
 import org.bouncycastle.math.ec.ECPoint;
 
 /**
- * What private and public keys of BIP32's tree have in common: their place and their public half.
+ * The part of a BIP 32 key that private and public keys share: its position, curve point and chain code.
  *
  * @param depth below the master key.
  * @param parent first 4 bytes of the parent's hash.
@@ -20,7 +20,7 @@ record Bip32Node(int depth, int parent, int number, ECPoint point, byte[] chainC
     private static final byte[] SEED_KEY = "Bitcoin seed".getBytes(StandardCharsets.US_ASCII);
     private static final int HALF = 32;
 
-    /** The two halves of what a derivation gives: the key or its difference to the parent's, and the chain code. */
+    /** The halves of a derivation's HMAC: the master key or the child's offset from its parent, and the chain code. */
     record Halves(BigInteger left, byte[] right) {}
 
     static Halves ofSeed(final byte[] seed) {
@@ -31,7 +31,7 @@ record Bip32Node(int depth, int parent, int number, ECPoint point, byte[] chainC
         return new Bip32Node(0, 0, 0, point, chainCode);
     }
 
-    /** What a child is derived from, unless it is hardened: the public key and the child's number. */
+    /** Returns the HMAC input for a non-hardened child: the public key and the child number. */
     byte[] childData(final int child) {
         return ByteBuffer.allocate(1 + HALF + Integer.BYTES)
                 .put(point.getEncoded(true))

@@ -3,9 +3,9 @@ package io.unidatum.exchange.network.keys;
 import java.nio.ByteBuffer;
 import org.bouncycastle.math.ec.ECPoint;
 
-/** A public key of BIP32's tree, below which others can be derived without any secret. Immutable. */
+/** A BIP 32 extended public key, from which child public keys can be derived without a secret. Immutable. */
 public final class Bip32PublicKey {
-    /** What makes the text begin with xpub. */
+    /** The version bytes that encode to the prefix {@code xpub}. */
     private static final int VERSION = 0x0488B21E;
 
     private static final int PRIVATE_VERSION = 0x0488ADE4;
@@ -20,10 +20,11 @@ public final class Bip32PublicKey {
     }
 
     /**
-     * Reads a key.
+     * Parses an extended public key.
      *
      * @param text beginning with {@code xpub}.
-     * @throws IllegalArgumentException if it is none; the message never quotes the text, which could be a private key.
+     * @throws IllegalArgumentException if it is invalid; the message never quotes the text, which could be a private
+     *     key.
      */
     public static Bip32PublicKey parse(final String text) {
         final byte[] bytes = Base58.decode(text.strip());
@@ -48,7 +49,7 @@ public final class Bip32PublicKey {
         return new Bip32PublicKey(new Bip32Node(depth, parent, number, Secp256k1.decode(key), chainCode));
     }
 
-    /** A child key by a number of 0 or more: hardened ones need the private key. */
+    /** Derives a child key. The number must not be negative, since hardened derivation needs the private key. */
     public Bip32PublicKey child(final int number) {
         if (number < 0) {
             throw new IllegalArgumentException("a hardened key cannot be derived from a public one");
@@ -61,17 +62,17 @@ public final class Bip32PublicKey {
         return new Bip32PublicKey(node.child(number, point, halves.right()));
     }
 
-    /** The key as Bitcoin writes it, 33 bytes. */
+    /** Returns the 33-byte compressed public key. */
     public byte[] compressed() {
         return node.point().getEncoded(true);
     }
 
-    /** Its x and y, 64 bytes. */
+    /** Returns the x and y coordinates, 64 bytes in total. */
     public byte[] coordinates() {
         return Secp256k1.coordinates(node.point());
     }
 
-    /** The key as others read it, beginning with {@code xpub}. */
+    /** Returns the standard {@code xpub} serialization. */
     @Override
     public String toString() {
         return Base58.encode(ByteBuffer.allocate(LENGTH)

@@ -29,10 +29,10 @@ public final class MasterSeed {
     }
 
     /**
-     * Takes a seed.
+     * Creates a seed from a copy of the bytes.
      *
-     * @param bytes 16 to 64, copied.
-     * @throws IllegalArgumentException if there are fewer or more.
+     * @param bytes 16 to 64 bytes.
+     * @throws IllegalArgumentException if the length is out of range.
      */
     public static MasterSeed of(final byte[] bytes) {
         if (bytes.length < MIN_LENGTH || bytes.length > MAX_LENGTH) {
@@ -52,10 +52,10 @@ public final class MasterSeed {
     }
 
     /**
-     * Loads seeds that were replaced.
+     * Loads retired seeds.
      *
-     * @param file with 32 to 128 hex digits a line for each; lines that start with # are skipped.
-     * @throws IOException if the file cannot be read, others may read it, or a line is no seed.
+     * @param file one seed of 32 to 128 hex digits per line; lines that start with # are skipped.
+     * @throws IOException if the file is unreadable, is accessible to other users, or has an invalid line.
      */
     public static List<MasterSeed> loadAll(final Path file) throws IOException {
         final List<MasterSeed> seeds = new ArrayList<>();
@@ -88,7 +88,7 @@ public final class MasterSeed {
     }
 
     /**
-     * Loads a seed, or makes one from the system's random source and saves it there first.
+     * Loads a seed, or generates and saves a random one if the file does not exist.
      *
      * @param file to read or create, with its folder.
      * @throws IOException if the file cannot be read or written.

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.network.keys;
 
-/** The two branches of a seed that an exchange uses on a kind of network, as accounts 0 and 1 of BIP44 or BIP84. */
+/** The deposit and payout branches of a seed for one type of network: accounts 0 and 1 of BIP 44 or BIP 84. */
 public record NetworkKeys(Bip32Key deposits, Bip32Key payouts) {
     private static final int HARDENED = 0x8000_0000;
     private static final int ETHEREUM_PURPOSE = 44;

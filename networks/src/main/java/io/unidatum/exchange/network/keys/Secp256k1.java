@@ -16,9 +16,9 @@ import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.util.BigIntegers;
 
-/** The curve, as Bouncy Castle does it: public keys and deterministic signatures (RFC 6979). Thread safe. */
+/** Public keys and deterministic signatures (RFC 6979) on secp256k1, using Bouncy Castle. Thread safe. */
 public final class Secp256k1 {
-    /** Bytes of a scalar and of a coordinate. */
+    /** The length of a scalar or a coordinate, in bytes. */
     static final int SCALAR_LENGTH = 32;
 
     private static final X9ECParameters CURVE = CustomNamedCurves.getByName("secp256k1");
@@ -31,12 +31,12 @@ public final class Secp256k1 {
         return DOMAIN.getN();
     }
 
-    /** The x and y of a secret's public key, 64 bytes. */
+    /** Returns the public key's x and y coordinates, 64 bytes in total. */
     public static byte[] publicKey(final BigInteger secret) {
         return coordinates(point(secret));
     }
 
-    /** Signs one SHA-256 of a message: r and s, 64 bytes. */
+    /** Signs the single SHA-256 hash of a message, and returns r and s as 64 bytes. */
     public static byte[] sign(final BigInteger secret, final byte[] message) {
         final ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
         signer.init(true, new ECPrivateKeyParameters(secret, DOMAIN));
@@ -47,10 +47,10 @@ public final class Secp256k1 {
         return signature;
     }
 
-    /** A signature from which the signer's public key can be found: recovery says if the y behind r is odd. */
+    /** A recoverable signature. {@code recovery} is the parity of the y coordinate of the point that gave r. */
     public record Signature(BigInteger r, BigInteger s, int recovery) {}
 
-    /** Signs a hash of 32 bytes, so that only this one signature of it is valid (low s). */
+    /** Signs a 32-byte hash. The signature has the low s value that networks require to prevent malleability. */
     public static Signature signHash(final BigInteger secret, final byte[] hash) {
         final ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
         signer.init(true, new ECPrivateKeyParameters(secret, DOMAIN));
@@ -82,7 +82,7 @@ public final class Secp256k1 {
         return point(secret).getEncoded(true);
     }
 
-    /** What addresses have instead of a key: RIPEMD-160 of its SHA-256. */
+    /** Returns RIPEMD-160 of SHA-256, the public key hash used in addresses. */
     public static byte[] hash160(final byte[] bytes) {
         final byte[] sha = sha256(bytes);
         final RIPEMD160Digest ripemd = new RIPEMD160Digest();
@@ -107,7 +107,7 @@ public final class Secp256k1 {
     /**
      * Reads a compressed point.
      *
-     * @throws IllegalArgumentException if the bytes are none of the curve.
+     * @throws IllegalArgumentException if the bytes are not a point on the curve.
      */
     static ECPoint decode(final byte[] compressed) {
         return CURVE.getCurve().decodePoint(compressed);

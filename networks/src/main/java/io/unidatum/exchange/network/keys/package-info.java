@@ -1,5 +1,5 @@
 /**
- * Keys on the curve that all of the exchange's networks use, and the trees that they are derived in. Start with {@link
- * io.unidatum.exchange.network.keys.Bip32Key}.
+ * The secp256k1 keys that all supported networks use, and their BIP 32 derivation. Start with
+ * {@link io.unidatum.exchange.network.keys.Bip32Key}.
  */
 package io.unidatum.exchange.network.keys;

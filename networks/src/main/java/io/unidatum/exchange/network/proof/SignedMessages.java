@@ -8,7 +8,7 @@ import java.math.BigInteger;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** Signed messages as wallet programs check them. Their prefixes keep them apart from transactions. */
+/** Signs messages in the formats that wallets verify. The prefixes prevent their use as transaction signatures. */
 public final class SignedMessages {
     private static final int ETHEREUM_HEADER = 27;
     private static final int NATIVE_SEGWIT_HEADER = 39;

@@ -2,12 +2,12 @@ package io.unidatum.exchange.network.proof;
 
 import java.util.List;
 
-/** Asks the vault to sign a statement, and to show that it holds the keys of some addresses. */
+/** A request for the vault to sign a statement and to prove that it holds the keys of some addresses. */
 public record SigningRequest(Statement statement, List<Holder> holders) {
     /**
-     * An address, and where its key is.
+     * An address and the derivation of its key.
      *
-     * @param index of a wallet that pays withdrawals, or the account of a deposit address.
+     * @param index the hot wallet's index, or the account of a deposit address.
      */
     public record Holder(String network, String address, boolean deposit, int index) {}
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What the exchange owes at one sequence of its journal. A signer makes the text from these fields itself, so nobody
- * can have it sign anything else.
+ * The exchange's liabilities at one journal sequence. The signer builds the text from these fields itself, so a caller
+ * cannot obtain a signature on arbitrary data.
  *
  * @param timeS seconds since 1970.
  * @param previous {@link #hash} of the statement before; {@link #NO_PREVIOUS} for the first.
@@ -40,7 +40,7 @@ public record Statement(long number, long timeS, long sequence, String previous,
                 "an asset is listed twice");
     }
 
-    /** The text that a key, given in hex, signs. */
+    /** Returns the text to sign, which includes the signer's public key in hex. */
     public String text(final String key) {
         final StringBuilder text = new StringBuilder("Proof of liabilities, version 1\nkey " + key + "\nnumber "
                 + number + "\ntime " + Instant.ofEpochSecond(timeS) + "\nsequence " + sequence + "\nprevious "
@@ -59,7 +59,7 @@ public record Statement(long number, long timeS, long sequence, String previous,
         return HexFormat.of().formatHex(Secp256k1.sha256(text.getBytes(StandardCharsets.US_ASCII)));
     }
 
-    /** What the keys of the reserves sign. It is no transaction on any network. */
+    /** Returns the message that the reserve addresses sign. It is not a valid transaction on any network. */
     public static String reservesMessage(final String text) {
         return "This address holds reserves for statement " + hash(text);
     }

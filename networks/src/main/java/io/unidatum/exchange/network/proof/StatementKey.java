@@ -8,7 +8,7 @@ import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.bouncycastle.util.BigIntegers;
 
-/** The Ed25519 key that signs statements. It follows from the vault's seed, so there is nothing more to keep. */
+/** The Ed25519 key that signs statements. It is derived from the vault's seed, so it needs no separate backup. */
 public final class StatementKey {
     /** A hardened branch that no wallet uses: "PRF" in ASCII. */
     private static final int PURPOSE = 0x8050_5246;
@@ -20,7 +20,7 @@ public final class StatementKey {
                 Ed25519.SECRET_KEY_SIZE, Bip32Key.master(seed).child(PURPOSE).secret()));
     }
 
-    /** In hex. */
+    /** Returns the public key in hex. */
     public String publicKey() {
         return HexFormat.of().formatHex(secret.generatePublicKey().getEncoded());
     }

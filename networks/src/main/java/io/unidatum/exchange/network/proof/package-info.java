@@ -1,5 +1,5 @@
 /**
- * What the ledger adapter and the vault share of the proof of reserves: the {@link
- * io.unidatum.exchange.network.proof.Statement} that is signed, and signatures that show who holds an address.
+ * Proof-of-reserves types shared by the ledger adapter and the vault: the signed
+ * {@link io.unidatum.exchange.network.proof.Statement}, and signatures that prove control of an address.
  */
 package io.unidatum.exchange.network.proof;
