@@ -31,10 +31,10 @@ final class AddressSweeps {
     private static final int MAX_COSTLY_DOUBLINGS = 13;
 
     /** Rollups charge a fee that gas estimates omit. {@code fee_limit} divided by this number is reserved for it. */
-    private static final BigInteger PARTS_OF_LIMIT = BigInteger.valueOf(1_000);
+    private static final BigInteger ROLLUP_FEE_DIVISOR = BigInteger.valueOf(1_000);
 
     /** Sums the pending and refused deposits, which must not be swept. */
-    private static final String STAYS = """
+    private static final String UNSWEEPABLE = """
             SELECT coalesce(sum(units - missing_units), 0) FROM network_deposits
             WHERE network = ? AND account_id = ? AND asset = ? AND state IN ('seen', 'small', 'due', 'unclaimed')""";
 
@@ -52,7 +52,7 @@ final class AddressSweeps {
     private final OpenPayments payments;
     private final EthereumPayments node;
     private final Map<Integer, Sent> sent = new HashMap<>();
-    private final Map<Unswept, Setback> setbacks = new HashMap<>();
+    private final Map<Unswept, Backoff> backoffs = new HashMap<>();
     private final SweepQueue queue;
     private final ItemFailures failures;
 
@@ -84,17 +84,17 @@ final class AddressSweeps {
 
     void doWork(final Head head, final Fees fees) throws SQLException, NodeException {
         if (!queue.isUnderWay()) {
-            setbacks.values().removeIf(setback -> queue.round() - setback.untilRound() > 1 << MAX_COSTLY_DOUBLINGS);
+            backoffs.values().removeIf(backoff -> queue.round() - backoff.untilRound() > 1 << MAX_COSTLY_DOUBLINGS);
             for (final Sent each : List.copyOf(sent.values())) {
                 failures.attempt(name(each.deposits()), () -> follow(each, head));
             }
         }
         for (final Unswept each : queue.nextPage()) {
-            final Setback setback = setbacks.get(each);
-            if (setback == null || setback.untilRound() <= queue.round()) {
+            final Backoff backoff = backoffs.get(each);
+            if (backoff == null || backoff.untilRound() <= queue.round()) {
                 failures.attempt(name(each), () -> sweep(each, head, fees));
             } else {
-                report(each, setback.obstacle());
+                report(each, backoff.obstacle());
             }
         }
     }
@@ -115,9 +115,9 @@ final class AddressSweeps {
             } else {
                 // If a new deposit is the cause, the unswept sum changes, and this back-off does not apply to the new
                 // sum.
-                setBack(
+                backOff(
                         deposits,
-                        setbacks.containsKey(deposits) ? "its sweep has left it there" : null,
+                        backoffs.containsKey(deposits) ? "the sweep did not move it" : null,
                         MAX_COSTLY_DOUBLINGS);
             }
         }
@@ -144,7 +144,7 @@ final class AddressSweeps {
                 if (ItemFailures.isOutage(ex)) {
                     throw ex;
                 }
-                setBack(deposits, ex.getMessage(), MAX_DOUBLINGS);
+                backOff(deposits, ex.getMessage(), MAX_DOUBLINGS);
                 return;
             }
         }
@@ -152,20 +152,20 @@ final class AddressSweeps {
         if (isWorthItsFee(request, asset, deposits.isNeeded())) {
             final String obstacle = send(request, deposits, head, fees);
             if (obstacle != null) {
-                setBack(deposits, obstacle, MAX_DOUBLINGS);
+                backOff(deposits, obstacle, MAX_DOUBLINGS);
             }
         } else if (hasLeft && isEmpty(deposits, BigInteger.ZERO, head)) {
             // Either the address was swept before a restart, or the funds are missing.
             markSwept(deposits, head);
         } else {
-            setBack(deposits, null, MAX_DOUBLINGS);
+            backOff(deposits, null, MAX_DOUBLINGS);
         }
     }
 
-    private void setBack(final Unswept deposits, final String obstacle, final int maxDoublings) {
+    private void backOff(final Unswept deposits, final String obstacle, final int maxDoublings) {
         final int count =
-                setbacks.containsKey(deposits) ? setbacks.get(deposits).count() + 1 : 0;
-        setbacks.put(deposits, new Setback(count, queue.round() + (1L << Math.min(count, maxDoublings)), obstacle));
+                backoffs.containsKey(deposits) ? backoffs.get(deposits).count() + 1 : 0;
+        backoffs.put(deposits, new Backoff(count, queue.round() + (1L << Math.min(count, maxDoublings)), obstacle));
         report(deposits, obstacle);
     }
 
@@ -197,7 +197,7 @@ final class AddressSweeps {
     }
 
     private BigInteger fee(final PaymentRequest request) {
-        return request.price.total().add(settings.feeLimitUnits().divide(PARTS_OF_LIMIT));
+        return request.price.total().add(settings.feeLimitUnits().divide(ROLLUP_FEE_DIVISOR));
     }
 
     /** Returns the amount withheld for the fee: zero for a token, whose fee is paid in the native coin. */
@@ -270,22 +270,22 @@ final class AddressSweeps {
         } else if (!AddressHistory.isIncomplete(session, account)
                 && session.list(UNCHECKED, row -> 1, account, asset.asset()).isEmpty()) {
             session.change(SWEPT, head.height(), account, asset.asset());
-            setbacks.remove(deposits);
+            backoffs.remove(deposits);
         } else {
-            setBack(deposits, null, MAX_DOUBLINGS);
+            backOff(deposits, null, MAX_DOUBLINGS);
         }
     }
 
     private BigInteger movable(final int account, final NetworkAsset asset, final Head head)
             throws SQLException, NodeException {
-        final BigDecimal stays = session.list(STAYS, row -> row.getBigDecimal(1), (long) account, asset.asset())
+        final BigDecimal stays = session.list(UNSWEEPABLE, row -> row.getBigDecimal(1), (long) account, asset.asset())
                 .get(0);
         return node.balance(session.own().deposit(account), asset, head.height())
                 .subtract(stays.toBigInteger());
     }
 
     /** The back-off after attempts that moved nothing. {@code obstacle} is null if there is nothing to report. */
-    private record Setback(int count, long untilRound, String obstacle) {}
+    private record Backoff(int count, long untilRound, String obstacle) {}
 
     /** A sweep in flight. {@code fee} is the amount of the swept asset that was withheld for gas. */
     private record Sent(long nonce, Unswept deposits, Price price, BigInteger fee, long timeMs) {}

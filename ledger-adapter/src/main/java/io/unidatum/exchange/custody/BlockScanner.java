@@ -28,7 +28,7 @@ final class BlockScanner {
     private static final int MAX_BLOCKS = 32;
 
     /** A reorg this deep needs an operator. The depth exceeds Ethereum's time to finality. */
-    private static final int MAX_REPLACED = 1_000;
+    private static final int MAX_REORG_DEPTH = 1_000;
 
     /** A step ends after this time, so that health is updated while blocks are slow to read. */
     private static final long MAX_STEP_NS = TimeUnit.SECONDS.toNanos(10);
@@ -93,9 +93,9 @@ final class BlockScanner {
     /** Reads some blocks, and returns how many. */
     int doWork(final Head head) throws SQLException, NodeException {
         int read = 0;
-        boolean mayGoOn = true;
+        boolean mayContinue = true;
         final long beganNs = System.nanoTime();
-        while (mayGoOn && read < MAX_BLOCKS && nextHeight <= head.height()) {
+        while (mayContinue && read < MAX_BLOCKS && nextHeight <= head.height()) {
             final List<List<Block>> run =
                     session.nodes().run(nextHeight, (int) Math.min(MAX_BLOCKS, head.height() - nextHeight + 1));
             if (run.isEmpty()) {
@@ -107,13 +107,13 @@ final class BlockScanner {
                 accepted++;
             }
             read += accepted;
-            mayGoOn = accepted == run.size() && System.nanoTime() - beganNs < MAX_STEP_NS;
+            mayContinue = accepted == run.size() && System.nanoTime() - beganNs < MAX_STEP_NS;
         }
         upToDate = nextHeight > head.height() && isSame(head);
         if (head.height() - nextHeight > MAX_BLOCKS) {
             session.waits(BEHIND, head.height() - nextHeight + " blocks have not been read yet");
         } else {
-            session.troubles().over(BEHIND);
+            session.troubles().clear(BEHIND);
         }
         return read;
     }
@@ -137,40 +137,40 @@ final class BlockScanner {
     private boolean accept(final List<Block> versions) throws SQLException, NodeException {
         final String parent = hashes.get(nextHeight - 1);
         if (parent != null && !parent.equals(versions.get(0).parent())) {
-            goBack();
+            rollBack();
             return false;
         }
         if (!session.database().transact(connection -> record(connection, versions))) {
             // Nodes disagree briefly during any reorg.
-            session.waits(DISAGREE, "the nodes disagree about block " + nextHeight + ": if it stays, one is wrong");
+            session.waits(DISAGREE, "the nodes disagree about block " + nextHeight + ": if this lasts, one is wrong");
             return false;
         }
-        session.troubles().over(DISAGREE);
+        session.troubles().clear(DISAGREE);
         hashes.put(nextHeight++, versions.get(0).hash());
-        hashes.headMap(nextHeight - MAX_REPLACED).clear();
+        hashes.headMap(nextHeight - MAX_REORG_DEPTH).clear();
         return true;
     }
 
     /** Checks the tip's hash, to detect a reorg that leaves the height unchanged. */
     private boolean isSame(final Head head) throws SQLException, NodeException {
         final String known = hashes.get(head.height());
-        if (known == null || known.equals(head.hash()) || isStillThere(head.height())) {
+        if (known == null || known.equals(head.hash()) || isOnChain(head.height())) {
             return true;
         }
-        goBack();
+        rollBack();
         return false;
     }
 
-    private boolean isStillThere(final long height) throws NodeException {
+    private boolean isOnChain(final long height) throws NodeException {
         return first.hash(height).equals(Optional.of(hashes.get(height)));
     }
 
-    private void goBack() throws SQLException, NodeException {
+    private void rollBack() throws SQLException, NodeException {
         long fork = nextHeight;
-        while (hashes.containsKey(fork - 1) && !isStillThere(fork - 1)) {
+        while (hashes.containsKey(fork - 1) && !isOnChain(fork - 1)) {
             fork--;
         }
-        if (hashes.size() >= MAX_REPLACED && fork <= hashes.firstKey()) {
+        if (hashes.size() >= MAX_REORG_DEPTH && fork <= hashes.firstKey()) {
             throw new IllegalStateException("the chain has replaced all of its newest " + hashes.size()
                     + " blocks: find out what happened. To accept its present history, delete the network's rows in"
                     + " network_blocks");
@@ -180,9 +180,9 @@ final class BlockScanner {
             Sql.change(connection, "DELETE FROM network_blocks WHERE network = ? AND height >= ?", name, from);
             Sql.change(connection, "DELETE FROM network_flows WHERE network = ? AND block_height >= ?", name, from);
             advance(connection, from);
-            CoinRecords.goBack(connection, name, from);
-            DoubtRecords.goBack(connection, name, from);
-            return DepositRecords.goBack(connection, name, from);
+            CoinRecords.rollBack(connection, name, from);
+            DoubtRecords.rollBack(connection, name, from);
+            return DepositRecords.rollBack(connection, name, from);
         });
         LOGGER.warn(
                 "event=blocks_replaced network={} blocks={} from={} deposits={}",
@@ -206,14 +206,14 @@ final class BlockScanner {
                 connection,
                 "DELETE FROM network_blocks WHERE network = ? AND height <= ?",
                 name,
-                nextHeight - MAX_REPLACED);
+                nextHeight - MAX_REORG_DEPTH);
         advance(connection, nextHeight + 1);
         return true;
     }
 
     private void advance(final Connection connection, final long to) throws SQLException {
         if (Sql.change(connection, ADVANCE, to, name, nextHeight) != 1) {
-            throw new SQLException("somebody else has changed how far " + name + " is read: going on there");
+            throw new SQLException("the scan height of " + name + " was changed externally; resuming from it");
         }
     }
 }

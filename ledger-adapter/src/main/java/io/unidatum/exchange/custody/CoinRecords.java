@@ -95,7 +95,7 @@ final class CoinRecords {
     }
 
     /** Rolls back the changes of all blocks at or above a height. */
-    static void goBack(final Connection connection, final String network, final long height) throws SQLException {
+    static void rollBack(final Connection connection, final String network, final long height) throws SQLException {
         Sql.change(connection, "DELETE FROM network_coins WHERE network = ? AND block_height >= ?", network, height);
         Sql.change(
                 connection,

@@ -31,7 +31,7 @@ final class CoinWallet implements Wallets {
     private static final int BATCH = 200;
 
     /** The dust limit in satoshis. Nodes do not relay smaller outputs, which cost more to spend than they are worth. */
-    private static final long SMALLEST_COIN = 546;
+    private static final long DUST_LIMIT = 546;
 
     /** The maximum number of versions tried, one per round, to find a mempool's unreported minimum fee rate. */
     private static final int MAX_PROBES = 8;
@@ -79,7 +79,7 @@ final class CoinWallet implements Wallets {
 
     @Override
     public boolean isTooSmall(final long amount) {
-        return amount < SMALLEST_COIN;
+        return amount < DUST_LIMIT;
     }
 
     @Override
@@ -168,19 +168,19 @@ final class CoinWallet implements Wallets {
     }
 
     @Override
-    public Map<String, String> tend(final Head head) throws SQLException, NodeException {
+    public Map<String, String> maintain(final Head head) throws SQLException, NodeException {
         final List<Spent> unspent = unspent(head);
         doubted.values().retainAll(unspent);
         verify(List.copyOf(doubted.values()));
         final List<Spent> free = withoutDoubted(unspent);
         final BigInteger sum = BigInteger.valueOf(CoinSelection.sum(free));
-        final long tooMuch = due.tooMuch(asset, sum).longValue();
-        if (tooMuch > 0) {
+        final long excess = due.excess(asset, sum).longValue();
+        if (excess > 0) {
             final long rate = feeRates().offer();
             final CoinSelection selection = new CoinSelection(free, rate);
             final PaymentRequest request = payments.request();
             request.recipient = session.own().cold();
-            request.units = BigInteger.valueOf(Math.min(tooMuch, selection.maxPayable(feeLimit())));
+            request.units = BigInteger.valueOf(Math.min(excess, selection.maxPayable(feeLimit())));
             final String obstacle = sign("move", request, selection.cover(request.units.longValue(), 1), rate);
             if (obstacle != null) {
                 session.waits("store", asset.asset() + " is not stored: " + obstacle);
@@ -210,7 +210,7 @@ final class CoinWallet implements Wallets {
                     : session.own().deposit(coin.account());
             if (node.worth(coin.id(), address) == coin.units()) {
                 doubted.remove(coin.id());
-                session.troubles().over(coin.id());
+                session.troubles().clear(coin.id());
             } else {
                 doubted.put(coin.id(), coin);
                 session.waits(coin.id(), "the node does not have coin " + coin.id() + " as PostgreSQL does");

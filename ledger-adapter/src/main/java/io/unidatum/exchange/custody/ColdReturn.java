@@ -26,12 +26,12 @@ public final class ColdReturn {
             ORDER BY units DESC LIMIT 500""";
 
     /** Extra vB allowed per input, in case the cold address is multisig. */
-    private static final int MORE_SIGNATURES = 40;
+    private static final int MULTISIG_EXTRA_VBYTES = 40;
 
     private static final long DUST = 1_000;
 
     /** Multiplies the fee cap, since external signing takes time. Ethereum does not charge the unused part. */
-    private static final BigInteger LEEWAY = BigInteger.valueOf(3);
+    private static final BigInteger FEE_CAP_MULTIPLIER = BigInteger.valueOf(3);
 
     private final NetworkSettings settings;
     private final Addresses own;
@@ -73,7 +73,7 @@ public final class ColdReturn {
                     "the cold address has only " + asset.text(balance) + " " + asset.asset());
         }
         final Price now = node.price(own.cold(), recipient(), asset, units);
-        final Price price = new Price(now.gas(), now.maxFee().multiply(LEEWAY), now.priorityFee());
+        final Price price = new Price(now.gas(), now.maxFee().multiply(FEE_CAP_MULTIPLIER), now.priorityFee());
         return new EthereumTransfer(
                         settings.chainId(), node.nonce(own.cold(), height), price, recipient(), asset, units)
                 .unsigned();
@@ -84,7 +84,7 @@ public final class ColdReturn {
         final String digits = signed.replaceAll("\\s", "").replaceFirst("^0[xX]", "");
         if (!digits.matches("[0-9a-fA-F]+") || digits.startsWith("70736274")) {
             throw new IllegalArgumentException(
-                    "this is no transaction in hex: finalize a PSBT in the wallet program, and export it as one");
+                    "this is not a transaction in hex: finalize a PSBT in the wallet program, and export it as one");
         }
         final String refusal = new Nodes(settings).post(settings.isBitcoin() ? digits : "0x" + digits);
         if (refusal != null) {
@@ -107,7 +107,7 @@ public final class ColdReturn {
                 sum += worth;
             }
             final int size = BitcoinTransfer.size(inputs.size(), List.of(recipient(), own.cold()), chain);
-            final long rest = sum - units - rate * (size + MORE_SIGNATURES * inputs.size());
+            final long rest = sum - units - rate * (size + MULTISIG_EXTRA_VBYTES * inputs.size());
             if (rest >= 0) {
                 final List<BitcoinTransfer.Output> outputs = List.of(
                         new BitcoinTransfer.Output(recipient(), units), new BitcoinTransfer.Output(own.cold(), rest));

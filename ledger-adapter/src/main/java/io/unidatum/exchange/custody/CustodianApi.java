@@ -32,7 +32,7 @@ final class CustodianApi implements HttpHandler {
 
     private final String secret;
     private volatile Terms terms = Terms.always();
-    private volatile CustodianBooks books;
+    private volatile CustodianService books;
 
     CustodianApi(final String secret) {
         this.secret = secret;
@@ -42,7 +42,7 @@ final class CustodianApi implements HttpHandler {
         terms = newTerms;
     }
 
-    void start(final CustodianBooks newBooks) {
+    void start(final CustodianService newBooks) {
         books = newBooks;
     }
 
@@ -66,7 +66,7 @@ final class CustodianApi implements HttpHandler {
                     "the signature is missing, wrong or older than 30 s: see "
                             + "'exchange manual networks#your-own-custody'");
         }
-        final CustodianBooks known = books;
+        final CustodianService known = books;
         if (known == null || terms.current().isEmpty()) {
             return JsonAnswer.error(
                     503, "UNAVAILABLE", "this ledger adapter is not active: ask the other one, or later");
@@ -77,12 +77,12 @@ final class CustodianApi implements HttpHandler {
             return JsonAnswer.error(400, "INVALID_FIELD", String.valueOf(ex.getMessage()));
         } catch (final SQLException | CommandFailedException ex) {
             LOGGER.warn("event=custodian_waits path={} reason={}", uri, ex.toString());
-            return JsonAnswer.error(503, "UNAVAILABLE", "not certain whether it was carried out: send it again");
+            return JsonAnswer.error(503, "UNAVAILABLE", "the outcome is unknown: send it again");
         }
     }
 
     private static JsonAnswer answer(
-            final CustodianBooks books, final String method, final String path, final String body) throws SQLException {
+            final CustodianService books, final String method, final String path, final String body) throws SQLException {
         final boolean isChange = "POST".equals(method);
         if (isChange && DEPOSITS.equals(path)) {
             return books.deposit(object(body));

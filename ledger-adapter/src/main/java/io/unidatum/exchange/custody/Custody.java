@@ -102,7 +102,7 @@ public final class Custody implements LedgerCompanion {
     public synchronized void start(final DataSource dataSource) {
         endpoints.start(new Database(dataSource));
         if (gateway != null) {
-            custodian.start(new CustodianBooks(
+            custodian.start(new CustodianService(
                     context.guard(gateway),
                     new Database(dataSource),
                     paidHere,
@@ -113,7 +113,7 @@ public final class Custody implements LedgerCompanion {
                 context.guard(gateway), executor, context.retryMs, context.commandTimeoutMs, () -> {}, () -> {});
         pauses = new PauseWatch(new Database(dataSource), context.retryMs);
         run(pausePolling.watch(pauses));
-        run(screening.watch(new OtherChecks(context, refusals, dataSource, terms)));
+        run(screening.watch(new WithdrawalScreeningAgent(context, refusals, dataSource, terms)));
         held.start(dataSource);
         run(counting.watch(held));
         for (final NetworkWatch watch : watches) {

@@ -55,7 +55,7 @@ public final class CustodyContext {
     public long roundMs = 10_000;
 
     /** The time after which an alert expires. It spans several rounds, so a persistent problem renews it in time. */
-    public long troubleMs = 30_000;
+    public long alertExpiryMs = 30_000;
 
     /** The maximum time that a read waits for the ledger to reach its minimum sequence. */
     public long readWaitMs = 2_000;

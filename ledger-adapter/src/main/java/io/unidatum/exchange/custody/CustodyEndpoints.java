@@ -109,19 +109,19 @@ final class CustodyEndpoints {
         if (known == null) {
             return NOT_READY;
         }
-        final Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put("account", String.valueOf(account));
-        answer.put("asset", asset);
+        final Map<String, Object> response = new LinkedHashMap<>();
+        response.put("account", String.valueOf(account));
+        response.put("asset", asset);
         try {
-            answer.put("address", known.transact(connection -> address(connection, found.get(0), account)));
+            response.put("address", known.transact(connection -> address(connection, found.get(0), account)));
         } catch (final UncheckedIOException ex) {
             throw ex.getCause();
         }
-        if (answer.get("address") == null) {
+        if (response.get("address") == null) {
             return JsonAnswer.error(404, "UNKNOWN_ACCOUNT", "there is no account " + account);
         }
-        answer.putAll(described(found.get(0)));
-        return JsonAnswer.ok(answer);
+        response.putAll(described(found.get(0)));
+        return JsonAnswer.ok(response);
     }
 
     /** Returns the deposit address, or null if the account does not exist. */
@@ -159,12 +159,12 @@ final class CustodyEndpoints {
         }
         final List<Map<String, Object>> found =
                 known.transact(connection -> FundsQueries.deposits(connection, account, before, limit, routes));
-        final Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put("deposits", found);
+        final Map<String, Object> response = new LinkedHashMap<>();
+        response.put("deposits", found);
         if (found.size() == limit) {
-            answer.put("next_before", found.get(limit - 1).get("deposit_id"));
+            response.put("next_before", found.get(limit - 1).get("deposit_id"));
         }
-        return JsonAnswer.ok(answer);
+        return JsonAnswer.ok(response);
     }
 
     private JsonAnswer withdrawals(final JsonRequest request) throws SQLException, InterruptedException {

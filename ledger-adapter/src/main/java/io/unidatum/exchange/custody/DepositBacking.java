@@ -3,7 +3,7 @@ package io.unidatum.exchange.custody;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.ethereum.TransferSimulation;
 import java.math.BigInteger;
 import java.sql.SQLException;
@@ -96,7 +96,7 @@ final class DepositBacking {
         // With manual payouts there is no hot wallet. There is no account 0, so that address is ours and unused.
         final String recipient =
                 wallets.isEmpty() ? session.own().deposit(0) : wallets.get((int) (deposit.account() % wallets.size()));
-        final List<Optional<String>> obstacles = Overlapped.each(
+        final List<Optional<String>> obstacles = AsyncRequest.each(
                 simulations, node -> node.obstacle(deposit.address(), recipient, asset, units, head.height()));
         return obstacles.stream().flatMap(Optional::stream).findFirst().orElse(null);
     }

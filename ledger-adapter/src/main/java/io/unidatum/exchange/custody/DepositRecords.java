@@ -18,7 +18,7 @@ final class DepositRecords {
     private static final Logger LOGGER = LoggerFactory.getLogger(DepositRecords.class);
 
     /** Arrivals below the minimum deposit divided by this number are ignored, so that dust cannot flood the table. */
-    private static final int PARTS_OF_MINIMUM = 100;
+    private static final int DUST_DIVISOR = 100;
 
     /** A credited deposit that reappears with the same amount after a reorg is due until it is found in the ledger. */
     private static final String FOUND = """
@@ -67,7 +67,7 @@ final class DepositRecords {
             throws SQLException {
         final NetworkAsset asset = network.asset(arrival.asset());
         final Optional<Long> amount = asset.amount(arrival.units());
-        if (amount.isPresent() && amount.get() < Math.max(1, asset.minimumAmount() / PARTS_OF_MINIMUM)) {
+        if (amount.isPresent() && amount.get() < Math.max(1, asset.minimumAmount() / DUST_DIVISOR)) {
             return false;
         }
         Sql.change(
@@ -97,7 +97,7 @@ final class DepositRecords {
     }
 
     /** Rolls back the deposits and sweeps at or above a height, and returns the number of deposits affected. */
-    static int goBack(final Connection connection, final String network, final long height) throws SQLException {
+    static int rollBack(final Connection connection, final String network, final long height) throws SQLException {
         Sql.change(connection, NOT_SWEPT, network, height);
         return Sql.change(connection, REPLACED, network, height);
     }

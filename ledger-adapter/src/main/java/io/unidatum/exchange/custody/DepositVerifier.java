@@ -74,7 +74,7 @@ final class DepositVerifier {
         return session.addresses().belongs(deposit.address(), deposit.account())
                         && deposit.id().equals(id)
                 ? null
-                : "its account or its id is wrong: somebody has changed PostgreSQL";
+                : "its account or its id is wrong: the database row was modified";
     }
 
     private Verdict checkReports(final OpenDeposit deposit, final BigInteger missing)

@@ -63,7 +63,7 @@ final class DoubtRecords {
     }
 
     /** Deletes the rows of all blocks at or above a height. */
-    static void goBack(final Connection connection, final String network, final long height) throws SQLException {
+    static void rollBack(final Connection connection, final String network, final long height) throws SQLException {
         Sql.change(connection, "DELETE FROM network_doubts WHERE network = ? AND block_height >= ?", network, height);
     }
 }

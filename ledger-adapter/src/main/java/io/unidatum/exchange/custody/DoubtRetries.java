@@ -2,7 +2,7 @@ package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.network.Block;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -39,7 +39,7 @@ final class DoubtRetries implements AutoCloseable {
 
     private final NetworkSession session;
     private final BlockRecords records;
-    private Overlapped<List<List<Block>>> reading;
+    private AsyncRequest<List<List<Block>>> reading;
     private long nextMs = Long.MIN_VALUE;
 
     DoubtRetries(final NetworkSession session) {
@@ -74,7 +74,7 @@ final class DoubtRetries implements AutoCloseable {
                         + " (blocks with such transactions: "
                         + row.getLong(4) + ")");
         oldest.stream().findFirst().ifPresentOrElse(message -> session.waits(TROUBLE, message), () -> session.troubles()
-                .over(TROUBLE));
+                .clear(TROUBLE));
         return !oldest.isEmpty();
     }
 
@@ -88,7 +88,7 @@ final class DoubtRetries implements AutoCloseable {
                         session.name(),
                         MAX_ATTEMPTS));
         if (height != null) {
-            reading = new Overlapped<>(() -> session.nodes().run(height, 1));
+            reading = new AsyncRequest<>(() -> session.nodes().run(height, 1));
         }
     }
 

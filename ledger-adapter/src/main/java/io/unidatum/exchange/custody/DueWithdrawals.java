@@ -40,13 +40,13 @@ final class DueWithdrawals {
 
     private final NetworkSession session;
     private final OpenPayments payments;
-    private final PaymentEnds ends;
+    private final PaymentFinalizer ends;
     private final Map<Long, Long> notBeforeMs = new HashMap<>();
     private final Map<String, BigDecimal> owed = new HashMap<>();
     private final Set<Long> waiting = new HashSet<>();
     private final Map<Long, Integer> heldRounds = new HashMap<>();
 
-    DueWithdrawals(final NetworkSession session, final OpenPayments payments, final PaymentEnds ends) {
+    DueWithdrawals(final NetworkSession session, final OpenPayments payments, final PaymentFinalizer ends) {
         this.session = session;
         this.payments = payments;
         this.ends = ends;
@@ -106,7 +106,7 @@ final class DueWithdrawals {
                                 .toArray(String[]::new)));
         final Set<Long> ids = rows.stream().map(Row::id).collect(Collectors.toSet());
         waiting.stream().filter(id -> !ids.contains(id)).forEach(id -> session.troubles()
-                .over("withdrawal " + id));
+                .clear("withdrawal " + id));
         waiting.retainAll(ids);
         notBeforeMs.keySet().retainAll(ids);
         heldRounds.keySet().retainAll(ids);
@@ -143,7 +143,7 @@ final class DueWithdrawals {
      * Returns the amount to move to the cold address. Funds for pending withdrawals are kept. If the rest exceeds the
      * maximum, it is reduced to half the maximum, so that not every deposit triggers a transfer and its fee.
      */
-    BigInteger tooMuch(final NetworkAsset asset, final BigInteger units) {
+    BigInteger excess(final NetworkAsset asset, final BigInteger units) {
         if (asset.hotMaximum() == null || session.own().cold() == null) {
             return BigInteger.ZERO;
         }
@@ -184,7 +184,7 @@ final class DueWithdrawals {
                 .waits(
                         about,
                         about + amount(withdrawal) + " is held: " + detail,
-                        pauseMs + session.context().troubleMs);
+                        pauseMs + session.context().alertExpiryMs);
     }
 
     /** Clears any hold. Returns false if operators have decided meanwhile, in which case nothing must be signed. */
@@ -202,7 +202,7 @@ final class DueWithdrawals {
             notBeforeMs.put(id, nowMs + session.context().retryMs);
         } else {
             WaitReason.REFUND.record(session.database(), id);
-            waits(id, " is not given back: " + doubt, nowMs);
+            waits(id, " is not refunded: " + doubt, nowMs);
         }
     }
 

@@ -86,9 +86,9 @@ final class EthereumTrial {
     private void checkGasPrice() throws NodeException {
         if (rpc.call("eth_getBlockByNumber", "latest", false).hasNonNull("baseFeePerGas")) {
             new EthereumPayments(url).price(1);
-            tell(Verdict.OK, "tells what gas costs");
+            report(Verdict.OK, "reports gas prices");
         } else {
-            tell(Verdict.FAILED, "its chain has no base fee (EIP-1559), which payments need");
+            report(Verdict.FAILED, "its chain has no base fee (EIP-1559), which payments need");
         }
     }
 
@@ -101,7 +101,7 @@ final class EthereumTrial {
             rpc.call(JsonParser::skipChildren, "debug_traceBlockByHash", head.hash(), Map.of("tracer", "callTracer"));
         } catch (final NodeException ex) {
             if (ex.rpcError().filter(error -> error.code() == NO_SUCH_METHOD).isPresent()) {
-                tell(Verdict.FAILED, "serves no traces: enable its debug API, or set traces to false");
+                report(Verdict.FAILED, "serves no traces: enable its debug API, or set traces to false");
             }
         }
     }
@@ -116,7 +116,7 @@ final class EthereumTrial {
                 Math.max(1, head.timeS() - Long.decode(older.path("timestamp").asText("0")));
         final long needed = CALLS_PER_POLL + (isTraced() ? 3 : 2) * BLOCKS_FOR_RATE / seconds;
         if (settings.requestsPerSecond() <= needed) {
-            tell(Verdict.FAILED, "requests_per_second must be above " + needed + " to keep up with this chain");
+            report(Verdict.FAILED, "requests_per_second must be above " + needed + " to keep up with this chain");
         }
     }
 
@@ -162,12 +162,12 @@ final class EthereumTrial {
 
     private void reportTransactions() {
         if (transactions == 0) {
-            tell(Verdict.BEWARE, "its newest blocks are empty, so receipts and traces were not tested");
+            report(Verdict.BEWARE, "its newest blocks are empty, so receipts and traces were not tested");
         } else if (setAside == 0) {
-            tell(Verdict.OK, transactions + " transactions were understood" + (isTraced() ? " with their traces" : ""));
+            report(Verdict.OK, transactions + " transactions were understood" + (isTraced() ? " with their traces" : ""));
         } else {
             // Failed transactions need no trace, so even a useless tracer does not leave all of them in doubt.
-            tell(
+            report(
                     4 * setAside > transactions ? Verdict.FAILED : Verdict.BEWARE,
                     setAside + " of " + transactions + " transactions would be set aside, such as "
                             + firstDoubt.transaction() + ", since " + firstDoubt.reason());
@@ -176,27 +176,27 @@ final class EthereumTrial {
 
     private void reportBalances() {
         if (uncovered != null) {
-            tell(Verdict.FAILED, uncovered + ": its tracer is faulty, or this chain is not supported");
+            report(Verdict.FAILED, uncovered + ": its tracer is faulty, or this chain is not supported");
         } else if (notCompared != null) {
-            tell(Verdict.BEWARE, notCompared);
+            report(Verdict.BEWARE, notCompared);
         } else if (compared > 0) {
-            tell(Verdict.OK, compared + " payments agree with their recipients' balances");
+            report(Verdict.OK, compared + " payments agree with their recipients' balances");
         }
     }
 
     /** Checks a token's decimals. A wrong setting would make credits wrong by orders of magnitude. */
     private void checkToken(final NetworkAsset asset) throws NodeException {
-        final JsonNode answer = rpc.call("eth_call", Map.of("to", asset.contract(), "data", "0x313ce567"), "latest");
-        final String digits = answer.asText().replaceFirst("^0x", "");
+        final JsonNode response = rpc.call("eth_call", Map.of("to", asset.contract(), "data", "0x313ce567"), "latest");
+        final String digits = response.asText().replaceFirst("^0x", "");
         if (!digits.matches("\\p{XDigit}+")) {
-            tell(Verdict.FAILED, "there is no contract of " + asset.asset() + " at " + asset.contract());
+            report(Verdict.FAILED, "there is no contract of " + asset.asset() + " at " + asset.contract());
             return;
         }
         final int decimals = new BigInteger(digits, 16).intValue();
         if (decimals == asset.decimals()) {
-            tell(Verdict.OK, asset.asset() + " has " + decimals + " decimals");
+            report(Verdict.OK, asset.asset() + " has " + decimals + " decimals");
         } else {
-            tell(
+            report(
                     Verdict.FAILED,
                     asset.asset() + " has " + decimals + " decimals, not " + asset.decimals()
                             + ": correct NETWORKS_FILE before anybody deposits");
@@ -207,7 +207,7 @@ final class EthereumTrial {
         return settings.hasTraces() && settings.asset(settings.coin().asset()) != null;
     }
 
-    private void tell(final Verdict verdict, final String detail) {
+    private void report(final Verdict verdict, final String detail) {
         findings.accept(new Finding(verdict, what, detail));
     }
 }

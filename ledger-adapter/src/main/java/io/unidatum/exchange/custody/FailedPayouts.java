@@ -41,7 +41,7 @@ final class FailedPayouts {
                                                 > 0,
                         asset.asset(),
                         account,
-                        PaymentEnds.FAILED_ON_NETWORK)
+                        PaymentFinalizer.FAILED_ON_NETWORK)
                 .get(0);
     }
 }

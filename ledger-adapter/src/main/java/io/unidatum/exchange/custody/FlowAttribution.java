@@ -1,7 +1,7 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.ethereum.TransactionParties;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
@@ -40,12 +40,12 @@ final class FlowAttribution {
         nextMs = nowMs + session.context().roundMs;
         final List<String> ids = session.list(NEXT, row -> row.getString(1));
         if (ids.isEmpty()) {
-            session.troubles().over(TROUBLE);
+            session.troubles().clear(TROUBLE);
             return 0;
         }
         try {
             final List<Map<String, TransactionParties>> byNode =
-                    Overlapped.each(session.settings().nodes(), node -> TransactionParties.lookUp(node, ids));
+                    AsyncRequest.each(session.settings().nodes(), node -> TransactionParties.lookUp(node, ids));
             session.database().change(connection -> {
                 for (final String id : ids) {
                     Sql.change(connection, ATTRIBUTE, address(connection, id, byNode), session.name(), id);

@@ -124,7 +124,7 @@ final class FundsQueries {
         final Integer required = route == null ? null : route.confirmations(amount.longValueExact());
         deposit.put(
                 "required_confirmations",
-                row.getBoolean("is_mined") ? Integer.valueOf(Confirmations.BLOCKS_OF_REWARDS) : required);
+                row.getBoolean("is_mined") ? Integer.valueOf(Confirmations.COINBASE_MATURITY) : required);
         deposit.put("seen_at", time(row, "seen_at"));
         deposit.put("credited_at", time(row, "credited_at"));
         deposit.put("sequence", row.getLong("sequence"));

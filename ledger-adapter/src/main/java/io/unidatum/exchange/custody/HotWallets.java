@@ -117,7 +117,7 @@ final class HotWallets implements Wallets {
         final PaymentRequest request = payments.request();
         request.number = payment.number();
         request.price = affordable.orAbove(offered);
-        if (gas > offered.gas() && payments.notTaken(payment) != null && exceedsFeeLimit(request.price)) {
+        if (gas > offered.gas() && payments.broadcastError(payment) != null && exceedsFeeLimit(request.price)) {
             // The previous version is in no mempool, so it need not be outbid.
             request.price = affordable;
         }
@@ -125,7 +125,7 @@ final class HotWallets implements Wallets {
     }
 
     @Override
-    public Map<String, String> tend(final Head head) throws SQLException, NodeException {
+    public Map<String, String> maintain(final Head head) throws SQLException, NodeException {
         for (final String wallet : wallets) {
             failures.attempt("filling the nonces of " + wallet, () -> fillGaps(wallets.indexOf(wallet), head));
         }
@@ -145,7 +145,7 @@ final class HotWallets implements Wallets {
             sum = sum.add(free(wallet, asset, head));
         }
         final int richest = richest(asset, -1, head);
-        final BigInteger units = due.tooMuch(asset, sum).min(spare(richest, asset, head));
+        final BigInteger units = due.excess(asset, sum).min(spare(richest, asset, head));
         if (units.signum() > 0) {
             final String obstacle = hasFees(richest, head)
                     ? move(richest, 0, session.own().cold(), asset, units, head)
@@ -250,7 +250,7 @@ final class HotWallets implements Wallets {
     /** Consolidates funds for a payment in the richest wallet, one transfer at a time. Returns a status message. */
     private String gather(final NetworkAsset asset, final BigInteger units, final Head head)
             throws SQLException, NodeException {
-        final String gathering = "it is being brought together in one wallet";
+        final String gathering = "funds are being consolidated in one wallet";
         if (payments.unmined().stream()
                 .anyMatch(payment -> wallets.contains(payment.outputs().get(0).address()))) {
             return gathering;

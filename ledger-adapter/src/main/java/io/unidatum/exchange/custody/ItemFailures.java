@@ -44,14 +44,14 @@ final class ItemFailures {
         }
         try {
             step.run();
-            session.troubles().over(item);
+            session.troubles().clear(item);
         } catch (final NodeException ex) {
             final long pauseNs = TimeUnit.MILLISECONDS.toNanos(PAUSE_ROUNDS * session.context().roundMs);
             pausedUntilNs.put(item, System.nanoTime() + pauseNs);
             if (isOutage(ex)) {
                 throw ex;
             }
-            session.waits(item, item + " is put off: " + ex.getMessage());
+            session.waits(item, item + " is postponed: " + ex.getMessage());
         }
     }
 }

@@ -142,7 +142,7 @@ final class NetworkCredits {
             inFlight.clear();
             return false;
         }
-        session.troubles().over(LOST);
+        session.troubles().clear(LOST);
         return due > 0;
     }
 
@@ -215,7 +215,7 @@ final class NetworkCredits {
             return Optional.empty();
         }
         if (held.record(deposit, verdict.get())) {
-            session.troubles().over(deposit.id());
+            session.troubles().clear(deposit.id());
             return Optional.of(deposit.units().subtract(verdict.get().missing()));
         }
         if (verdict.get().missing().signum() > 0) {

@@ -28,11 +28,11 @@ record NetworkSession(
     }
 
     void waits(final String about, final String message) {
-        troubles.waits(about, message, context.troubleMs);
+        troubles.waits(about, message, context.alertExpiryMs);
     }
 
     void alarm(final String about, final String message) {
-        troubles.alarm(about, message, context.troubleMs);
+        troubles.alarm(about, message, context.alertExpiryMs);
     }
 
     /** Whether every node reports a deposit in the block at this height. */

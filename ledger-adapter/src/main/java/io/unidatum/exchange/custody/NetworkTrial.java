@@ -6,7 +6,7 @@ import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.runtime.Finding;
 import io.unidatum.exchange.runtime.Finding.Verdict;
@@ -54,10 +54,10 @@ public final class NetworkTrial {
     public void run() {
         settings.nodes().forEach(this::run);
         if (settings.nodes().size() == 1) {
-            tell(
+            report(
                     Verdict.BEWARE,
                     settings.name(),
-                    "has one node, which could invent deposits: add one of somebody else to nodes");
+                    "has one node, which could invent deposits: add an independent provider to nodes");
         } else {
             compareNodes();
         }
@@ -69,15 +69,15 @@ public final class NetworkTrial {
             final Nodes nodes = new Nodes(settings);
             nodes.chain();
             final long height = Math.max(0, nodes.head().height() - BLOCKS);
-            if (Set.copyOf(Overlapped.each(NetworkFile.open(settings), node -> node.hash(height)))
+            if (Set.copyOf(AsyncRequest.each(NetworkFile.open(settings), node -> node.hash(height)))
                             .size()
                     == 1) {
-                tell(Verdict.OK, settings.name(), "all nodes have the same block " + height);
+                report(Verdict.OK, settings.name(), "all nodes have the same block " + height);
             } else {
-                tell(Verdict.FAILED, settings.name(), "the nodes have different chains at block " + height);
+                report(Verdict.FAILED, settings.name(), "the nodes have different chains at block " + height);
             }
         } catch (final NodeException ex) {
-            tell(Verdict.FAILED, settings.name(), ex.getMessage());
+            report(Verdict.FAILED, settings.name(), ex.getMessage());
         }
     }
 
@@ -85,26 +85,26 @@ public final class NetworkTrial {
         final JsonRpc rpc = new JsonRpc(node);
         final String what = settings.name() + " " + rpc.place();
         try {
-            look(what, NetworkFile.open(settings, node));
+            checkRecentBlocks(what, NetworkFile.open(settings, node));
             if (!settings.isBitcoin()) {
                 new EthereumTrial(settings, node, what, findings).run();
             }
         } catch (final NodeException ex) {
-            tell(Verdict.FAILED, what, ex.getMessage());
+            report(Verdict.FAILED, what, ex.getMessage());
         }
     }
 
-    private void look(final String what, final Network node) throws NodeException {
+    private void checkRecentBlocks(final String what, final Network node) throws NodeException {
         node.chain();
         final Head head = node.head();
-        tell(
+        report(
                 Verdict.OK,
                 what,
                 "is on chain " + (settings.isBitcoin() ? settings.chain() : settings.chainId()) + ", at block "
                         + head.height());
         final long ageS = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()) - head.timeS();
         if (settings.staleAfterS() > 0 && ageS > settings.staleAfterS()) {
-            tell(Verdict.FAILED, what, "its newest block is " + ageS + " s old: is it connected to others?");
+            report(Verdict.FAILED, what, "its newest block is " + ageS + " s old: is it connected to others?");
         }
         int arrivals = 0;
         long slowestMs = 0;
@@ -114,31 +114,31 @@ public final class NetworkTrial {
             slowestMs = Math.max(slowestMs, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs));
             arrivals += block.map(known -> known.arrivals().size()).orElse(0);
         }
-        tell(
+        report(
                 slowestMs > SLOW_MS ? Verdict.BEWARE : Verdict.OK,
                 what,
                 "its newest blocks can be read: " + arrivals + " payments, at most " + slowestMs + " ms for a block");
-        lookBack(what, node, Math.max(1, head.height() - OLD_BLOCKS), head);
+        checkOldBlock(what, node, Math.max(1, head.height() - OLD_BLOCKS), head);
         if (settings.firstBlock() != null) {
-            lookBack(what, node, settings.firstBlock(), head);
+            checkOldBlock(what, node, settings.firstBlock(), head);
         }
     }
 
-    private void lookBack(final String what, final Network node, final long height, final Head head) {
+    private void checkOldBlock(final String what, final Network node, final long height, final Head head) {
         if (height > head.height()) {
             return;
         }
         try {
             final Block block = node.block(height).orElseThrow(() -> new NodeException("it lacks the block"));
             if (!block.doubts().isEmpty()) {
-                tell(
+                report(
                         Verdict.BEWARE,
                         what,
                         "cannot trace the older block " + height
                                 + ", so what contracts pay during a long pause of the ledger would be set aside");
             }
         } catch (final NodeException ex) {
-            tell(
+            report(
                     Verdict.BEWARE,
                     what,
                     "cannot serve the older block " + height + ", so reading could not resume there: "
@@ -146,7 +146,7 @@ public final class NetworkTrial {
         }
     }
 
-    private void tell(final Verdict verdict, final String what, final String detail) {
+    private void report(final Verdict verdict, final String what, final String detail) {
         findings.accept(new Finding(verdict, what, detail));
     }
 }

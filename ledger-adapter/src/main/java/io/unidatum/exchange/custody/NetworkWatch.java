@@ -1,7 +1,7 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.client.CommandFailedException;
-import io.unidatum.exchange.custody.Troubles.Trouble;
+import io.unidatum.exchange.custody.Troubles.Alert;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.fence.Database;
@@ -56,7 +56,7 @@ final class NetworkWatch implements Agent {
     private NetworkSession session;
     private BlockScanner scanner;
     private DoubtRetries retries;
-    private WaitingDeposits waiting;
+    private MempoolDeposits waiting;
     private NetworkCredits credits;
     private Payouts payouts;
     private long nextMs = Long.MIN_VALUE;
@@ -163,7 +163,7 @@ final class NetworkWatch implements Agent {
         scanner = new BlockScanner(session);
         CloseHelper.close(retries);
         retries = new DoubtRetries(session);
-        waiting = new WaitingDeposits(session);
+        waiting = new MempoolDeposits(session);
         credits = new NetworkCredits(session, commands(), balances);
         payouts = vault == null ? null : new Payouts(session, vault, commands());
     }
@@ -218,7 +218,7 @@ final class NetworkWatch implements Agent {
             session.waits(STALE, "the newest block is " + ageS + " s old: is each node still connected to others?");
             return false;
         }
-        troubles.over(STALE);
+        troubles.clear(STALE);
         return true;
     }
 
@@ -230,7 +230,7 @@ final class NetworkWatch implements Agent {
         try {
             final int work = payouts.doWork(head, nowMs);
             paymentsRecoveredIn = term;
-            troubles.over(VAULT);
+            troubles.clear(VAULT);
             return work;
         } catch (final NodeException ex) {
             session.waits(VAULT, "withdrawals wait: " + ex.getMessage());
@@ -240,15 +240,15 @@ final class NetworkWatch implements Agent {
     }
 
     private Map<String, Object> facts(final String status, final String message) {
-        final List<Trouble> all = troubles.all();
-        final Optional<Trouble> trouble = all.stream().findFirst();
+        final List<Alert> all = troubles.all();
+        final Optional<Alert> trouble = all.stream().findFirst();
         final Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("status", message == null && trouble.isPresent() ? "DEGRADED" : status);
         Optional.ofNullable(message)
-                .or(() -> trouble.map(Trouble::message))
+                .or(() -> trouble.map(Alert::message))
                 .ifPresent(text -> facts.put("message", text));
-        facts.put("troubles", all.stream().map(Trouble::message).toList());
-        facts.put("alarm", trouble.filter(Trouble::isAlarm).isPresent());
+        facts.put("troubles", all.stream().map(Alert::message).toList());
+        facts.put("alarm", trouble.filter(Alert::isAlarm).isPresent());
         return facts;
     }
 

@@ -7,7 +7,7 @@ import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.ethereum.EthereumBalances;
 import io.unidatum.exchange.network.file.NetworkFile;
 import java.math.BigInteger;
@@ -47,7 +47,7 @@ final class Nodes {
 
     /** Checks that all nodes are on the configured chain, and returns their {@link Network#chain} result. */
     String chain() throws NodeException {
-        final List<String> firstHashes = Overlapped.each(all, Network::chain).stream()
+        final List<String> firstHashes = AsyncRequest.each(all, Network::chain).stream()
                 .filter(chain -> !chain.equals(settings.id()))
                 .distinct()
                 .toList();
@@ -61,17 +61,17 @@ final class Nodes {
     Head head() throws NodeException {
         read.clear();
         hashes.clear();
-        return Overlapped.each(all, Network::head).stream().reduce(Head::and).orElseThrow();
+        return AsyncRequest.each(all, Network::head).stream().reduce(Head::and).orElseThrow();
     }
 
     /** The balance of an address after a recent block, from each node of an EVM network. */
     List<BigInteger> balances(final String address, final NetworkAsset asset, final long height) throws NodeException {
-        return Overlapped.each(balances, node -> node.at(address, asset, height));
+        return AsyncRequest.each(balances, node -> node.at(address, asset, height));
     }
 
     /** Consecutive blocks that all nodes have, each in every node's version. May be called from any thread. */
     List<List<Block>> run(final long from, final int maximum) throws NodeException {
-        final List<List<Block>> byNode = Overlapped.each(all, node -> node.blocks(from, maximum));
+        final List<List<Block>> byNode = AsyncRequest.each(all, node -> node.blocks(from, maximum));
         return IntStream.range(0, byNode.stream().mapToInt(List::size).min().orElseThrow())
                 .mapToObj(index ->
                         byNode.stream().map(blocks -> blocks.get(index)).toList())
@@ -92,20 +92,20 @@ final class Nodes {
             return false;
         }
         if (!hashes.containsKey(height)) {
-            hashes.put(height, Overlapped.each(all, node -> node.hash(height)));
+            hashes.put(height, AsyncRequest.each(all, node -> node.hash(height)));
         }
         return hashes.get(height).stream().allMatch(Optional.of(agreed.get(deposit))::equals);
     }
 
     /** The hash of a block as the nodes have it now; empty if they differ, or one lacks it. */
     Optional<String> hash(final long height) throws NodeException {
-        final List<Optional<String>> versions = Overlapped.each(all, node -> node.hash(height));
+        final List<Optional<String>> versions = AsyncRequest.each(all, node -> node.hash(height));
         return Set.copyOf(versions).size() == 1 ? versions.get(0) : Optional.empty();
     }
 
     /** Whether {@link Network#hasUnspent} holds for every node. */
     boolean haveUnspent(final Arrival deposit, final long height, final Set<String> coins) throws NodeException {
-        return !Overlapped.each(all, node -> node.hasUnspent(deposit, height, coins))
+        return !AsyncRequest.each(all, node -> node.hasUnspent(deposit, height, coins))
                 .contains(false);
     }
 
@@ -120,7 +120,7 @@ final class Nodes {
             // Cache only one height: callers work in height order, and blocks are large.
             read.keySet().removeIf(other -> !other.get(0).equals(height));
             final List<Block> blocks =
-                    Overlapped.each(all, node -> isPlain ? node.plainBlock(height) : node.block(height)).stream()
+                    AsyncRequest.each(all, node -> isPlain ? node.plainBlock(height) : node.block(height)).stream()
                             .flatMap(Optional::stream)
                             .toList();
             read.put(key, blocks.size() == all.size() ? blocks : List.of());

@@ -49,7 +49,7 @@ final class OpenPayments {
     private final VaultClient vault;
     private final TreeMap<Long, Payment> open = new TreeMap<>();
     private final Map<String, Mined> mined = new HashMap<>();
-    private final Map<Long, String> notTaken = new HashMap<>();
+    private final Map<Long, String> broadcastError = new HashMap<>();
     private final Map<Long, String> takenIds = new HashMap<>();
     private final Set<Long> released = new HashSet<>();
     private long next;
@@ -69,11 +69,11 @@ final class OpenPayments {
     /**
      * Updates which payments have been mined.
      *
-     * @param askVault whether to fetch new payments from the vault. They are always fetched if a response may have been
+     * @param queryVault whether to fetch new payments. They are always fetched if a response may have been
      *     lost.
      */
-    void look(final Head head, final boolean askVault) throws SQLException, NodeException {
-        if (askVault || !isComplete) {
+    void refresh(final Head head, final boolean queryVault) throws SQLException, NodeException {
+        if (queryVault || !isComplete) {
             isComplete = false;
             for (final Payment payment : list(session.name(), next)) {
                 keep(payment);
@@ -93,7 +93,7 @@ final class OpenPayments {
             final Optional<Mined> version = mined(payment);
             if (version.isPresent()) {
                 onTaken(payment, version.get().transaction());
-                session.troubles().over(name(payment));
+                session.troubles().clear(name(payment));
             }
         }
         final long from = open.isEmpty() ? next : Math.min(next, open.firstKey());
@@ -125,13 +125,13 @@ final class OpenPayments {
     }
 
     /** Returns the error of a payment's last broadcast; null if a node accepted it. */
-    String notTaken(final Payment payment) {
-        return notTaken.get(payment.number());
+    String broadcastError(final Payment payment) {
+        return broadcastError.get(payment.number());
     }
 
     void close(final Payment payment) {
         open.remove(payment.number());
-        notTaken.remove(payment.number());
+        broadcastError.remove(payment.number());
         takenIds.remove(payment.number());
     }
 
@@ -171,7 +171,7 @@ final class OpenPayments {
                 payment.ids().get(payment.ids().size() - 1),
                 payment.withdrawals().stream().map(Payment.Withdrawal::id).toList(),
                 payment.fee(),
-                notTaken(payment) == null);
+                broadcastError(payment) == null);
         return null;
     }
 
@@ -233,7 +233,7 @@ final class OpenPayments {
 
     void post(final Payment payment) throws SQLException {
         final String refusal = session.nodes().post(payment.raw());
-        notTaken.put(payment.number(), refusal);
+        broadcastError.put(payment.number(), refusal);
         if (refusal == null) {
             onTaken(payment, payment.ids().get(payment.ids().size() - 1));
         }

@@ -25,7 +25,7 @@ final class Payouts {
 
     private final NetworkSession session;
     private final OpenPayments payments;
-    private final PaymentEnds ends;
+    private final PaymentFinalizer ends;
     private final DueWithdrawals due;
     private final Wallets wallets;
     private final ItemFailures failures;
@@ -37,7 +37,7 @@ final class Payouts {
     Payouts(final NetworkSession session, final VaultClient vault, final ClusterCommands commands) throws SQLException {
         this.session = session;
         payments = new OpenPayments(session, vault);
-        ends = new PaymentEnds(session, payments, commands);
+        ends = new PaymentFinalizer(session, payments, commands);
         due = new DueWithdrawals(session, payments, ends);
         wallets = Wallets.of(session, payments, due);
         failures = new ItemFailures(session);
@@ -57,7 +57,7 @@ final class Payouts {
         }
         nextMs = nowMs + session.context().pollMs;
         final boolean isRound = nowMs >= nextRoundMs;
-        payments.look(head, isRound);
+        payments.refresh(head, isRound);
         int work = ends.doWork(head, nowMs);
         if (isRound) {
             nextRoundMs = nowMs + session.context().roundMs;
@@ -65,16 +65,16 @@ final class Payouts {
                 failures.attempt("resending " + OpenPayments.name(payment), () -> push(payment, head));
             }
         }
-        if (ends.lackPayments()) {
+        if (ends.hasUnrecordedPayments()) {
             session.alarm(
                     FORGOTTEN,
                     "no withdrawal is paid, since the books lack some that were: run exchange settlement adopt");
         } else if (session.settings().withdrawals()) {
-            session.troubles().over(FORGOTTEN);
+            session.troubles().clear(FORGOTTEN);
             work += wallets.pay(due.next(wallets, nowMs), head, nowMs);
         }
         if (isRound && session.settings().withdrawals()) {
-            facts.put("wallets", wallets.tend(head));
+            facts.put("wallets", wallets.maintain(head));
         }
         if (isRound && rounds++ % ROUNDS_FOR_RESERVE == 0) {
             watchReserve();
@@ -109,13 +109,13 @@ final class Payouts {
         String obstacle = null;
         if (isUrgent) {
             obstacle = wallets.raise(payment, Wallets.Cause.CANCELLED, head);
-        } else if (!isBooked && (isOld || payments.notTaken(payment) != null)) {
+        } else if (!isBooked && (isOld || payments.broadcastError(payment) != null)) {
             obstacle = wallets.raise(payment, isOld ? Wallets.Cause.OVERDUE : Wallets.Cause.REJECTED, head);
         }
-        if (obstacle != null || payments.notTaken(payment) != null) {
-            session.waits(about, about + " is stuck: " + (obstacle == null ? payments.notTaken(payment) : obstacle));
+        if (obstacle != null || payments.broadcastError(payment) != null) {
+            session.waits(about, about + " is stuck: " + (obstacle == null ? payments.broadcastError(payment) : obstacle));
         } else {
-            session.troubles().over(about);
+            session.troubles().clear(about);
         }
     }
 
@@ -134,7 +134,7 @@ final class Payouts {
                     "the reserve for fees is down to " + coin.text(left) + " " + coin.asset() + ": send some to "
                             + session.own().wallets().get(0) + ", or fees come out of customers' money");
         } else {
-            session.troubles().over(RESERVE);
+            session.troubles().clear(RESERVE);
         }
     }
 }

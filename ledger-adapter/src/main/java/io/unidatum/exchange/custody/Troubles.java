@@ -18,43 +18,43 @@ final class Troubles {
     private static final int MAX_KEPT = 1_000;
 
     private final String network;
-    private final Map<String, Trouble> all = new LinkedHashMap<>();
+    private final Map<String, Alert> all = new LinkedHashMap<>();
 
     Troubles(final String network) {
         this.network = network;
     }
 
     /** Raises a warning that work is delayed. It expires after {@code forMs}. */
-    void waits(final String about, final String message, final long forMs) {
-        tell(about, new Trouble(message, false, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(forMs)));
+    void waits(final String subject, final String message, final long forMs) {
+        raise(subject, new Alert(message, false, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(forMs)));
     }
 
     /** Raises an alarm that funds are at risk. It expires after {@code forMs}. */
-    void alarm(final String about, final String message, final long forMs) {
-        tell(about, new Trouble(message, true, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(forMs)));
+    void alarm(final String subject, final String message, final long forMs) {
+        raise(subject, new Alert(message, true, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(forMs)));
     }
 
-    synchronized void over(final String about) {
-        all.remove(about);
+    synchronized void clear(final String subject) {
+        all.remove(subject);
     }
 
     /** Returns the active alerts: alarms before warnings, and otherwise oldest first. */
-    synchronized List<Trouble> all() {
-        all.values().removeIf(trouble -> System.nanoTime() - trouble.untilNs() > 0);
+    synchronized List<Alert> all() {
+        all.values().removeIf(alert -> System.nanoTime() - alert.untilNs() > 0);
         return all.values().stream()
-                .sorted(Comparator.comparing(Trouble::isAlarm).reversed())
+                .sorted(Comparator.comparing(Alert::isAlarm).reversed())
                 .toList();
     }
 
-    private synchronized void tell(final String about, final Trouble trouble) {
-        if (all.size() >= MAX_KEPT && !trouble.isAlarm() && !all.containsKey(about)) {
+    private synchronized void raise(final String subject, final Alert alert) {
+        if (all.size() >= MAX_KEPT && !alert.isAlarm() && !all.containsKey(subject)) {
             return;
         }
-        if (all.put(about, trouble) == null) {
-            LOGGER.atLevel(trouble.isAlarm() ? Level.ERROR : Level.WARN)
-                    .log("event=network_trouble network={} message=\"{}\"", network, trouble.message());
+        if (all.put(subject, alert) == null) {
+            LOGGER.atLevel(alert.isAlarm() ? Level.ERROR : Level.WARN)
+                    .log("event=network_trouble network={} message=\"{}\"", network, alert.message());
         }
     }
 
-    record Trouble(String message, boolean isAlarm, long untilNs) {}
+    record Alert(String message, boolean isAlarm, long untilNs) {}
 }

@@ -54,5 +54,5 @@ interface Wallets {
     String raise(Payment payment, Cause cause, Head head) throws SQLException, NodeException;
 
     /** Keeps the wallets able to pay and moves any excess to the cold address. Returns the free balances by asset. */
-    Map<String, String> tend(Head head) throws SQLException, NodeException;
+    Map<String, String> maintain(Head head) throws SQLException, NodeException;
 }

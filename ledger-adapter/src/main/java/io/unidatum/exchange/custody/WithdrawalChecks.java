@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class WithdrawalChecks {
     private static final Logger LOGGER = LoggerFactory.getLogger(WithdrawalChecks.class);
     private static final int PAGE = 64;
-    private static final int MAX_ASKED = 16;
+    private static final int MAX_IN_FLIGHT = 16;
     private static final String RULE = "people.withdrawal_obstacle";
     /** The address book function exists only if the accounts service is installed. */
     private static final String HAS_RULE =
@@ -59,7 +59,7 @@ public final class WithdrawalChecks {
     private final String ended;
     private final Unpaid unpaid;
     private final long pollMs;
-    private final Map<Long, CompletableFuture<Answer>> asked = new HashMap<>();
+    private final Map<Long, CompletableFuture<Answer>> inFlight = new HashMap<>();
     private long nextMs;
 
     /** Whether it is certain that a refused withdrawal was not paid. */
@@ -102,7 +102,7 @@ public final class WithdrawalChecks {
 
     private int decide(final Database database) throws SQLException {
         final List<Withdrawal> undecided = database.byIndex(connection -> undecided(connection, which));
-        asked.keySet().retainAll(undecided.stream().map(Withdrawal::id).toList());
+        inFlight.keySet().retainAll(undecided.stream().map(Withdrawal::id).toList());
         final Map<Withdrawal, Answer> decisions = new LinkedHashMap<>();
         for (final Withdrawal withdrawal : undecided) {
             final Answer answer = withdrawal.obstacle() == null
@@ -125,7 +125,7 @@ public final class WithdrawalChecks {
         if (!checks.isOn()) {
             return new Answer(Decision.ACCEPTED, "");
         }
-        if (!asked.containsKey(withdrawal.id()) && asked.size() < MAX_ASKED) {
+        if (!inFlight.containsKey(withdrawal.id()) && inFlight.size() < MAX_IN_FLIGHT) {
             final Map<String, Object> facts = new LinkedHashMap<>();
             facts.put("check", "withdrawal");
             facts.put("withdrawal_id", Long.toString(withdrawal.id()));
@@ -136,9 +136,9 @@ public final class WithdrawalChecks {
             facts.put("address", destination.address());
             facts.computeIfAbsent("chain", key -> destination.chain());
             facts.put("requested_at", withdrawal.requestedAt().toString());
-            asked.put(withdrawal.id(), checks.ask(facts));
+            inFlight.put(withdrawal.id(), checks.ask(facts));
         }
-        final CompletableFuture<Answer> answer = asked.get(withdrawal.id());
+        final CompletableFuture<Answer> answer = inFlight.get(withdrawal.id());
         return answer == null ? null : answer.getNow(null);
     }
 

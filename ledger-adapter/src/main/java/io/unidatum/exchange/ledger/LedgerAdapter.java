@@ -96,7 +96,7 @@ public final class LedgerAdapter implements AutoCloseable {
                 context.takeOverMs,
                 follower::isConfirmed,
                 this::startCompanions,
-                this::tellCompanions,
+                this::notifyCompanions,
                 SystemNanoClock.INSTANCE,
                 SystemEpochClock.INSTANCE);
         final JournalAcknowledger acknowledger = cluster == null
@@ -239,7 +239,7 @@ public final class LedgerAdapter implements AutoCloseable {
         }
     }
 
-    private void tellCompanions(final long committed) {
+    private void notifyCompanions(final long committed) {
         for (final LedgerCompanion companion : companions) {
             companion.onCommitted(committed);
         }

@@ -90,13 +90,13 @@ final class LedgerHealth {
         }
 
         final List<Map<String, Object>> parts = new ArrayList<>();
-        String unwell = "";
+        String unhealthy = "";
         for (final HealthSection section : sections) {
             final Map<String, Object> sectionFacts = section.health();
             facts.put(section.name(), sectionFacts);
             parts.add(sectionFacts);
             if (!UP.equals(sectionFacts.get("status"))) {
-                unwell += (unwell.isEmpty() ? "" : ", ") + section.name() + " is " + sectionFacts.get("status");
+                unhealthy += (unhealthy.isEmpty() ? "" : ", ") + section.name() + " is " + sectionFacts.get("status");
             }
         }
         if (fault != null) {
@@ -107,10 +107,10 @@ final class LedgerHealth {
                     "message",
                     "settlement and payouts wait until the database is known to hold the leader's history: the "
                             + "cluster needs a leader, and the nodes' status ports must be reachable");
-        } else if (!problem.isEmpty() || !standsBy && (!unwell.isEmpty() || !journalUp)) {
+        } else if (!problem.isEmpty() || !standsBy && (!unhealthy.isEmpty() || !journalUp)) {
             facts.put("status", DEGRADED);
             if (problem.isEmpty() && journalUp) {
-                facts.put("message", "the ledger is written; " + unwell);
+                facts.put("message", "the ledger is written; " + unhealthy);
             }
         }
         if (fault == null) {
@@ -124,7 +124,7 @@ final class LedgerHealth {
             final long busyMs = clock.time() - state.busySinceMs();
             if (busyMs > SLOW_CALL_MS) {
                 return "a call has not been answered for " + TimeUnit.MILLISECONDS.toSeconds(busyMs)
-                        + " s: it is slow, or its synchronous standby is away";
+                        + " s: it is slow, or its synchronous standby is unavailable";
             }
         }
         return state.problem();

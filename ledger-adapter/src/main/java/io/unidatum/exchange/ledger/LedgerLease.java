@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class LedgerLease implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerLease.class);
     private static final String RENEW = "UPDATE ledger_lease SET renewed_at = clock_timestamp() WHERE token = ?";
-    private static final int PARTS = 4;
+    private static final int RENEWALS_PER_LEASE = 4;
     private static final int TIMEOUT_S = 2;
     private static final int LISTEN_MS = 50;
 
@@ -45,7 +45,7 @@ final class LedgerLease implements Agent {
         this.dataSource = dataSource;
         this.terms = terms;
         this.clock = clock;
-        intervalNs = TimeUnit.MILLISECONDS.toNanos(Math.max(1, takeOverMs / PARTS));
+        intervalNs = TimeUnit.MILLISECONDS.toNanos(Math.max(1, takeOverMs / RENEWALS_PER_LEASE));
         nextNs = clock.nanoTime();
     }
 

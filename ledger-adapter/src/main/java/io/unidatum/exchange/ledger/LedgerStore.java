@@ -62,7 +62,7 @@ final class LedgerStore implements AutoCloseable {
         """;
 
     /** Terminates all connections of any other process that holds the lock or held the previous term. */
-    private static final String END_OTHERS = """
+    private static final String TERMINATE_OTHERS = """
         SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
         WHERE datname = current_database() AND application_name LIKE 'exchange-ledger %'
           AND application_name <> current_setting('application_name')
@@ -70,10 +70,10 @@ final class LedgerStore implements AutoCloseable {
             OR application_name IN (SELECT owner.application_name\s""" + LOCK_HOLDER + "))";
 
     /** Terminates a stale session of this process that still holds the lock. */
-    private static final String END_OWN = "SELECT count(pg_terminate_backend(owner.pid)) " + LOCK_HOLDER
+    private static final String TERMINATE_OWN = "SELECT count(pg_terminate_backend(owner.pid)) " + LOCK_HOLDER
             + " AND owner.application_name = current_setting('application_name') AND owner.pid <> pg_backend_pid()";
 
-    private static final String IS_SILENT =
+    private static final String IS_LEASE_EXPIRED =
             "SELECT renewed_at < clock_timestamp() - ? * interval '1 millisecond' FROM ledger_lease";
     private static final String LOCK_TIMEOUT = "SET LOCAL lock_timeout = '2s'";
     private static final String CREATE = """
@@ -104,7 +104,7 @@ final class LedgerStore implements AutoCloseable {
     LedgerStore(
             final LedgerContext context, final WriteStep.Listener steps, final int lockKey, final CommitTrace trace) {
         dataSource = PostgresAccess.direct(context);
-        migrations = PostgresAccess.patient(context);
+        migrations = PostgresAccess.withoutTimeout(context);
         this.trace = trace;
         this.lockKey = lockKey;
         this.steps = steps;
@@ -150,10 +150,10 @@ final class LedgerStore implements AutoCloseable {
      *
      * @param takeOverMs the lease duration, measured by the database's clock.
      */
-    boolean endSilentHolder(final long takeOverMs) throws SQLException {
+    boolean terminateExpiredHolder(final long takeOverMs) throws SQLException {
         try {
-            return Boolean.TRUE.equals(Sql.find(connection, IS_SILENT, row -> row.getBoolean(1), takeOverMs))
-                    && endOthers() > 0;
+            return Boolean.TRUE.equals(Sql.find(connection, IS_LEASE_EXPIRED, row -> row.getBoolean(1), takeOverMs))
+                    && terminateOthers() > 0;
         } finally {
             connection.commit();
         }
@@ -167,7 +167,7 @@ final class LedgerStore implements AutoCloseable {
      * @return the new term's token.
      */
     long promote(final long above) throws SQLException {
-        endOthers();
+        terminateOthers();
         try {
             Sql.change(connection, LOCK_TIMEOUT);
             return Sql.number(connection, PROMOTE, above);
@@ -189,12 +189,12 @@ final class LedgerStore implements AutoCloseable {
      * Terminates the lock holder's session if it belongs to this process. Such a session remains when a connection
      * breaks while the server is waiting for a standby or for the client.
      */
-    boolean endOwnHolder() throws SQLException {
-        return end(END_OWN) > 0;
+    boolean terminateOwnHolder() throws SQLException {
+        return end(TERMINATE_OWN) > 0;
     }
 
-    private long endOthers() throws SQLException {
-        return end(END_OTHERS);
+    private long terminateOthers() throws SQLException {
+        return end(TERMINATE_OTHERS);
     }
 
     private long end(final String sessions) throws SQLException {
@@ -206,7 +206,7 @@ final class LedgerStore implements AutoCloseable {
     }
 
     /** Reads the stored position without writing; returns null if no adapter has been active yet. */
-    StartPoint look() throws SQLException {
+    StartPoint loadReadOnly() throws SQLException {
         try {
             Sql.change(connection, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY");
             return read();

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class LedgerWriter implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerWriter.class);
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long STANDBY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long PING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -41,12 +41,12 @@ final class LedgerWriter implements Agent {
 
     private JournalPoint committed;
     /** Set while this adapter is a standby, so that the stored position is expected to move. */
-    private boolean readsAlong;
+    private boolean isFollowing;
 
     private boolean isAnnounced;
     private long pauseNs = FIRST_PAUSE_NS;
     private long notBeforeNs;
-    private long lastAnswerNs;
+    private long lastResponseNs;
     private volatile WriterState state = WriterState.INITIAL;
 
     /**
@@ -129,7 +129,7 @@ final class LedgerWriter implements Agent {
             store.open(this::onMigration);
         }
         if (!store.tryLock()) {
-            if (store.endOwnHolder()) {
+            if (store.terminateOwnHolder()) {
                 LOGGER.warn("event=ledger_session_ended message=\"PostgreSQL kept a connection of this adapter that"
                         + " had broken, and with it the lock\"");
                 notBeforeNs = clock.nanoTime() + FIRST_PAUSE_NS;
@@ -139,7 +139,7 @@ final class LedgerWriter implements Agent {
                 LOGGER.info("event=ledger_standby message=\"another ledger adapter writes; waiting for it to end\"");
             }
             state = state.standby(epochClock.time());
-            if (store.endSilentHolder(takeOverMs)) {
+            if (store.terminateExpiredHolder(takeOverMs)) {
                 LOGGER.warn(
                         "event=ledger_takeover message=\"the active ledger adapter has been silent for {} ms: its"
                                 + " connections were ended\"",
@@ -151,10 +151,10 @@ final class LedgerWriter implements Agent {
         }
         final long token = store.promote(terms.supersededToken());
         resume(store.load());
-        readsAlong = false;
+        isFollowing = false;
         term = terms.begin(token);
         pauseNs = FIRST_PAUSE_NS;
-        answered();
+        onResponse();
         LOGGER.info("event=ledger_active token={} sequence={}", token, committed.sequence());
         isAnnounced = false;
         announceOnceConfirmed();
@@ -183,9 +183,9 @@ final class LedgerWriter implements Agent {
      * it is already connected and caught up when it is promoted.
      */
     private void readAhead() throws SQLException {
-        readsAlong = true;
+        isFollowing = true;
         if (committed == null) {
-            final StartPoint start = store.look();
+            final StartPoint start = store.loadReadOnly();
             if (start != null) {
                 reload(start);
             }
@@ -225,7 +225,7 @@ final class LedgerWriter implements Agent {
     }
 
     private void reload(final StartPoint loaded) {
-        if (committed != null && !readsAlong) {
+        if (committed != null && !isFollowing) {
             LOGGER.warn(
                     "event=position_moved expected={} stored={} message=\"reading the journal again from there\"",
                     committed.sequence(),
@@ -248,11 +248,11 @@ final class LedgerWriter implements Agent {
         announceOnceConfirmed();
         final JournalBatch batch = exchange.peek();
         if (batch == null) {
-            if (clock.nanoTime() - lastAnswerNs > PING_INTERVAL_NS) {
+            if (clock.nanoTime() - lastResponseNs > PING_INTERVAL_NS) {
                 state = state.busySince(epochClock.time());
                 store.ping();
                 if (store.isNewest(term.token())) {
-                    answered();
+                    onResponse();
                 } else {
                     stepDown();
                 }
@@ -277,19 +277,19 @@ final class LedgerWriter implements Agent {
             stepDown();
             return 1;
         }
-        answered();
+        onResponse();
         return 1;
     }
 
-    private void answered() {
-        lastAnswerNs = clock.nanoTime();
+    private void onResponse() {
+        lastResponseNs = clock.nanoTime();
         state = state.active(committed, epochClock.time());
     }
 
     private void onPostgresDown(final Exception cause) {
         disconnect();
         notBeforeNs = clock.nanoTime() + pauseNs;
-        pauseNs = Math.min(2 * pauseNs, LONGEST_PAUSE_NS);
+        pauseNs = Math.min(2 * pauseNs, MAX_PAUSE_NS);
         final String problem = String.valueOf(cause.getMessage()).strip();
         if (!problem.equals(state.problem())) {
             LOGGER.warn("event=postgres_down message=\"{}\"", problem);

@@ -34,7 +34,7 @@ final class PostgresAccess {
     }
 
     /** Returns an unpooled data source without a call timeout. */
-    static DataSource patient(final LedgerContext context) {
+    static DataSource withoutTimeout(final LedgerContext context) {
         return source(context, 0);
     }
 

@@ -8,7 +8,7 @@ import io.unidatum.exchange.client.journal.JournalPoint;
  * @param committedTimeNs cluster time of the last event written, ns; 0 if none was.
  * @param problem the reason why PostgreSQL is unavailable; empty if it is available.
  * @param busySinceMs the start of the PostgreSQL call in progress, in epoch ms; 0 if there is none.
- * @param lastAnswerMs the time of PostgreSQL's last response, in epoch ms; 0 if there was none.
+ * @param lastResponseMs the time of PostgreSQL's last response, in epoch ms; 0 if there was none.
  * @param rowsWritten since the start of the process.
  * @param batchesWritten since the start of the process.
  * @param reloads the number of unexpected changes to the stored position since the process started.
@@ -19,7 +19,7 @@ record WriterState(
         long committedTimeNs,
         String problem,
         long busySinceMs,
-        long lastAnswerMs,
+        long lastResponseMs,
         long rowsWritten,
         long batchesWritten,
         long reloads) {
@@ -47,12 +47,12 @@ record WriterState(
 
     WriterState down(final String why) {
         return new WriterState(
-                Role.WAITING, committed, committedTimeNs, why, 0, lastAnswerMs, rowsWritten, batchesWritten, reloads);
+                Role.WAITING, committed, committedTimeNs, why, 0, lastResponseMs, rowsWritten, batchesWritten, reloads);
     }
 
     WriterState busySince(final long nowMs) {
         return new WriterState(
-                role, committed, committedTimeNs, problem, nowMs, lastAnswerMs, rowsWritten, batchesWritten, reloads);
+                role, committed, committedTimeNs, problem, nowMs, lastResponseMs, rowsWritten, batchesWritten, reloads);
     }
 
     WriterState wrote(final int rows, final long timeNs) {
@@ -62,7 +62,7 @@ record WriterState(
                 timeNs,
                 problem,
                 busySinceMs,
-                lastAnswerMs,
+                lastResponseMs,
                 rowsWritten + rows,
                 batchesWritten + 1,
                 reloads);
@@ -75,7 +75,7 @@ record WriterState(
                 committedTimeNs,
                 problem,
                 busySinceMs,
-                lastAnswerMs,
+                lastResponseMs,
                 rowsWritten,
                 batchesWritten,
                 reloads + 1);

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class BlockSpace {
     private static final long REWARD = 50;
-    private static final int PART_OF_OURS = 2;
+    private static final int CAPACITY_DIVISOR = 2;
     private static final long VALID_MS = 1_000;
 
     private final SettlementContext context;
@@ -24,8 +24,8 @@ final class BlockSpace {
     private final NodeSurvey survey;
     private CompletableFuture<List<NodeTransaction>> mempool;
     private long othersPending;
-    private long askedAtMs = Long.MIN_VALUE / 2;
-    private long unansweredAtMs;
+    private long requestedAtMs = Long.MIN_VALUE / 2;
+    private long lastPendingAtMs;
     private long knownAtMs = Long.MIN_VALUE / 2;
     private boolean isWanted;
 
@@ -58,36 +58,36 @@ final class BlockSpace {
             if (mempool.isDone()) {
                 return collect();
             }
-            unansweredAtMs = nowMs;
+            lastPendingAtMs = nowMs;
             return 0;
         }
         final boolean isDue = isWanted || book.openCount() > 0;
-        if (!isDue || !survey.isDone() || nowMs - askedAtMs < context.pollMs) {
+        if (!isDue || !survey.isDone() || nowMs - requestedAtMs < context.pollMs) {
             return 0;
         }
-        askedAtMs = nowMs;
-        unansweredAtMs = nowMs;
+        requestedAtMs = nowMs;
+        lastPendingAtMs = nowMs;
         mempool = client.mempool();
         return 1;
     }
 
     private int collect() {
-        final CompletableFuture<List<NodeTransaction>> answer = mempool;
+        final CompletableFuture<List<NodeTransaction>> response = mempool;
         mempool = null;
-        if (answer.isCompletedExceptionally()) {
+        if (response.isCompletedExceptionally()) {
             return 1;
         }
         final Set<String> ours = new HashSet<>();
         book.open().forEach(transfer -> ours.add(transfer.txId()));
         long left = free();
-        for (final NodeTransaction transaction : answer.join()) {
+        for (final NodeTransaction transaction : response.join()) {
             if (!ours.contains(transaction.id())) {
                 left -= Math.min(left, transaction.amount());
             }
         }
         othersPending = free() - left;
         // Use the last time the request was seen pending: the response may be stale if this thread was paused.
-        knownAtMs = unansweredAtMs;
+        knownAtMs = lastPendingAtMs;
         isWanted = false;
         return 1;
     }
@@ -99,7 +99,7 @@ final class BlockSpace {
 
     /** Returns the total amount available for new transfers, in base units. */
     long forTransfers() {
-        return Math.max(0, Math.min(free() / PART_OF_OURS, free() - othersPending) - book.openAmount());
+        return Math.max(0, Math.min(free() / CAPACITY_DIVISOR, free() - othersPending) - book.openAmount());
     }
 
     /**

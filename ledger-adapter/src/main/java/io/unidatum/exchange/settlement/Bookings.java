@@ -73,7 +73,7 @@ record Bookings(List<Credit> credits, List<End> ends) {
                             && HexFormat.of().formatHex(booked).equals(row.getString(6));
                     if (!asPaid) {
                         LOGGER.error(
-                                "withdrawal={} was ended by somebody else while transfer={} tx={} pays or has paid it:"
+                                "withdrawal={} was ended externally while transfer={} tx={} pays or has paid it:"
                                         + " compare admin_audit with the chain",
                                 row.getLong(1),
                                 row.getLong(2),

@@ -19,20 +19,20 @@ final class ChainGuard {
     private CompletableFuture<Long> height;
     private CompletableFuture<Optional<NodeBlock>> block;
     private Anchor anchor;
-    private Anchor askedFor;
+    private Anchor requestedAnchor;
     private long seenHeight;
     /** The known height when the request was sent. A block that arrives meanwhile must not look like a rollback. */
-    private long seenWhenAsked;
+    private long heightAtRequest;
 
     private long nodeHeight = -1;
     private boolean trusted;
     private long verifiedAtMs = Long.MIN_VALUE;
-    private long askedAtMs;
+    private long requestedAtMs;
     private long nextCheckMs;
     private String suspicion = "the node has not been checked yet";
     private String verdict;
     private boolean suspectedMeanwhile;
-    private boolean asked;
+    private boolean isCheckRequested;
 
     ChainGuard(
             final SettlementContext context,
@@ -100,7 +100,7 @@ final class ChainGuard {
 
     /** Requests an anchor check in the next step. It is fast even on a long chain. */
     void checkNow() {
-        asked = true;
+        isCheckRequested = true;
     }
 
     /** Runs one step and returns the work count. */
@@ -113,7 +113,7 @@ final class ChainGuard {
             return 1;
         }
         final boolean due = nowMs >= nextCheckMs;
-        if (!due && !asked) {
+        if (!due && !isCheckRequested) {
             return 0;
         }
         if (due) {
@@ -121,43 +121,43 @@ final class ChainGuard {
         }
         if (!trusted || anchor == null) {
             height = client.height(seenHeight);
-            seenWhenAsked = seenHeight;
+            heightAtRequest = seenHeight;
         }
-        asked = false;
-        askedAtMs = nowMs;
+        isCheckRequested = false;
+        requestedAtMs = nowMs;
         suspectedMeanwhile = false;
-        askedFor = anchor;
+        requestedAnchor = anchor;
         block = anchor == null ? null : client.block(anchor.height());
         return 1;
     }
 
     private void collect(final long nowMs) {
-        final CompletableFuture<Long> heightAnswer = height;
-        final CompletableFuture<Optional<NodeBlock>> blockAnswer = block;
+        final CompletableFuture<Long> heightResponse = height;
+        final CompletableFuture<Optional<NodeBlock>> blockResponse = block;
         height = null;
         block = null;
         try {
-            if (heightAnswer != null && heightAnswer.join() < seenWhenAsked) {
-                nodeHeight = heightAnswer.join();
-                stop("the node's height went back from " + seenWhenAsked + " to " + nodeHeight);
+            if (heightResponse != null && heightResponse.join() < heightAtRequest) {
+                nodeHeight = heightResponse.join();
+                stop("the node's height went back from " + heightAtRequest + " to " + nodeHeight);
                 return;
             }
-            if (blockAnswer != null && !askedFor.isIn(blockAnswer.join())) {
-                if (heightAnswer == null) {
-                    recheck("the node no longer has block " + askedFor.height() + " as it was");
+            if (blockResponse != null && !requestedAnchor.isIn(blockResponse.join())) {
+                if (heightResponse == null) {
+                    recheck("the node no longer has block " + requestedAnchor.height() + " as it was");
                 } else {
-                    stop("the node no longer has " + askedFor + ": it is another chain");
+                    stop("the node no longer has " + requestedAnchor + ": it is another chain");
                 }
                 return;
             }
-            if (heightAnswer != null) {
-                nodeHeight = Math.max(nodeHeight, heightAnswer.join());
+            if (heightResponse != null) {
+                nodeHeight = Math.max(nodeHeight, heightResponse.join());
                 seenHeight = Math.max(seenHeight, nodeHeight);
             }
-            if (blockAnswer != null && !anchor.isKnown()) {
-                anchor = Anchor.of(blockAnswer.join().orElseThrow());
+            if (blockResponse != null && !anchor.isKnown()) {
+                anchor = Anchor.of(blockResponse.join().orElseThrow());
             }
-            verifiedAtMs = askedAtMs;
+            verifiedAtMs = requestedAtMs;
             trusted = !suspectedMeanwhile;
         } catch (final CompletionException ex) {
             recheck(client.url() + " does not answer: " + ex.getCause());

@@ -40,7 +40,7 @@ final class ExpectedBalances {
 
     /** Whether the recorded transfers account for the balance. */
     boolean explain(final Wallet wallet, final long balance) {
-        final long least = wallet.onChain() - spent.getOrDefault(wallet, 0L);
-        return FloatStep.isWithin(balance, least, least + received.getOrDefault(wallet, 0L));
+        final long min = wallet.onChain() - spent.getOrDefault(wallet, 0L);
+        return FloatStep.isWithin(balance, min, min + received.getOrDefault(wallet, 0L));
     }
 }

@@ -76,7 +76,7 @@ final class NodeSurvey {
                     .orElse(SettlementContext.STOCK_BLOCK_CAP);
             advice = advise(found.join(), others.join());
         } catch (final CompletionException ex) {
-            if (ex.getCause() instanceof NodeException answer && answer.status() == NOT_FOUND) {
+            if (ex.getCause() instanceof NodeException response && response.status() == NOT_FOUND) {
                 carries = SettlementContext.STOCK_BLOCK_CAP;
             } else {
                 nextMs = nowMs + retryMs;

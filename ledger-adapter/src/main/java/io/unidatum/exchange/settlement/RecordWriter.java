@@ -18,7 +18,7 @@ final class RecordWriter {
     private final SettlementContext context;
     private final Database database;
     private final WalletBook book;
-    private final Findings findings;
+    private final TransferUpdates updates;
     private final SettlementCounts counts;
     private int failuresInARow;
     private String lastFailure;
@@ -27,12 +27,12 @@ final class RecordWriter {
             final SettlementContext context,
             final Database database,
             final WalletBook book,
-            final Findings findings,
+            final TransferUpdates updates,
             final SettlementCounts counts) {
         this.context = context;
         this.database = database;
         this.book = book;
-        this.findings = findings;
+        this.updates = updates;
         this.counts = counts;
     }
 
@@ -46,13 +46,13 @@ final class RecordWriter {
         return lastFailure;
     }
 
-    boolean hasFindings() {
-        return !findings.isEmpty();
+    boolean hasUpdates() {
+        return !updates.isEmpty();
     }
 
     /** Writes the pending updates in their own transaction, and returns the work count. */
     int flush(final long nowMs) throws SQLException {
-        if (findings.isEmpty()) {
+        if (updates.isEmpty()) {
             return 0;
         }
         final int work = database.byIndex(connection -> write(connection, nowMs));
@@ -62,22 +62,22 @@ final class RecordWriter {
 
     /** Writes the pending updates and returns the work count. Call {@link #apply} after the commit. */
     int write(final Connection connection, final long nowMs) throws SQLException {
-        if (findings.isEmpty()) {
+        if (updates.isEmpty()) {
             return 0;
         }
-        at(!findings.accepted().isEmpty(), SettlementStep.AFTER_POST);
-        at(!findings.confirmed().isEmpty(), SettlementStep.BEFORE_CONFIRMATION_COMMIT);
-        TransferRecords.accepted(connection, findings.accepted());
-        for (final OpenTransfer transfer : findings.stuck()) {
+        at(!updates.accepted().isEmpty(), SettlementStep.AFTER_POST);
+        at(!updates.confirmed().isEmpty(), SettlementStep.BEFORE_CONFIRMATION_COMMIT);
+        TransferRecords.accepted(connection, updates.accepted());
+        for (final OpenTransfer transfer : updates.stuck()) {
             TransferRecords.stuck(connection, transfer, nowMs);
         }
-        for (final Map.Entry<OpenTransfer, String> entry : findings.failed().entrySet()) {
+        for (final Map.Entry<OpenTransfer, String> entry : updates.failed().entrySet()) {
             TransferRecords.failed(connection, entry.getKey(), entry.getValue(), nowMs);
         }
-        TransferRecords.confirmed(connection, findings.confirmed(), nowMs);
+        TransferRecords.confirmed(connection, updates.confirmed(), nowMs);
         final Map<Integer, Long> amounts = new HashMap<>();
         long height = -1;
-        for (final Map.Entry<OpenTransfer, Long> entry : findings.confirmed().entrySet()) {
+        for (final Map.Entry<OpenTransfer, Long> entry : updates.confirmed().entrySet()) {
             final OpenTransfer transfer = entry.getKey();
             if (transfer.recipient() != null) {
                 amounts.merge(transfer.recipient().id(), transfer.amount(), Long::sum);
@@ -91,26 +91,26 @@ final class RecordWriter {
             WalletRecords.add(connection, amounts);
             Control.nodeHeight(connection, height);
         }
-        BatchRecords.advance(connection, findings.batchIds(), nowMs);
+        BatchRecords.advance(connection, updates.batchIds(), nowMs);
         at(true, SettlementStep.BEFORE_FINDINGS_COMMIT);
         return 1;
     }
 
     /** Applies the committed updates in memory. */
     void apply() {
-        at(!findings.accepted().isEmpty(), SettlementStep.AFTER_ACCEPTANCE_COMMIT);
-        at(!findings.confirmed().isEmpty(), SettlementStep.AFTER_CONFIRMATION_COMMIT);
+        at(!updates.accepted().isEmpty(), SettlementStep.AFTER_ACCEPTANCE_COMMIT);
+        at(!updates.confirmed().isEmpty(), SettlementStep.AFTER_CONFIRMATION_COMMIT);
         take();
-        counts.written(findings);
-        findings.clear();
+        counts.written(updates);
+        updates.clear();
     }
 
     private void take() {
-        for (final OpenTransfer transfer : findings.accepted()) {
+        for (final OpenTransfer transfer : updates.accepted()) {
             transfer.state(OpenTransfer.State.PENDING);
             failuresInARow = 0;
         }
-        for (final OpenTransfer transfer : findings.stuck()) {
+        for (final OpenTransfer transfer : updates.stuck()) {
             transfer.state(OpenTransfer.State.STUCK);
             LOGGER.error(
                     "transfer={} tx={} has been pending for more than {} ms: check that the node still makes blocks, "
@@ -119,12 +119,12 @@ final class RecordWriter {
                     transfer.txId(),
                     context.stuckAfterMs);
         }
-        findings.failed().forEach((transfer, detail) -> {
+        updates.failed().forEach((transfer, detail) -> {
             book.fail(transfer);
             failuresInARow++;
             lastFailure = detail;
         });
-        findings.confirmed().keySet().forEach(book::confirm);
+        updates.confirmed().keySet().forEach(book::confirm);
     }
 
     private void at(final boolean reached, final SettlementStep step) {

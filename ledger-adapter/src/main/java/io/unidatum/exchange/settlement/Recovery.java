@@ -7,14 +7,14 @@ import java.sql.SQLException;
 public interface Recovery {
     /** An implementation that reports recovery as unsupported. */
     Recovery NONE =
-            (context, isToAdopt) -> "this ledger adapter cannot adopt transfers from the chain: start a newer one";
+            (context, shouldAdopt) -> "this ledger adapter cannot adopt transfers from the chain: start a newer one";
 
     /**
      * Finds and records the on-chain transfers that the records lack. May block on the node.
      *
-     * @param isToAdopt false to list the transfers without adopting them.
+     * @param shouldAdopt false to list the transfers without adopting them.
      * @return null if the records were updated and settlement can resume, or else the reason why it stays stopped.
      * @throws SQLException if the transaction fails.
      */
-    String run(RecoveryContext context, boolean isToAdopt) throws SQLException;
+    String run(RecoveryContext context, boolean shouldAdopt) throws SQLException;
 }

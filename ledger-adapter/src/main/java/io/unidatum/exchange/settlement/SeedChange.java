@@ -79,11 +79,11 @@ final class SeedChange {
     }
 
     private int collect(final long nowMs) throws SQLException {
-        final CompletableFuture<Long> answer = balance;
+        final CompletableFuture<Long> response = balance;
         balance = null;
-        if (answer.isCompletedExceptionally()) {
+        if (response.isCompletedExceptionally()) {
             nextMs = nowMs + context.retryMs;
-        } else if (wallet.version() == version && answer.join() <= wallet.onChain()) {
+        } else if (wallet.version() == version && response.join() <= wallet.onChain()) {
             final String address = keys.address(wallet.path());
             database.change(connection -> WalletRecords.move(connection, wallet, address));
             LOGGER.info("wallet={} has moved from {} to {}", wallet.name(), wallet.address(), address);

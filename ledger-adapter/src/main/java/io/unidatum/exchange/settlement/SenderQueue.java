@@ -30,14 +30,14 @@ final class SenderQueue {
     private final SettlementContext context;
     private final DecoinNodeClient client;
     private final ChainGuard guard;
-    private final Findings findings;
+    private final TransferUpdates updates;
     private final Wallet sender;
     private final Deque<OpenTransfer> queue = new ArrayDeque<>();
     private CompletableFuture<PostOutcome> post;
     private CompletableFuture<Optional<NodeTransaction>> lookup;
     private CompletableFuture<Long> balance;
     private int recovered;
-    private long unheardSinceMs;
+    private long doubtPeriodStartMs;
     private boolean inDoubt;
     private boolean maybeSent;
     private long waiting;
@@ -53,12 +53,12 @@ final class SenderQueue {
             final SettlementContext context,
             final DecoinNodeClient client,
             final ChainGuard guard,
-            final Findings findings,
+            final TransferUpdates updates,
             final Wallet sender) {
         this.context = context;
         this.client = client;
         this.guard = guard;
-        this.findings = findings;
+        this.updates = updates;
         this.sender = sender;
     }
 
@@ -79,13 +79,13 @@ final class SenderQueue {
         queue.addAll(transfers);
         transfers.forEach(transfer -> waiting += transfer.spend());
         recovered = queue.size();
-        unheardSinceMs = context.clock.time();
+        doubtPeriodStartMs = context.clock.time();
         reset(recovered > 0);
     }
 
     /** Restarts the in-doubt period while the node is untrusted, since it may still have unread requests queued. */
-    void unheard(final long nowMs) {
-        unheardSinceMs = nowMs;
+    void restartDoubtPeriod(final long nowMs) {
+        doubtPeriodStartMs = nowMs;
     }
 
     /**
@@ -112,7 +112,7 @@ final class SenderQueue {
     }
 
     /** Whether a request is in flight or its response has not been processed yet. */
-    boolean awaitsAnswer() {
+    boolean awaitsResponse() {
         return post != null || lookup != null || balance != null;
     }
 
@@ -187,7 +187,7 @@ final class SenderQueue {
                 detail);
         forgetCredit();
         inDoubt = true;
-        unheardSinceMs = nowMs;
+        doubtPeriodStartMs = nowMs;
         doubt = "transfer " + queue.peek().id() + ": " + detail;
         unknownSinceMs = NOT_FOUND_YET;
         guard.recheck(detail);
@@ -202,7 +202,7 @@ final class SenderQueue {
             found = done.join();
         } catch (final CompletionException ex) {
             unknownSinceMs = NOT_FOUND_YET;
-            unheardSinceMs = nowMs;
+            doubtPeriodStartMs = nowMs;
             guard.recheck(String.valueOf(ex.getCause()));
             notBeforeMs = nowMs + context.retryMs;
             return 1;
@@ -214,7 +214,7 @@ final class SenderQueue {
                     "transfer={} was refused and will not be posted again: {}",
                     queue.peek().id(),
                     refusal);
-            findings.failed(remove(), refusal);
+            updates.failed(remove(), refusal);
             next();
             notBeforeMs = nowMs + context.retryMs;
         } else {
@@ -225,7 +225,7 @@ final class SenderQueue {
 
     private void onUnknown(final long nowMs) {
         if (unknownSinceMs == NOT_FOUND_YET) {
-            unknownSinceMs = recovered > 0 && doubt == null ? unheardSinceMs : nowMs;
+            unknownSinceMs = recovered > 0 && doubt == null ? doubtPeriodStartMs : nowMs;
         }
         if (!maybeSent || nowMs - unknownSinceMs >= context.inDoubtMs) {
             inDoubt = false;
@@ -273,7 +273,7 @@ final class SenderQueue {
         final OpenTransfer transfer = remove();
         credit -= transfer.spend();
         transfer.acceptedAtMs(nowMs);
-        findings.accepted(transfer);
+        updates.accepted(transfer);
         next();
     }
 

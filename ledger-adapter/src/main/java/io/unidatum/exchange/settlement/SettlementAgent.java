@@ -281,7 +281,7 @@ public final class SettlementAgent implements Agent {
             try {
                 lock.close();
             } catch (final SQLException ex) {
-                LOGGER.debug("the settlement lock went with its connection", ex);
+                LOGGER.debug("the settlement lock was lost with its connection", ex);
             }
             lock = null;
         }

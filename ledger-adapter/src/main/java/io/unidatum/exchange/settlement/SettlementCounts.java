@@ -14,10 +14,10 @@ final class SettlementCounts {
         batches++;
     }
 
-    void written(final Findings findings) {
-        accepted += findings.accepted().size();
-        confirmed += findings.confirmed().size();
-        failed += findings.failed().size();
+    void written(final TransferUpdates updates) {
+        accepted += updates.accepted().size();
+        confirmed += updates.confirmed().size();
+        failed += updates.failed().size();
     }
 
     /** Records the time from a batch's oldest trade until the node accepted the batch. */

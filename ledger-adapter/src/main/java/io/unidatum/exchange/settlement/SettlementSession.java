@@ -19,7 +19,7 @@ final class SettlementSession {
     private static final int MAX_BACKOFF = 6;
     private static final long SLOW_BLOCK_MS = 10_000;
     private static final int SLOW_BLOCK_PART = 10;
-    private static final long FINDINGS_WAIT_MS = 50;
+    private static final long MAX_UPDATE_DELAY_MS = 50;
     private static final int POSTS_PER_COMMIT = 2;
 
     private final SettlementContext context;
@@ -27,7 +27,7 @@ final class SettlementSession {
     private final Control control;
     private final WalletBook book;
     private final SettlementCounts counts;
-    private final Findings findings = new Findings();
+    private final TransferUpdates updates = new TransferUpdates();
     private final ChainGuard guard;
     private final NodeSurvey survey;
     private final BlockSpace space;
@@ -42,12 +42,12 @@ final class SettlementSession {
     private long sequence = -1;
     private long lastTradeId;
     private long plannedVersion = -1;
-    private boolean isNews;
+    private boolean hasChanges;
     private long nextWindowMs;
-    private long nextLookMs;
+    private long nextPollMs;
     private long openedAtMs = Long.MIN_VALUE;
     private long windowMs;
-    private long findingsSinceMs;
+    private long updatesSinceMs;
 
     private SettlementSession(
             final SettlementContext context,
@@ -71,11 +71,11 @@ final class SettlementSession {
         }
         survey = new NodeSurvey(client, book, context.retryMs);
         space = new BlockSpace(context, client, book, survey);
-        submitter = new Submitter(context, client, guard, findings, book);
-        tracker = new Tracker(context, client, guard, findings, book);
+        submitter = new Submitter(context, client, guard, updates, book);
+        tracker = new Tracker(context, client, guard, updates, book);
         audit = new WalletAudit(context, client, guard, book, new ExternalFlows(database, control.chain()));
         window = new NettingWindow(context, signer, book, space, control.custody(), control.chain());
-        writer = new RecordWriter(context, database, book, findings, counts);
+        writer = new RecordWriter(context, database, book, updates, counts);
         seedChange = new SeedChange(context, database, client, guard, book, new WalletKeys(signer));
         funds = context.funds.create(new SettlementTransfers(
                 context, database, client, signer, control.chain(), book, guard, space, submitter, writer));
@@ -192,12 +192,12 @@ final class SettlementSession {
         if (guard.isTrusted()) {
             work += survey.doWork(nowMs) + space.doWork(nowMs);
         }
-        isNews |= isDue(nowMs) && hasNews(nowMs, committed);
-        if (isNews && isDue(nowMs) && space.isKnown(nowMs)) {
-            isNews = false;
+        hasChanges |= isDue(nowMs) && detectChanges(nowMs, committed);
+        if (hasChanges && isDue(nowMs) && space.isKnown(nowMs)) {
+            hasChanges = false;
             openWindow(nowMs);
             work++;
-        } else if (findingsDue(nowMs)) {
+        } else if (updatesDue(nowMs)) {
             work += writer.flush(nowMs);
         }
         work += audit.doWork(nowMs);
@@ -217,26 +217,26 @@ final class SettlementSession {
     }
 
     /** Whether the ledger or the wallets have changed. Uses commit notifications, with polling as a fallback. */
-    private boolean hasNews(final long nowMs, final long committed) throws SQLException {
+    private boolean detectChanges(final long nowMs, final long committed) throws SQLException {
         if (sequence < 0 || committed > sequence || book.version() != plannedVersion) {
             return true;
         }
-        if (nowMs < nextLookMs) {
+        if (nowMs < nextPollMs) {
             return false;
         }
-        nextLookMs = nowMs + context.pollMs;
+        nextPollMs = nowMs + context.pollMs;
         return database.transact(LedgerReader::sequence) != sequence;
     }
 
     /**
      * Whether to flush transfer updates now. They are delayed briefly so they can share the next window's transaction.
      */
-    private boolean findingsDue(final long nowMs) {
-        if (!writer.hasFindings()) {
-            findingsSinceMs = nowMs;
+    private boolean updatesDue(final long nowMs) {
+        if (!writer.hasUpdates()) {
+            updatesSinceMs = nowMs;
             return false;
         }
-        return submitter.isIdle() || nowMs - findingsSinceMs >= FINDINGS_WAIT_MS;
+        return submitter.isIdle() || nowMs - updatesSinceMs >= MAX_UPDATE_DELAY_MS;
     }
 
     /** Opens a window while the chain's anchor is checked concurrently. Nothing is posted until that check passes. */
@@ -255,12 +255,12 @@ final class SettlementSession {
         // The plan did not see the updates written in its own transaction, such as newly spendable funds, so they must
         // trigger another window.
         plannedVersion -= found;
-        nextWindowMs = nowMs + shortestWindowMs(nowMs);
-        nextLookMs = nowMs + context.pollMs;
+        nextWindowMs = nowMs + minWindowMs(nowMs);
+        nextPollMs = nowMs + context.pollMs;
     }
 
     /** Returns the minimum window length, which grows while the node rejects transfers or its blocks are late. */
-    private long shortestWindowMs(final long nowMs) {
+    private long minWindowMs(final long nowMs) {
         final long oldestMs = book.oldestAcceptedMs();
         final long waitedMs = oldestMs == 0 ? 0 : nowMs - oldestMs;
         final long slowMs = waitedMs > SLOW_BLOCK_MS ? waitedMs / SLOW_BLOCK_PART : 0;

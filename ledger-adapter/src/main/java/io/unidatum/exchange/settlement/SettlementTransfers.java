@@ -126,7 +126,7 @@ final class SettlementTransfers implements TransferService {
     }
 
     @Override
-    public boolean takesMinted() {
+    public boolean acceptsMinted() {
         return context.developmentFunding;
     }
 
@@ -169,14 +169,14 @@ final class SettlementTransfers implements TransferService {
     }
 
     @Override
-    public long sweep(final long account, final long most) throws SQLException {
+    public long sweep(final long account, final long maxAmount) throws SQLException {
         final int id = WalletRecords.depositId(account);
         final Wallet recipient = book.custodyOf(account);
         if (book.depositWallet(id) != null || recipient.isOld()) {
             return 0;
         }
         final Wallet sender = database.transact(connection -> WalletRecords.loadDeposit(connection, id));
-        final long amount = Math.min(most, sender.spendable());
+        final long amount = Math.min(maxAmount, sender.spendable());
         if (amount <= 0) {
             return 0;
         }

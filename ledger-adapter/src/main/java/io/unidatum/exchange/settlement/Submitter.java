@@ -16,7 +16,7 @@ final class Submitter {
     private final SettlementContext context;
     private final DecoinNodeClient client;
     private final ChainGuard guard;
-    private final Findings findings;
+    private final TransferUpdates updates;
     private final Map<Integer, SenderQueue> queues = new HashMap<>();
     private final List<SenderQueue> active = new ArrayList<>();
 
@@ -24,12 +24,12 @@ final class Submitter {
             final SettlementContext context,
             final DecoinNodeClient client,
             final ChainGuard guard,
-            final Findings findings,
+            final TransferUpdates updates,
             final WalletBook book) {
         this.context = context;
         this.client = client;
         this.guard = guard;
-        this.findings = findings;
+        this.updates = updates;
         final Map<SenderQueue, List<OpenTransfer>> recovered = new LinkedHashMap<>();
         for (final OpenTransfer transfer : book.open(OpenTransfer.State.PREPARED)) {
             recovered
@@ -94,10 +94,10 @@ final class Submitter {
         for (int i = 0; i < active.size(); i++) {
             final SenderQueue queue = active.get(i);
             if (!allowed) {
-                queue.unheard(nowMs);
+                queue.restartDoubtPeriod(nowMs);
             }
             work += queue.doWork(nowMs, allowed && waiting < MAX_IN_FLIGHT, mayPost);
-            if (queue.awaitsAnswer()) {
+            if (queue.awaitsResponse()) {
                 waiting++;
             } else if (queue.isEmpty()) {
                 active.remove(i--);
@@ -110,6 +110,6 @@ final class Submitter {
     private SenderQueue queue(final OpenTransfer transfer) {
         final Wallet sender = transfer.sender();
         return queues.computeIfAbsent(
-                sender == null ? SYSTEM : sender.id(), id -> new SenderQueue(context, client, guard, findings, sender));
+                sender == null ? SYSTEM : sender.id(), id -> new SenderQueue(context, client, guard, updates, sender));
     }
 }

@@ -18,7 +18,7 @@ final class Tracker {
     private final SettlementContext context;
     private final DecoinNodeClient client;
     private final ChainGuard guard;
-    private final Findings findings;
+    private final TransferUpdates updates;
     private final WalletBook book;
     /** Transfers found in a block before their acceptance was recorded, with their heights. */
     private final Map<OpenTransfer, Long> early = new LinkedHashMap<>();
@@ -35,12 +35,12 @@ final class Tracker {
             final SettlementContext context,
             final DecoinNodeClient client,
             final ChainGuard guard,
-            final Findings findings,
+            final TransferUpdates updates,
             final WalletBook book) {
         this.context = context;
         this.client = client;
         this.guard = guard;
-        this.findings = findings;
+        this.updates = updates;
         this.book = book;
     }
 
@@ -76,8 +76,8 @@ final class Tracker {
         return 1;
     }
 
-    private static boolean isUnderWay(final CompletableFuture<?> answer) {
-        return answer != null && !answer.isDone();
+    private static boolean isUnderWay(final CompletableFuture<?> response) {
+        return response != null && !response.isDone();
     }
 
     private boolean isWritten(final Map.Entry<OpenTransfer, Long> entry) {
@@ -88,14 +88,14 @@ final class Tracker {
         if (transfer.state() == OpenTransfer.State.PREPARED) {
             return false;
         }
-        findings.confirmed(transfer, entry.getValue());
+        updates.confirmed(transfer, entry.getValue());
         return true;
     }
 
     /** Returns the oldest accepted, unconfirmed transfer. The node mines transfers in arrival order. */
     private OpenTransfer oldest() {
         for (final OpenTransfer transfer : book.open()) {
-            if (transfer.state() != OpenTransfer.State.PREPARED && !findings.isConfirmed(transfer)) {
+            if (transfer.state() != OpenTransfer.State.PREPARED && !updates.isConfirmed(transfer)) {
                 return transfer;
             }
         }
@@ -149,7 +149,7 @@ final class Tracker {
             if (transfer.state() == OpenTransfer.State.PREPARED) {
                 early.put(transfer, block.height());
             } else {
-                findings.confirmed(transfer, block.height());
+                updates.confirmed(transfer, block.height());
             }
         }
     }
@@ -159,7 +159,7 @@ final class Tracker {
             guard.stop("the node does not know transfer " + late.id() + " (" + late.txId()
                     + ") any more: it has lost what it had accepted");
         } else if (found.get().confirmed()) {
-            findings.confirmed(late, found.get().height());
+            updates.confirmed(late, found.get().height());
             older = client.block(found.get().height());
         } else {
             findStuck(nowMs);
@@ -171,8 +171,8 @@ final class Tracker {
         for (final OpenTransfer transfer : book.open()) {
             if (transfer.state() == OpenTransfer.State.PENDING
                     && nowMs - transfer.acceptedAtMs() > context.stuckAfterMs
-                    && !findings.isConfirmed(transfer)) {
-                findings.stuck(transfer);
+                    && !updates.isConfirmed(transfer)) {
+                updates.stuck(transfer);
             }
         }
     }

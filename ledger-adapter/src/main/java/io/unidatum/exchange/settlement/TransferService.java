@@ -50,7 +50,7 @@ public interface TransferService {
     boolean isQuiet();
 
     /** Whether DEC minted by unsigned transfers counts as funds; true only in development. */
-    boolean takesMinted();
+    boolean acceptsMinted();
 
     /** The time, in ms, at which the next transfer may be made after some were refused. */
     long notBeforeMs();
@@ -76,11 +76,11 @@ public interface TransferService {
      * Sweeps credited funds from a deposit address into the account's custody wallet, unless a transfer from that
      * address is already open.
      *
-     * @param most the maximum amount, in base units.
+     * @param maxAmount the maximum amount, in base units.
      * @return the amount swept, in base units.
      * @throws SQLException if the commit's outcome is unknown, which ends the session.
      */
-    long sweep(long account, long most) throws SQLException;
+    long sweep(long account, long maxAmount) throws SQLException;
 
     /**
      * Makes the node produce a block, by sending one base unit from a wallet to itself.

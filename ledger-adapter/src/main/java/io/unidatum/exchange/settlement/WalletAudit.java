@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 final class WalletAudit {
     private static final Logger LOGGER = LoggerFactory.getLogger(WalletAudit.class);
 
-    private static final int AT_A_TIME = 32;
+    private static final int MAX_CONCURRENT_REQUESTS = 32;
 
     /** Mismatches are tolerated for a few rounds, while a previous process's transfers are looked up by id. */
     private static final int MAX_MISMATCHES = 3;
@@ -45,15 +45,15 @@ final class WalletAudit {
     private final ChainGuard guard;
     private final WalletBook book;
     private final ExternalFlows flows;
-    private final Map<Wallet, Question<Long>> balances = new LinkedHashMap<>();
-    private final Map<Wallet, Question<List<NodeTransaction>>> histories = new LinkedHashMap<>();
+    private final Map<Wallet, Lookup<Long>> balances = new LinkedHashMap<>();
+    private final Map<Wallet, Lookup<List<NodeTransaction>>> histories = new LinkedHashMap<>();
     private final Deque<Wallet> waiting = new ArrayDeque<>();
     private final Set<Wallet> suspects = new HashSet<>();
     private final Map<Wallet, Integer> unexplained = new HashMap<>();
     private final Map<Wallet, Long> differing = new HashMap<>();
     private long nextMs;
     private boolean isRoundGood;
-    private boolean isAccused;
+    private boolean hasMismatch;
     private boolean completed;
 
     WalletAudit(
@@ -91,19 +91,19 @@ final class WalletAudit {
         }
         if (waiting.isEmpty()) {
             isRoundGood = true;
-            isAccused = false;
+            hasMismatch = false;
             waiting.addAll(book.wallets());
         }
         final ExpectedBalances expected = completed ? null : new ExpectedBalances(book);
-        while (balances.size() < AT_A_TIME && !waiting.isEmpty()) {
+        while (balances.size() < MAX_CONCURRENT_REQUESTS && !waiting.isEmpty()) {
             final Wallet wallet = waiting.remove();
             if (wallet.isQuiet()) {
-                balances.put(wallet, new Question<>(wallet.version(), client.balance(wallet.address())));
+                balances.put(wallet, new Lookup<>(wallet.version(), client.balance(wallet.address())));
             } else if (!completed) {
                 begin(wallet, expected);
             }
         }
-        endOfPortion(nowMs);
+        scheduleNextRound(nowMs);
         return 1;
     }
 
@@ -112,24 +112,24 @@ final class WalletAudit {
         if (expected.isMoving(wallet)) {
             isRoundGood = false;
         } else {
-            balances.put(wallet, new Question<>(wallet.version(), client.balance(wallet.address())));
+            balances.put(wallet, new Lookup<>(wallet.version(), client.balance(wallet.address())));
         }
     }
 
     /** Schedules the next round if this was the last group of wallets. */
-    private void endOfPortion(final long nowMs) {
+    private void scheduleNextRound(final long nowMs) {
         if (waiting.isEmpty() && balances.isEmpty() && histories.isEmpty()) {
             completed |= isRoundGood;
-            nextMs = isAccused ? nowMs : nowMs + (isRoundGood ? context.auditMs : context.retryMs);
+            nextMs = hasMismatch ? nowMs : nowMs + (isRoundGood ? context.auditMs : context.retryMs);
         }
     }
 
     private int onBalances(final long nowMs) {
         final ExpectedBalances expected = completed ? null : new ExpectedBalances(book);
-        for (final Map.Entry<Wallet, Question<Long>> entry : balances.entrySet()) {
+        for (final Map.Entry<Wallet, Lookup<Long>> entry : balances.entrySet()) {
             final Wallet wallet = entry.getKey();
             try {
-                final long balance = entry.getValue().answer().join();
+                final long balance = entry.getValue().response().join();
                 if (wallet.version() != entry.getValue().version()) {
                     isRoundGood &= completed;
                     continue;
@@ -143,20 +143,20 @@ final class WalletAudit {
                     isRoundGood = false;
                 } else {
                     differing.put(wallet, balance);
-                    histories.put(wallet, new Question<>(wallet.version(), client.transactions(wallet.address())));
+                    histories.put(wallet, new Lookup<>(wallet.version(), client.transactions(wallet.address())));
                 }
             } catch (final CompletionException ex) {
                 isRoundGood = false;
-                onNoAnswer(wallet, ex.getCause());
+                onBalanceFailure(wallet, ex.getCause());
             }
         }
         balances.clear();
-        endOfPortion(nowMs);
+        scheduleNextRound(nowMs);
         return 1;
     }
 
     /** Handles a failed balance request. The node returns HTTP 500 for an address whose balance is negative. */
-    private void onNoAnswer(final Wallet wallet, final Throwable cause) {
+    private void onBalanceFailure(final Wallet wallet, final Throwable cause) {
         guard.recheck(wallet.name() + " wallet " + wallet.address() + ": " + cause);
         if (cause instanceof NodeException) {
             LOGGER.warn("wallet={} address={} no balance: {}", wallet.name(), wallet.address(), cause.getMessage());
@@ -164,11 +164,11 @@ final class WalletAudit {
     }
 
     private int onHistories(final long nowMs) throws SQLException {
-        for (final Map.Entry<Wallet, Question<List<NodeTransaction>>> entry : histories.entrySet()) {
+        for (final Map.Entry<Wallet, Lookup<List<NodeTransaction>>> entry : histories.entrySet()) {
             final Wallet wallet = entry.getKey();
             if (wallet.version() == entry.getValue().version()) {
                 try {
-                    explain(wallet, entry.getValue().answer().join());
+                    explain(wallet, entry.getValue().response().join());
                 } catch (final CompletionException ex) {
                     isRoundGood = false;
                     guard.recheck(String.valueOf(ex.getCause()));
@@ -179,7 +179,7 @@ final class WalletAudit {
         }
         histories.clear();
         differing.clear();
-        endOfPortion(nowMs);
+        scheduleNextRound(nowMs);
         return 1;
     }
 
@@ -200,7 +200,7 @@ final class WalletAudit {
                 continue;
             }
             if (book.isOurs(transaction.sender()) || deposits.contains(transaction.sender())) {
-                accuse(
+                onMismatch(
                         wallet,
                         " took part in transaction " + transaction.id() + ", which is not in the records:"
                                 + " the records are older than the chain, or somebody else has its sender's key");
@@ -217,7 +217,7 @@ final class WalletAudit {
         } else if (!wallet.isQuiet() || theft != null && !theft.confirmed()) {
             isRoundGood = false;
         } else {
-            accuse(
+            onMismatch(
                     wallet,
                     " should hold " + wallet.onChain() + " base units by the records, but the chain says otherwise");
         }
@@ -281,22 +281,22 @@ final class WalletAudit {
     }
 
     /** Stops settlement on a second consecutive mismatch. The chain is verified in between, to rule out a node swap. */
-    private void accuse(final Wallet wallet, final String of) {
+    private void onMismatch(final Wallet wallet, final String of) {
         final String what = wallet.name() + " wallet " + wallet.address() + of;
         if (suspects.add(wallet)) {
             guard.recheck(what);
-            isAccused = true;
+            hasMismatch = true;
             isRoundGood = false;
         } else {
             guard.stop(what);
         }
     }
 
-    private static boolean allDone(final Map<Wallet, ? extends Question<?>> questions) {
-        return questions.values().stream()
-                .allMatch(question -> question.answer().isDone());
+    private static boolean allDone(final Map<Wallet, ? extends Lookup<?>> lookups) {
+        return lookups.values().stream()
+                .allMatch(lookup -> lookup.response().isDone());
     }
 
     /** A request for a wallet, with the wallet's version at the time it was sent. */
-    private record Question<T>(long version, CompletableFuture<T> answer) {}
+    private record Lookup<T>(long version, CompletableFuture<T> response) {}
 }

@@ -44,7 +44,7 @@ class CustodianApiTest {
         exchange.createAccount(ALICE);
         exchange.createAsset(3, "CHF");
         final CustodianApi api = new CustodianApi(SECRET);
-        api.start(new CustodianBooks(exchange, new Database(dataSource), Set.of("DEC"), Set.of("DEC"), 1_000));
+        api.start(new CustodianService(exchange, new Database(dataSource), Set.of("DEC"), Set.of("DEC"), 1_000));
         server = StatusServer.launch("127.0.0.1", 0, "ledger", () -> Map.of("status", "UP"));
         server.handle(CustodianApi.PATH, api);
     }

@@ -99,7 +99,7 @@ abstract class NetworkHarness {
         context.batchMs = 0;
         context.retryMs = 50;
         context.roundMs = 150;
-        context.troubleMs = TimeUnit.MINUTES.toMillis(1);
+        context.alertExpiryMs = TimeUnit.MINUTES.toMillis(1);
         context.commandTimeoutMs = 500;
         watch = new NetworkWatch(settings, context, committed);
         watch.start(dataSource, Terms.always(), exchange);

@@ -21,7 +21,7 @@ class SenderQueueTest {
     private static final long START_MS = 1_000_000;
     private static final int LEFT = 6;
 
-    private final Findings findings = new Findings();
+    private final TransferUpdates findings = new TransferUpdates();
     private DecoinDevnet node;
     private DecoinNodeClient client;
     private SenderQueue queue;
@@ -65,7 +65,7 @@ class SenderQueueTest {
     void shouldBeginThePeriodAnewWhileTheNodeIsNotTrusted() {
         queue.recover(left());
         while (nowMs < START_MS + IN_DOUBT_MS) {
-            queue.unheard(nowMs);
+            queue.restartDoubtPeriod(nowMs);
             queue.doWork(nowMs, false, true);
             nowMs += 100;
         }
@@ -84,7 +84,7 @@ class SenderQueueTest {
     /** Time stands still while the node thinks. */
     private void step() {
         queue.doWork(nowMs, true, true);
-        if (!queue.awaitsAnswer()) {
+        if (!queue.awaitsResponse()) {
             nowMs += 100;
         }
         Thread.onSpinWait();

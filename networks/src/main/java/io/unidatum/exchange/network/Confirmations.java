@@ -18,12 +18,12 @@ public final class Confirmations {
     /** Used in place of a block count when the block must be finalized by the network. */
     public static final int FINAL = 0;
 
-    public static final int BLOCKS_OF_REWARDS = 100;
+    public static final int COINBASE_MATURITY = 100;
 
     private static final String FINAL_TEXT = "final";
     private static final int MAX_BLOCKS = 100_000;
     private static final int BITCOIN_BLOCKS = 2;
-    private static final int BITCOIN_BLOCKS_OF_LARGE = 6;
+    private static final int BITCOIN_LARGE_DEPOSIT_BLOCKS = 6;
 
     private final TreeMap<Long, Integer> blocks = new TreeMap<>();
 
@@ -54,7 +54,7 @@ public final class Confirmations {
     /** Requires two confirmations, or six for 10 BTC or more. */
     static Confirmations ofBitcoin() {
         return new Confirmations(
-                JsonNodeFactory.instance.objectNode().put("0", BITCOIN_BLOCKS).put("10", BITCOIN_BLOCKS_OF_LARGE));
+                JsonNodeFactory.instance.objectNode().put("0", BITCOIN_BLOCKS).put("10", BITCOIN_LARGE_DEPOSIT_BLOCKS));
     }
 
     /**
@@ -84,10 +84,10 @@ public final class Confirmations {
 
     /** Whether a block's reward can be spent. */
     public static boolean isMature(final Head head, final long height) {
-        return head.height() - height + 1 >= BLOCKS_OF_REWARDS;
+        return head.height() - height + 1 >= COINBASE_MATURITY;
     }
 
-    boolean askForFinal() {
+    boolean requiresFinality() {
         return blocks.containsValue(FINAL);
     }
 

@@ -134,7 +134,7 @@ public record NetworkSettings(
                 name + ": requests_per_second must be 1 to " + MAX_REQUESTS_PER_SECOND + ", or 0 for no limit");
         for (final NetworkAsset asset : assets) {
             final Confirmations own = asset.confirmations() == null ? confirmations : asset.confirmations();
-            check(!isBitcoin || !own.askForFinal(), name + ": Bitcoin calls no block final: give a number of blocks");
+            check(!isBitcoin || !own.requiresFinality(), name + ": Bitcoin has no finalized blocks: give a number of blocks");
         }
     }
 
@@ -201,8 +201,8 @@ public record NetworkSettings(
     }
 
     /** Whether any confirmation tier requires a finalized block. */
-    public boolean asksForFinal() {
-        return assets.stream().anyMatch(asset -> confirmations(asset).askForFinal());
+    public boolean requiresFinality() {
+        return assets.stream().anyMatch(asset -> confirmations(asset).requiresFinality());
     }
 
     public boolean isBitcoin() {

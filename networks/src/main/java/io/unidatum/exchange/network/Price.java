@@ -22,8 +22,8 @@ public record Price(long gas, BigInteger maxFee, BigInteger priorityFee) {
 
     /** Returns this price, capped so that its total does not exceed the limit. */
     public Price within(final BigInteger limit) {
-        final BigInteger most = maxFee.min(limit.divide(BigInteger.valueOf(gas)));
-        return new Price(gas, most, priorityFee.min(most));
+        final BigInteger cappedFee = maxFee.min(limit.divide(BigInteger.valueOf(gas)));
+        return new Price(gas, cappedFee, priorityFee.min(cappedFee));
     }
 
     /** Returns this price, raised if necessary to replace a transaction that was sent at the given price. */

@@ -157,7 +157,7 @@ final class RpcTransport {
         } catch (final StreamConstraintsException ex) {
             throw failure(answers + " and a value that is too large", Kind.TOO_LARGE);
         } catch (final JsonProcessingException ex) {
-            throw failure(answers + " and something else than JSON: is this its address?", unexpected);
+            throw failure(answers + " and a body that is not JSON: is this its address?", unexpected);
         }
         if (envelopes.values().stream()
                 .anyMatch(each -> each.error() != null && each.error().isRateLimit())) {

@@ -70,7 +70,7 @@ final class AccountSigner implements Signer {
     /** Signs a zero-value transfer to fill a skipped nonce. */
     Payment fill(final PaymentRequest request) throws Refusal {
         if (request.nonce >= file.nextNonce(settings.name(), request.wallet)) {
-            throw new Refusal("nothing waits behind nonce " + request.nonce);
+            throw new Refusal("no payment is blocked by nonce " + request.nonce);
         }
         return sign(null, request.wallet, request.nonce, nothing(request.wallet), request.price);
     }
@@ -126,7 +126,7 @@ final class AccountSigner implements Signer {
                 || price.gas() <= 0
                 || price.priorityFee().signum() < 0
                 || price.maxFee().compareTo(price.priorityFee()) < 0) {
-            throw new Refusal("no node would take this nonce, amount or price");
+            throw new Refusal("invalid nonce, amount or price");
         }
         return new EthereumTransfer(
                 settings.chainId(), nonce, price, output.address(), asset(output.asset()), output.units());

@@ -26,7 +26,7 @@ final class CoinSigner implements Signer {
 
     private static final long REPLACEMENT_RATE = 2;
     private static final long MAX_RATE = 1_000_000;
-    private static final long ALL_BITCOINS = 21_000_000L * 100_000_000L;
+    private static final long MAX_MONEY = 21_000_000L * 100_000_000L;
     private static final int MAX_COINS = 1_000;
     private static final int MAX_CHANGE = 8;
     private static final Pattern COIN = Pattern.compile("[0-9a-f]{64}:(0|[1-9]\\d{0,8})");
@@ -82,7 +82,7 @@ final class CoinSigner implements Signer {
         final String wallet = own.wallets().get(0);
         final long rate = request.price.maxFee().longValue();
         int size = 0;
-        long least = 0;
+        long minFee = 0;
         long each = 0;
         int parts = request.change + 1;
         while (each < DUST && parts > 0) {
@@ -91,11 +91,11 @@ final class CoinSigner implements Signer {
             paid.forEach(output -> recipients.add(output.address()));
             size = BitcoinTransfer.size(coins.size(), recipients, chain);
             // Nodes accept a replacement only if it pays the previous fee plus a fee for its own size.
-            least = Math.max(rate * size, before == null ? 0 : before.fee().longValue() + size * REPLACEMENT_RATE);
-            each = parts == 0 ? 0 : (rest - least) / parts;
+            minFee = Math.max(rate * size, before == null ? 0 : before.fee().longValue() + size * REPLACEMENT_RATE);
+            each = parts == 0 ? 0 : (rest - minFee) / parts;
         }
         paid.addAll(Collections.nCopies(parts, new BitcoinTransfer.Output(wallet, each)));
-        if (rest < least || paid.isEmpty()) {
+        if (rest < minFee || paid.isEmpty()) {
             throw new Refusal("the coins do not cover the payment and its fee");
         }
         final long fee = rest - parts * each;
@@ -133,7 +133,7 @@ final class CoinSigner implements Signer {
                     || !isAmount(BigInteger.valueOf(coin.units()))
                     || coin.account() < 0
                     || coins.size() == MAX_COINS) {
-                throw new Refusal("these are no coins to pay with");
+                throw new Refusal("invalid or too many transaction inputs");
             }
             if (file.isSpent(coin.id())
                     || coins.stream().anyMatch(other -> other.id().equals(coin.id()))) {
@@ -145,13 +145,13 @@ final class CoinSigner implements Signer {
                 || request.price.maxFee().compareTo(BigInteger.valueOf(MAX_RATE)) > 0
                 || request.change < 1
                 || request.change > MAX_CHANGE) {
-            throw new Refusal("no node would take this fee or change");
+            throw new Refusal("invalid fee rate or number of change outputs");
         }
         return coins;
     }
 
     private static boolean isAmount(final BigInteger units) {
-        return units.signum() > 0 && units.compareTo(BigInteger.valueOf(ALL_BITCOINS)) <= 0;
+        return units.signum() > 0 && units.compareTo(BigInteger.valueOf(MAX_MONEY)) <= 0;
     }
 
     private Bip32Key key(final Spent coin) {

@@ -3,7 +3,7 @@ package io.unidatum.exchange.vault;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.Payment.Output;
 import io.unidatum.exchange.network.ethereum.PaymentOutcome;
@@ -48,7 +48,7 @@ final class HourlyLimits {
         PaymentOutcome outcome(NetworkSettings network, Payment payment) throws NodeException;
     }
 
-    private record Lookup(long startMs, Overlapped<Void> request) {}
+    private record Lookup(long startMs, AsyncRequest<Void> request) {}
 
     HourlyLimits(
             final SignedFile file,
@@ -103,7 +103,7 @@ final class HourlyLimits {
                 .limit(MAX_PER_LOOKUP)
                 .toList();
         if (!ended.isEmpty()) {
-            lookups.put(key, new Lookup(clock.time(), new Overlapped<>(() -> lookUp(network, ended))));
+            lookups.put(key, new Lookup(clock.time(), new AsyncRequest<>(() -> lookUp(network, ended))));
         }
     }
 

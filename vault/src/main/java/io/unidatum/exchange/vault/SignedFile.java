@@ -34,7 +34,7 @@ final class SignedFile implements AutoCloseable {
     private final Map<Payment.Withdrawal, Long> byWithdrawal = new HashMap<>();
     private final Map<String, TreeMap<Long, Long>> byNonce = new HashMap<>();
     private final Set<String> spent = new HashSet<>();
-    private Beginning beginning;
+    private Header header;
     private FileChannel channel;
 
     /**
@@ -43,7 +43,7 @@ final class SignedFile implements AutoCloseable {
      * @param beganMs withdrawals requested before this time may have payments that are not in the file.
      * @param unsigned earlier withdrawals that are known to have no payment.
      */
-    private record Beginning(long beganMs, Set<Payment.Withdrawal> unsigned) {}
+    private record Header(long beganMs, Set<Payment.Withdrawal> unsigned) {}
 
     private SignedFile(final Path file) {
         this.file = file;
@@ -54,7 +54,7 @@ final class SignedFile implements AutoCloseable {
         final SignedFile signed = new SignedFile(file.toAbsolutePath());
         if (!Files.exists(file)) {
             Files.createDirectories(signed.file.getParent());
-            signed.writeAnew(new Beginning(nowMs, Set.of()), List.of());
+            signed.rewrite(new Header(nowMs, Set.of()), List.of());
             return signed;
         }
         final byte[] content = Files.readAllBytes(file);
@@ -63,14 +63,14 @@ final class SignedFile implements AutoCloseable {
             for (int end = 0; end < content.length; end++) {
                 if (content[end] == '\n') {
                     if (begin == 0) {
-                        signed.beginning = MAPPER.readValue(content, 0, end, Beginning.class);
+                        signed.header = MAPPER.readValue(content, 0, end, Header.class);
                     } else {
                         signed.put(MAPPER.readValue(content, begin, end - begin, Payment.class));
                     }
                     begin = end + 1;
                 }
             }
-            if (signed.beginning == null) {
+            if (signed.header == null) {
                 throw new IOException("it has no first line");
             }
         } catch (final IOException ex) {
@@ -85,8 +85,8 @@ final class SignedFile implements AutoCloseable {
 
     /** Whether the file covers a withdrawal, so that the absence of a payment proves that none was signed. */
     boolean knows(final Payment.Withdrawal withdrawal) {
-        return TimeUnit.NANOSECONDS.toMillis(withdrawal.timeNs()) >= beginning.beganMs()
-                || beginning.unsigned().contains(withdrawal);
+        return TimeUnit.NANOSECONDS.toMillis(withdrawal.timeNs()) >= header.beganMs()
+                || header.unsigned().contains(withdrawal);
     }
 
     Optional<Payment> find(final long number) {
@@ -143,9 +143,9 @@ final class SignedFile implements AutoCloseable {
      *
      * @param unsigned the open withdrawals without a payment, which the compacted file must still cover.
      */
-    void forget(final Predicate<Payment> isOver, final Set<Payment.Withdrawal> unsigned) throws IOException {
+    void compact(final Predicate<Payment> isOver, final Set<Payment.Withdrawal> unsigned) throws IOException {
         final List<Payment> kept = new ArrayList<>();
-        long beganMs = beginning.beganMs();
+        long beganMs = header.beganMs();
         for (final Payment payment : payments.values()) {
             final long last =
                     nonces(payment.network(), payment.wallet()).lastEntry().getValue();
@@ -158,7 +158,7 @@ final class SignedFile implements AutoCloseable {
             }
         }
         if (kept.size() < payments.size()) {
-            writeAnew(new Beginning(beganMs, unsigned), kept);
+            rewrite(new Header(beganMs, unsigned), kept);
         }
     }
 
@@ -182,7 +182,7 @@ final class SignedFile implements AutoCloseable {
         DurableFiles.write(to, MAPPER.writeValueAsString(line) + "\n");
     }
 
-    private void writeAnew(final Beginning first, final List<Payment> kept) throws IOException {
+    private void rewrite(final Header first, final List<Payment> kept) throws IOException {
         final Path next = file.resolveSibling(file.getFileName() + ".new");
         final FileChannel to = FileChannel.open(
                 next, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
@@ -199,7 +199,7 @@ final class SignedFile implements AutoCloseable {
         }
         CloseHelper.quietClose(channel);
         channel = to;
-        beginning = first;
+        header = first;
         payments.clear();
         byWithdrawal.clear();
         byNonce.clear();

@@ -37,7 +37,7 @@ public final class StandbyVault implements AutoCloseable {
     /**
      * The active vault sends a heartbeat every second. After a gap this long, it may have signed without replicating.
      */
-    private static final Duration SILENCE = Duration.ofSeconds(10);
+    private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
 
     private final Path file;
     private final Path copy;
@@ -78,13 +78,13 @@ public final class StandbyVault implements AutoCloseable {
     }
 
     private Map<String, Object> health() {
-        return isKeptAt(Instant.now())
+        return isReplicaCurrentAt(Instant.now())
                 ? Map.of("status", "UP", "role", "STANDBY")
-                : Map.of("status", "DEGRADED", "role", "STANDBY", "message", "no vault keeps its copy here");
+                : Map.of("status", "DEGRADED", "role", "STANDBY", "message", "no vault replicates to this one");
     }
 
-    private boolean isKeptAt(final Instant time) {
-        return copy.toFile().lastModified() >= time.minus(SILENCE).toEpochMilli();
+    private boolean isReplicaCurrentAt(final Instant time) {
+        return copy.toFile().lastModified() >= time.minus(HEARTBEAT_TIMEOUT).toEpochMilli();
     }
 
     private JsonAnswer receive(final JsonRequest request) throws IOException {
@@ -110,7 +110,7 @@ public final class StandbyVault implements AutoCloseable {
 
     private synchronized void release(final Instant firstSiteEnd) {
         try {
-            if (isKeptAt(firstSiteEnd)) {
+            if (isReplicaCurrentAt(firstSiteEnd)) {
                 DurableFiles.move(copy, file);
             } else {
                 LOGGER.warn(

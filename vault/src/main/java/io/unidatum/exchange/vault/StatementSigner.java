@@ -43,7 +43,7 @@ final class StatementSigner {
         final long nowS = TimeUnit.MILLISECONDS.toSeconds(clock.time());
         final long toleranceS = TimeUnit.MILLISECONDS.toSeconds(AssetTotals.KEEP_MS);
         if (statement.timeS() < nowS - toleranceS || statement.timeS() > nowS + toleranceS) {
-            throw new Refusal("the statement's time is not the vault's: check the clocks");
+            throw new Refusal("the statement's time differs from the vault's: check the clocks");
         }
         final Map<String, Long> stated = new HashMap<>();
         statement.liabilities().forEach(liability -> stated.put(liability.asset(), liability.total()));

@@ -161,9 +161,9 @@ final class Vault {
     }
 
     /** Removes old payments whose withdrawals have ended. */
-    synchronized void forget() throws IOException {
+    synchronized void compact() throws IOException {
         final long before = clock.time() - KEEP_MS;
-        file.forget(
+        file.compact(
                 payment -> payment.signedMs() < before
                         && payment.withdrawals().stream().noneMatch(rules::isOpen),
                 rules.unsigned());

@@ -32,15 +32,15 @@ final class VaultEndpoint implements HttpHandler {
     private static final int MAX_BODY = 256 * 1024;
     private static final long JOURNAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
-    private static final long FORGET_MS = TimeUnit.HOURS.toMillis(1);
+    private static final long COMPACTION_INTERVAL_MS = TimeUnit.HOURS.toMillis(1);
 
     private final Vault vault;
     private final StatementSigner statements;
     private final String secret;
     private final LongPredicate isReady;
-    private final SignedCopy copy;
+    private final SignedFileReplicator copy;
     private volatile String problem = "";
-    private volatile long forgotMs = System.currentTimeMillis();
+    private volatile long compactedAtMs = System.currentTimeMillis();
 
     /**
      * Creates the endpoint.
@@ -53,7 +53,7 @@ final class VaultEndpoint implements HttpHandler {
             final StatementSigner statements,
             final String secret,
             final LongPredicate isReady,
-            final SignedCopy copy) {
+            final SignedFileReplicator copy) {
         this.copy = copy;
         this.vault = vault;
         this.statements = statements;
@@ -71,7 +71,7 @@ final class VaultEndpoint implements HttpHandler {
         final byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
         if (!StatusServer.hasSecret(exchange, secret)) {
             LOGGER.warn("event=vault_not_authenticated from={}", exchange.getRemoteAddress());
-            answer(exchange, 401, Map.of("message", "the secret is missing or wrong: see VAULT_SECRET_FILE"));
+            respond(exchange, 401, Map.of("message", "the secret is missing or wrong: see VAULT_SECRET_FILE"));
             return;
         }
         final String action = exchange.getRequestURI().getPath().substring(PATH.length());
@@ -85,7 +85,7 @@ final class VaultEndpoint implements HttpHandler {
             // Catch up first, so that a withdrawal not yet read from the journal is not mistaken for one that has
             // ended.
             if (!awaitJournal(request.sequence)) {
-                answer(exchange, 503, NOT_READ);
+                respond(exchange, 503, NOT_READ);
                 return;
             }
             final Object signed = sign(action, request);
@@ -93,16 +93,16 @@ final class VaultEndpoint implements HttpHandler {
                 copy.update();
             }
             problem = "";
-            answer(exchange, 200, signed);
+            respond(exchange, 200, signed);
         } catch (final Refusal ex) {
             LOGGER.warn("event=vault_refused action={} message=\"{}\"", action, ex.getMessage());
-            answer(exchange, 409, Map.of("message", ex.getMessage()));
+            respond(exchange, 409, Map.of("message", ex.getMessage()));
         } catch (final IllegalArgumentException ex) {
-            answer(exchange, 400, Map.of("message", String.valueOf(ex.getMessage())));
+            respond(exchange, 400, Map.of("message", String.valueOf(ex.getMessage())));
         } catch (final IOException ex) {
             problem = "nothing can be signed: " + ex.getMessage();
             LOGGER.error("event=vault_failed action={}", action, ex);
-            answer(exchange, 503, Map.of("message", problem));
+            respond(exchange, 503, Map.of("message", problem));
         }
     }
 
@@ -111,9 +111,9 @@ final class VaultEndpoint implements HttpHandler {
             throw new IllegalArgumentException("the body needs statement and holders");
         }
         if (awaitJournal(request.statement().sequence())) {
-            answer(exchange, 200, List.of(statements.sign(request)));
+            respond(exchange, 200, List.of(statements.sign(request)));
         } else {
-            answer(exchange, 503, NOT_READ);
+            respond(exchange, 503, NOT_READ);
         }
     }
 
@@ -121,7 +121,7 @@ final class VaultEndpoint implements HttpHandler {
         try {
             return MAPPER.readValue(body, type);
         } catch (final IOException ex) {
-            throw new IllegalArgumentException("the body is no request of this version", ex);
+            throw new IllegalArgumentException("the body is not a valid request for this version", ex);
         }
     }
 
@@ -135,7 +135,7 @@ final class VaultEndpoint implements HttpHandler {
 
     /** Executes an action, and returns its payments or, for a sweep, the raw transaction. */
     private List<?> sign(final String action, final PaymentRequest request) throws Refusal, IOException {
-        forget();
+        compact();
         return switch (action) {
             case "pay" -> List.of(vault.pay(request));
             case "move" -> List.of(vault.move(request));
@@ -148,16 +148,16 @@ final class VaultEndpoint implements HttpHandler {
         };
     }
 
-    private void forget() throws IOException {
+    private void compact() throws IOException {
         final long nowMs = System.currentTimeMillis();
-        if (nowMs - forgotMs > FORGET_MS) {
-            forgotMs = nowMs;
-            vault.forget();
+        if (nowMs - compactedAtMs > COMPACTION_INTERVAL_MS) {
+            compactedAtMs = nowMs;
+            vault.compact();
         }
     }
 
-    private static void answer(final HttpExchange exchange, final int status, final Object answer) throws IOException {
-        final byte[] bytes = MAPPER.writeValueAsBytes(answer);
+    private static void respond(final HttpExchange exchange, final int status, final Object body) throws IOException {
+        final byte[] bytes = MAPPER.writeValueAsBytes(body);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(status, bytes.length);
         exchange.getResponseBody().write(bytes);

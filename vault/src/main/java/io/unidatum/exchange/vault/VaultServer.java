@@ -47,9 +47,9 @@ public final class VaultServer implements AutoCloseable {
         withdrawals = new OpenWithdrawals(context.members, driver.aeronDirectoryName(), context.ownHost);
         vault = new Vault(
                 context.seed, context.networks, withdrawals.all(), file, PaymentOutcome::of, SystemEpochClock.INSTANCE);
-        final SignedCopy copy = context.standby == null
+        final SignedFileReplicator copy = context.standby == null
                 ? null
-                : new SignedCopy(context.file, vault, context.standby.toString(), context.secret);
+                : new SignedFileReplicator(context.file, vault, context.standby.toString(), context.secret);
         if (copy != null) {
             copying.scheduleWithFixedDelay(() -> keep(copy), 0, 1, TimeUnit.SECONDS);
         }
@@ -116,7 +116,7 @@ public final class VaultServer implements AutoCloseable {
         CloseHelper.quietCloseAll(server, runner, driver, file, metrics);
     }
 
-    private static void keep(final SignedCopy copy) {
+    private static void keep(final SignedFileReplicator copy) {
         try {
             copy.update();
         } catch (final IOException ex) {

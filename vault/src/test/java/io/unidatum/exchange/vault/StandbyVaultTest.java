@@ -30,7 +30,7 @@ class StandbyVaultTest {
 
     private Path first;
     private StandbyVault standby;
-    private SignedCopy copy;
+    private SignedFileReplicator copy;
     private volatile Instant firstSiteEnd;
 
     @BeforeEach
@@ -42,7 +42,7 @@ class StandbyVaultTest {
         context.secret = SECRET;
         context.file = folder.resolve("second/signed");
         standby = new StandbyVault(context, () -> Optional.ofNullable(firstSiteEnd));
-        copy = new SignedCopy(first, this, "127.0.0.1:" + standby.port(), SECRET);
+        copy = new SignedFileReplicator(first, this, "127.0.0.1:" + standby.port(), SECRET);
         copy.update();
     }
 

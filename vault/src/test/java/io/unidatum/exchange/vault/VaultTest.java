@@ -197,7 +197,7 @@ class VaultTest extends VaultHarness {
         final OpenWithdrawal paid = journal.remove(2L);
         journal.remove(3L);
         nowMs += TimeUnit.DAYS.toMillis(8);
-        vault.forget();
+        vault.compact();
         restart();
         assertThat(vault.size()).isEqualTo(1);
         assertThat(vault.pay(asking(PRICE, 1L)).nonce()).isEqualTo(2);

@@ -21,7 +21,7 @@ public final class AdapterClient implements CommandGateway, AutoCloseable {
 
     private static final long ATTEMPT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long MAX_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final ClusterClient client;
     private volatile boolean closed;
@@ -42,13 +42,13 @@ public final class AdapterClient implements CommandGateway, AutoCloseable {
         final long deadlineNs = System.nanoTime() + timeoutNs;
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[ClusterClient.MAX_COMMAND_LENGTH]);
         boolean inDoubt = false;
-        CommandResult passing = null;
+        CommandResult transientReject = null;
         long pauseNs = FIRST_PAUSE_NS;
         while (true) {
             final long leftNs = deadlineNs - System.nanoTime();
             if (leftNs <= 0 || closed || Thread.currentThread().isInterrupted()) {
-                if (passing != null && !inDoubt) {
-                    return passing;
+                if (transientReject != null && !inDoubt) {
+                    return transientReject;
                 }
                 throw new CommandFailedException(inDoubt ? CommandFailure.IN_DOUBT : CommandFailure.UNAVAILABLE);
             }
@@ -58,12 +58,12 @@ public final class AdapterClient implements CommandGateway, AutoCloseable {
                 if (!RejectMemory.passesSoon(result.rejectReason())) {
                     return result;
                 }
-                passing = result;
+                transientReject = result;
             } catch (final CommandFailedException ex) {
                 inDoubt |= ex.failure() == CommandFailure.IN_DOUBT;
             }
             LockSupport.parkNanos(Math.min(pauseNs, Math.max(0, deadlineNs - System.nanoTime())));
-            pauseNs = Math.min(2 * pauseNs, LONGEST_PAUSE_NS);
+            pauseNs = Math.min(2 * pauseNs, MAX_PAUSE_NS);
         }
     }
 

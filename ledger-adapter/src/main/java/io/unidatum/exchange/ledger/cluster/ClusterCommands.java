@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterCommands {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterCommands.class);
-    private static final int MAX_UNDERWAY = 64;
+    private static final int MAX_IN_FLIGHT = 64;
     private static final int MAX_REMEMBERED = 10_000;
     private static final int THREADS = 4;
     private static final int MAX_QUEUED = 1_024;
@@ -32,7 +32,7 @@ public final class ClusterCommands {
     private final long timeoutNs;
     private final Runnable before;
     private final Runnable after;
-    private final Map<String, CompletableFuture<CommandResult>> underway = new HashMap<>();
+    private final Map<String, CompletableFuture<CommandResult>> inFlight = new HashMap<>();
     private final Map<String, Long> notBeforeMs = new HashMap<>();
     private String trouble;
 
@@ -77,15 +77,15 @@ public final class ClusterCommands {
     }
 
     /** Whether there is capacity, and no command for this subject is in flight or was sent within the retry delay. */
-    public boolean mayBeSent(final String about, final long nowMs) {
-        return underway.size() < MAX_UNDERWAY
-                && !underway.containsKey(about)
-                && nowMs >= notBeforeMs.getOrDefault(about, Long.MIN_VALUE);
+    public boolean mayBeSent(final String subject, final long nowMs) {
+        return inFlight.size() < MAX_IN_FLIGHT
+                && !inFlight.containsKey(subject)
+                && nowMs >= notBeforeMs.getOrDefault(subject, Long.MIN_VALUE);
     }
 
     /** Sends a command if it {@linkplain #mayBeSent may be sent}, and returns how many were sent. */
-    public int send(final String about, final AdapterCommand command, final RequestId id, final long nowMs) {
-        if (!mayBeSent(about, nowMs)) {
+    public int send(final String subject, final AdapterCommand command, final RequestId id, final long nowMs) {
+        if (!mayBeSent(subject, nowMs)) {
             return 0;
         }
         if (gateway == null) {
@@ -95,10 +95,10 @@ public final class ClusterCommands {
         if (notBeforeMs.size() >= MAX_REMEMBERED) {
             notBeforeMs.clear();
         }
-        notBeforeMs.put(about, nowMs + retryMs);
+        notBeforeMs.put(subject, nowMs + retryMs);
         before.run();
         try {
-            underway.put(about, CompletableFuture.supplyAsync(() -> gateway.execute(command, id, timeoutNs), executor));
+            inFlight.put(subject, CompletableFuture.supplyAsync(() -> gateway.execute(command, id, timeoutNs), executor));
             return 1;
         } catch (final RejectedExecutionException ex) {
             // The pool outlives sessions, so commands of ended ones pile up while the cluster is unreachable.
@@ -111,33 +111,33 @@ public final class ClusterCommands {
     public int collect(final BiConsumer<String, CommandResult> onOutcome) {
         int work = 0;
         for (final Map.Entry<String, CompletableFuture<CommandResult>> entry :
-                Map.copyOf(underway).entrySet()) {
-            final CompletableFuture<CommandResult> answer = entry.getValue();
-            if (!answer.isDone()) {
+                Map.copyOf(inFlight).entrySet()) {
+            final CompletableFuture<CommandResult> response = entry.getValue();
+            if (!response.isDone()) {
                 continue;
             }
             work++;
-            underway.remove(entry.getKey());
-            if (answer.isCompletedExceptionally()) {
-                onFailure(entry.getKey(), answer);
+            inFlight.remove(entry.getKey());
+            if (response.isCompletedExceptionally()) {
+                onFailure(entry.getKey(), response);
             } else {
                 after.run();
                 trouble = null;
-                onOutcome.accept(entry.getKey(), answer.join());
+                onOutcome.accept(entry.getKey(), response.join());
             }
         }
         return work;
     }
 
     /** Records a failure. Retrying is safe whatever the cause, since the cluster executes the command only once. */
-    private void onFailure(final String about, final CompletableFuture<CommandResult> answer) {
-        answer.whenComplete((result, failure) -> {
+    private void onFailure(final String subject, final CompletableFuture<CommandResult> response) {
+        response.whenComplete((result, failure) -> {
             final Throwable cause = failure.getCause() == null ? failure : failure.getCause();
             trouble = "the cluster does not answer: " + cause.getMessage();
             if (cause instanceof CommandFailedException) {
-                LOGGER.warn("about={} no outcome yet, sending it again: {}", about, cause.getMessage());
+                LOGGER.warn("about={} no outcome yet, sending it again: {}", subject, cause.getMessage());
             } else {
-                LOGGER.error("about={} a command failed, sending it again", about, cause);
+                LOGGER.error("about={} a command failed, sending it again", subject, cause);
             }
         });
     }

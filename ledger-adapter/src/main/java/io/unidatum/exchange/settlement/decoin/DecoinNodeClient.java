@@ -33,7 +33,7 @@ public final class DecoinNodeClient implements AutoCloseable {
 
     private final String url;
     private final Duration timeout;
-    private final Runnable onAnswer;
+    private final Runnable onResponse;
     private final GateAccess gate;
     private final ExecutorService executor;
     private final BoundedHttpClient http;
@@ -48,21 +48,21 @@ public final class DecoinNodeClient implements AutoCloseable {
     /**
      * Constructs a client with a completion callback; connects when needed.
      *
-     * @param onAnswer called after each future's completion, from any thread; must not block.
+     * @param onResponse called after each future's completion, from any thread; must not block.
      */
-    public DecoinNodeClient(final URI url, final Duration timeout, final Runnable onAnswer) {
-        this(url, timeout, onAnswer, null);
+    public DecoinNodeClient(final URI url, final Duration timeout, final Runnable onResponse) {
+        this(url, timeout, onResponse, null);
     }
 
     /**
      * Constructs a client whose posts go through a gate; connects when needed.
      *
-     * @param onAnswer called after each future's completion, from any thread; must not block.
+     * @param onResponse called after each future's completion, from any thread; must not block.
      * @param gate that posts go to; null to post to the node itself.
      */
-    public DecoinNodeClient(final URI url, final Duration timeout, final Runnable onAnswer, final GateAccess gate) {
+    public DecoinNodeClient(final URI url, final Duration timeout, final Runnable onResponse, final GateAccess gate) {
         this.gate = gate;
-        this.onAnswer = onAnswer;
+        this.onResponse = onResponse;
         final String text = url.toString();
         this.url = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
         this.timeout = timeout;
@@ -110,13 +110,13 @@ public final class DecoinNodeClient implements AutoCloseable {
                 .build();
         return announced(http.sendAsync(request).handle((response, failure) -> {
             if (failure != null) {
-                return "the gate does not answer (" + NodeAnswers.shortened(String.valueOf(failure.getCause())) + ")";
+                return "the gate does not answer (" + NodeResponses.shortened(String.valueOf(failure.getCause())) + ")";
             }
             noteToken(response);
             return response.statusCode() == OK
                     ? ""
                     : "the gate refused the term: " + response.statusCode() + " "
-                            + NodeAnswers.shortened(response.body());
+                            + NodeResponses.shortened(response.body());
         }));
     }
 
@@ -155,7 +155,7 @@ public final class DecoinNodeClient implements AutoCloseable {
         }
         return new PostOutcome(
                 maybePosted ? PostOutcome.Kind.IN_DOUBT : PostOutcome.Kind.NOT_SENT,
-                "gate: " + NodeAnswers.shortened(response.body()));
+                "gate: " + NodeResponses.shortened(response.body()));
     }
 
     private CompletableFuture<PostOutcome> post(
@@ -179,7 +179,7 @@ public final class DecoinNodeClient implements AutoCloseable {
             final boolean refused = status >= FIRST_REFUSAL && status < FIRST_ERROR;
             return new PostOutcome(
                     refused ? PostOutcome.Kind.REFUSED : PostOutcome.Kind.IN_DOUBT,
-                    "HTTP " + status + " " + NodeAnswers.shortened(response.body()));
+                    "HTTP " + status + " " + NodeResponses.shortened(response.body()));
         }));
     }
 
@@ -192,7 +192,7 @@ public final class DecoinNodeClient implements AutoCloseable {
         return announced(get("/transaction/" + id)
                 .thenApply(response -> response.statusCode() == NOT_FOUND
                         ? Optional.empty()
-                        : Optional.of(NodeAnswers.transaction(NodeAnswers.json(response)))));
+                        : Optional.of(NodeResponses.transaction(NodeResponses.json(response)))));
     }
 
     /** The height of the chain, which is the index of its last block. */
@@ -224,7 +224,7 @@ public final class DecoinNodeClient implements AutoCloseable {
     private CompletableFuture<Boolean> has(final long height) {
         return get("/block/" + height).thenApply(response -> {
             if (response.statusCode() != OK && response.statusCode() != NOT_FOUND) {
-                throw NodeAnswers.failure(response, NodeAnswers.shortened(response.body()));
+                throw NodeResponses.failure(response, NodeResponses.shortened(response.body()));
             }
             return response.statusCode() == OK;
         });
@@ -232,7 +232,7 @@ public final class DecoinNodeClient implements AutoCloseable {
 
     /** Returns the confirmed balance less pending spends, in base units. See {@link FloatStep} for rounding. */
     public CompletableFuture<Long> balance(final String address) {
-        return announced(get("/balance/" + address).thenApply(NodeAnswers::balance));
+        return announced(get("/balance/" + address).thenApply(NodeResponses::balance));
     }
 
     /** Returns the block at a height; empty if the height is above the tip. */
@@ -240,7 +240,7 @@ public final class DecoinNodeClient implements AutoCloseable {
         return announced(get("/block/" + height)
                 .thenApply(response -> response.statusCode() == NOT_FOUND
                         ? Optional.empty()
-                        : Optional.of(NodeAnswers.block(NodeAnswers.json(response)))));
+                        : Optional.of(NodeResponses.block(NodeResponses.json(response)))));
     }
 
     /**
@@ -250,23 +250,23 @@ public final class DecoinNodeClient implements AutoCloseable {
      */
     public CompletableFuture<List<NodeTransaction>> transactions(final String address) {
         return announced(
-                get("/transactions/" + address).thenApply(response -> NodeAnswers.history(NodeAnswers.json(response))));
+                get("/transactions/" + address).thenApply(response -> NodeResponses.history(NodeResponses.json(response))));
     }
 
     /** Returns all pending transfers, in the node's order. */
     public CompletableFuture<List<NodeTransaction>> mempool() {
-        return announced(get("/mempool").thenApply(response -> NodeAnswers.transactions(NodeAnswers.json(response))));
+        return announced(get("/mempool").thenApply(response -> NodeResponses.transactions(NodeResponses.json(response))));
     }
 
     /** The validators, which make the blocks: the node's own and those that it knows of. */
     public CompletableFuture<List<NodeValidator>> validators() {
-        return announced(get("/validators").thenApply(response -> NodeAnswers.validators(NodeAnswers.json(response))));
+        return announced(get("/validators").thenApply(response -> NodeResponses.validators(NodeResponses.json(response))));
     }
 
     /** The number of other nodes that the node is connected to. */
     public CompletableFuture<Integer> peers() {
         return announced(
-                get("/peers").thenApply(response -> NodeAnswers.json(response).size()));
+                get("/peers").thenApply(response -> NodeResponses.json(response).size()));
     }
 
     /** Returns the raw JSON at a path such as {@code /block/7}; empty on HTTP 404. */
@@ -274,7 +274,7 @@ public final class DecoinNodeClient implements AutoCloseable {
         return announced(get(path)
                 .thenApply(response -> response.statusCode() == NOT_FOUND
                         ? Optional.empty()
-                        : Optional.of(NodeAnswers.json(response))));
+                        : Optional.of(NodeResponses.json(response))));
     }
 
     @Override
@@ -283,7 +283,7 @@ public final class DecoinNodeClient implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> announced(final CompletableFuture<T> future) {
-        future.whenComplete((result, failure) -> onAnswer.run());
+        future.whenComplete((result, failure) -> onResponse.run());
         return future;
     }
 
@@ -296,6 +296,6 @@ public final class DecoinNodeClient implements AutoCloseable {
         final boolean connected = !(cause instanceof ConnectException);
         return new PostOutcome(
                 connected ? PostOutcome.Kind.IN_DOUBT : PostOutcome.Kind.NOT_SENT,
-                whose + NodeAnswers.shortened(String.valueOf(cause)));
+                whose + NodeResponses.shortened(String.valueOf(cause)));
     }
 }

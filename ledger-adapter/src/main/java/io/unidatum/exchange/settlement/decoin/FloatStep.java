@@ -12,8 +12,8 @@ public final class FloatStep {
     }
 
     /** Whether a reported balance is within the bounds, allowing for rounding. All values are in base units. */
-    public static boolean isWithin(final long told, final long least, final long most) {
-        final long step = of(told);
-        return told >= least - step && told - step <= most;
+    public static boolean isWithin(final long reported, final long min, final long max) {
+        final long step = of(reported);
+        return reported >= min - step && reported - step <= max;
     }
 }

@@ -29,7 +29,7 @@ final class ChainScanner {
     private final TransferService transfers;
     private final ScanRecords records;
     private final UnreadableBlocks unreadable;
-    private final List<CompletableFuture<Optional<NodeBlock>>> asked = new ArrayList<>();
+    private final List<CompletableFuture<Optional<NodeBlock>>> requests = new ArrayList<>();
     private ScanRecords.Position position;
     private long nextMs;
     private CompletableFuture<Optional<NodeBlock>> retry;
@@ -38,7 +38,7 @@ final class ChainScanner {
     ChainScanner(final FundsContext context, final TransferService transfers) {
         this.context = context;
         this.transfers = transfers;
-        records = new ScanRecords(transfers.chain(), transfers.takesMinted());
+        records = new ScanRecords(transfers.chain(), transfers.acceptsMinted());
         unreadable = new UnreadableBlocks(records);
     }
 
@@ -50,7 +50,7 @@ final class ChainScanner {
     int doWork(final long nowMs) throws SQLException {
         if (!transfers.isTrusted()) {
             // Discard outstanding requests, since the node is no longer trusted.
-            asked.clear();
+            requests.clear();
             retry = null;
             return 0;
         }
@@ -60,10 +60,10 @@ final class ChainScanner {
             return 1;
         }
         retryHeld(nowMs);
-        if (!asked.isEmpty()) {
-            return asked.stream().allMatch(CompletableFuture::isDone) ? collect(nowMs) : 0;
+        if (!requests.isEmpty()) {
+            return requests.stream().allMatch(CompletableFuture::isDone) ? collect(nowMs) : 0;
         }
-        return nowMs < nextMs ? 0 : ask(nowMs);
+        return nowMs < nextMs ? 0 : request(nowMs);
     }
 
     private void retryHeld(final long nowMs) throws SQLException {
@@ -86,12 +86,12 @@ final class ChainScanner {
         }
     }
 
-    private int ask(final long nowMs) {
+    private int request(final long nowMs) {
         nextMs = nowMs + context.pollMs;
         final long known = transfers.nodeHeight() - position.nextHeight() + 1;
         final int count = (int) Math.max(1, Math.min(MAX_BLOCKS, known));
         for (int i = 0; i < count; i++) {
-            asked.add(transfers.node().block(position.nextHeight() + i));
+            requests.add(transfers.node().block(position.nextHeight() + i));
         }
         return count;
     }
@@ -100,15 +100,15 @@ final class ChainScanner {
         final List<NodeBlock> blocks = new ArrayList<>();
         ScanRecords.Position end = position;
         try {
-            for (final CompletableFuture<Optional<NodeBlock>> answer : asked) {
-                final Optional<NodeBlock> block = answer.join();
+            for (final CompletableFuture<Optional<NodeBlock>> response : requests) {
+                final Optional<NodeBlock> block = response.join();
                 if (block.isEmpty()) {
                     break;
                 }
                 if (!follows(block.get(), end)) {
                     transfers.stop("block " + block.get().height() + " of the node does not follow the block "
                             + (end.nextHeight() - 1) + " that was read before: it is another chain");
-                    asked.clear();
+                    requests.clear();
                     return 1;
                 }
                 blocks.add(block.get());
@@ -118,7 +118,7 @@ final class ChainScanner {
             transfers.recheck("no block " + end.nextHeight() + ": " + ex.getCause());
             nextMs = nowMs + context.retryMs;
         }
-        asked.clear();
+        requests.clear();
         if (!blocks.isEmpty()) {
             record(blocks, end);
             nextMs = blocks.size() == MAX_BLOCKS ? nowMs : nextMs;

@@ -21,9 +21,9 @@ final class FundsCycle implements FundsWork {
     private final PayoutHistory history;
     private final WithdrawalChecks checks;
     private final Payouts payouts;
-    private final WithdrawalEnds ends;
+    private final WithdrawalFinalizer ends;
     private final Sweeps sweeps;
-    private final MissingBlocks missingBlocks;
+    private final BlockTrigger blockTrigger;
     private final ClusterCommands[] commands;
     private volatile long nextHeight = -1;
     private volatile int waiting;
@@ -49,9 +49,9 @@ final class FundsCycle implements FundsWork {
         checks = new WithdrawalChecks(
                 context.checks, refusals, "a.name = 'DEC'", "true", history::isClear, context.pollMs);
         payouts = new Payouts(context, transfers, failures);
-        ends = new WithdrawalEnds(context, transfers, completions);
+        ends = new WithdrawalFinalizer(context, transfers, completions);
         sweeps = new Sweeps(context, transfers);
-        missingBlocks = new MissingBlocks(context, transfers);
+        blockTrigger = new BlockTrigger(context, transfers);
     }
 
     private static ClusterCommands commands(
@@ -81,7 +81,7 @@ final class FundsCycle implements FundsWork {
         work += payouts.doWork(nowMs);
         work += ends.doWork(nowMs);
         work += sweeps.doWork(nowMs, payouts.fundsAreMissing());
-        work += missingBlocks.doWork(nowMs);
+        work += blockTrigger.doWork(nowMs);
         if (work > 0 || trouble != null || waiting != payouts.waiting()) {
             nextHeight = scanner.nextHeight();
             waiting = payouts.waiting();

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * If the node cannot list the address's history, the blocks since the withdrawal request are searched instead.
  */
 final class PayoutHistory {
-    private static final int MAX_QUESTIONS = 16;
+    private static final int MAX_LOOKUPS = 16;
     private static final long FORGET_MS = 30_000;
     private static final long FORGET_FAILURE_MS = 3_600_000;
     private static final int MAX_DOUBLINGS = 8;
@@ -31,7 +31,7 @@ final class PayoutHistory {
             ORDER BY transfer_id DESC LIMIT 1""";
 
     private final TransferService transfers;
-    private final Map<Long, Question> questions = new HashMap<>();
+    private final Map<Long, Lookup> lookups = new HashMap<>();
     private final Map<String, Failure> failures = new HashMap<>();
     private final long retryMs;
 
@@ -42,27 +42,27 @@ final class PayoutHistory {
 
     /** Polls the check, and returns true if it found no unrecorded transfer. The result is not cached. */
     boolean isClear(final long withdrawalId, final String address, final long nowMs) throws SQLException {
-        final Question question = questions.get(withdrawalId);
-        if (question == null) {
+        final Lookup lookup = lookups.get(withdrawalId);
+        if (lookup == null) {
             forget(old -> nowMs - old.awaitedAtMs() > FORGET_MS);
             failures.values().removeIf(old -> nowMs - old.retryAtMs() > FORGET_FAILURE_MS);
-            if (questions.size() < MAX_QUESTIONS && mayAsk(address, nowMs)) {
-                ask(withdrawalId, address, nowMs);
+            if (lookups.size() < MAX_LOOKUPS && mayRequest(address, nowMs)) {
+                request(withdrawalId, address, nowMs);
             }
             return false;
         }
-        if (!question.answer().isDone()) {
-            questions.put(withdrawalId, new Question(address, nowMs, question.isSearch(), question.answer()));
+        if (!lookup.response().isDone()) {
+            lookups.put(withdrawalId, new Lookup(address, nowMs, lookup.isSearch(), lookup.response()));
             return false;
         }
-        questions.remove(withdrawalId);
+        lookups.remove(withdrawalId);
         try {
-            final List<String> ids = question.answer().join().stream()
+            final List<String> ids = lookup.response().join().stream()
                     .filter(transaction -> transfers.isWallet(transaction.sender()))
                     .map(NodeTransaction::id)
                     .distinct()
                     .toList();
-            if (question.isSearch()) {
+            if (lookup.isSearch()) {
                 failures.put(address, new Failure(1, nowMs, true, null));
             } else {
                 failures.remove(address);
@@ -76,7 +76,7 @@ final class PayoutHistory {
             }
             return known == ids.size();
         } catch (final CompletionException ex) {
-            onFailure(question, "no history of " + address + ": " + ex.getCause(), nowMs);
+            onFailure(lookup, "no history of " + address + ": " + ex.getCause(), nowMs);
             return false;
         }
     }
@@ -93,51 +93,51 @@ final class PayoutHistory {
 
     /** Cancels all lookups. Their results are invalid once the node is untrusted. */
     void forget() {
-        forget(question -> true);
+        forget(lookup -> true);
     }
 
-    private void forget(final Predicate<Question> isObsolete) {
-        questions.values().stream().filter(isObsolete).forEach(question -> question.answer()
+    private void forget(final Predicate<Lookup> isObsolete) {
+        lookups.values().stream().filter(isObsolete).forEach(lookup -> lookup.response()
                 .cancel(false));
-        questions.values().removeIf(isObsolete);
+        lookups.values().removeIf(isObsolete);
     }
 
     /** A search takes a request for each block, so only one runs at a time. */
-    private void ask(final long withdrawalId, final String address, final long nowMs) throws SQLException {
+    private void request(final long withdrawalId, final String address, final long nowMs) throws SQLException {
         if (!failures.containsKey(address) || !failures.get(address).isSearchNext()) {
-            questions.put(
+            lookups.put(
                     withdrawalId,
-                    new Question(address, nowMs, false, transfers.node().transactions(address)));
-        } else if (!isInFlight(Question::isSearch)) {
+                    new Lookup(address, nowMs, false, transfers.node().transactions(address)));
+        } else if (!isInFlight(Lookup::isSearch)) {
             final long from = transfers
                     .database()
                     .byIndex(connection -> Sql.number(connection, EARLIER_BLOCK, transfers.chain(), withdrawalId));
-            questions.put(
+            lookups.put(
                     withdrawalId,
-                    new Question(address, nowMs, true, BlockSearch.start(transfers.node(), address, from)));
+                    new Lookup(address, nowMs, true, BlockSearch.start(transfers.node(), address, from)));
         }
     }
 
-    private boolean isInFlight(final Predicate<Question> which) {
-        return questions.values().stream().filter(which).anyMatch(question -> !question.answer()
+    private boolean isInFlight(final Predicate<Lookup> which) {
+        return lookups.values().stream().filter(which).anyMatch(lookup -> !lookup.response()
                 .isDone());
     }
 
-    private boolean mayAsk(final String address, final long nowMs) {
+    private boolean mayRequest(final String address, final long nowMs) {
         return !failures.containsKey(address)
                 || nowMs >= failures.get(address).retryAtMs()
-                        && !isInFlight(question -> question.address().equals(address));
+                        && !isInFlight(lookup -> lookup.address().equals(address));
     }
 
     /**
      * Only an address's first failure triggers a node recheck, or a customer's address could keep stalling all payouts.
      */
-    private void onFailure(final Question question, final String message, final long nowMs) {
-        final Failure before = failures.getOrDefault(question.address(), Failure.NONE);
+    private void onFailure(final Lookup lookup, final String message, final long nowMs) {
+        final Failure before = failures.getOrDefault(lookup.address(), Failure.NONE);
         final long retryAtMs = nowMs + (retryMs << Math.min(before.count(), MAX_DOUBLINGS));
-        final boolean isSearchNext = before.count() > 0 && !question.isSearch();
-        final String doubt = question.isSearch() ? message : before.doubt();
-        failures.put(question.address(), new Failure(before.count() + 1, retryAtMs, isSearchNext, doubt));
+        final boolean isSearchNext = before.count() > 0 && !lookup.isSearch();
+        final String doubt = lookup.isSearch() ? message : before.doubt();
+        failures.put(lookup.address(), new Failure(before.count() + 1, retryAtMs, isSearchNext, doubt));
         if (before.count() == 0) {
             transfers.recheck(message);
         }
@@ -155,6 +155,6 @@ final class PayoutHistory {
         static final Failure NONE = new Failure(0, 0, false, null);
     }
 
-    private record Question(
-            String address, long awaitedAtMs, boolean isSearch, CompletableFuture<List<NodeTransaction>> answer) {}
+    private record Lookup(
+            String address, long awaitedAtMs, boolean isSearch, CompletableFuture<List<NodeTransaction>> response) {}
 }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class Payouts {
     private static final Logger LOGGER = LoggerFactory.getLogger(Payouts.class);
     private static final int PAGE = 64;
-    private static final long ASKING_MS = 5;
+    private static final long LOOKUP_POLL_MS = 5;
     static final String UNPAID = """
             SELECT w.withdrawal_id, w.account_id, w.address, w.amount, w.fee,
               (SELECT c.wait_reason FROM withdrawal_checks c WHERE c.withdrawal_id = w.withdrawal_id),
@@ -50,7 +50,7 @@ final class Payouts {
     private long after;
     private int waitingInRound;
     private String reasonInRound;
-    private boolean asking;
+    private boolean isLookupPending;
     private int waiting;
     private long waitingSinceMs = Long.MAX_VALUE;
     private String reason;
@@ -99,8 +99,8 @@ final class Payouts {
             after = unpaid.get(PAGE - 1).id();
         } else {
             after = 0;
-            nextMs = nowMs + (asking ? ASKING_MS : context.pollMs);
-            asking = false;
+            nextMs = nowMs + (isLookupPending ? LOOKUP_POLL_MS : context.pollMs);
+            isLookupPending = false;
             waiting = waitingInRound;
             waitingSinceMs = waiting == 0 ? Long.MAX_VALUE : Math.min(waitingSinceMs, nowMs);
             reason = nowMs - waitingSinceMs > context.timeoutMs ? reasonInRound : null;
@@ -128,7 +128,7 @@ final class Payouts {
                             withdrawal,
                             WaitReason.REFUND,
                             "withdrawal " + withdrawal.id()
-                                    + " is not given back until the chain shows that it was not paid");
+                                    + " is not refunded until the chain shows that it was not paid");
         }
         if (isPaused) {
             return 0;
@@ -175,7 +175,7 @@ final class Payouts {
         }
         final Optional<String> doubt = history.doubt(withdrawal.address());
         if (doubt.isEmpty()) {
-            asking = true;
+            isLookupPending = true;
         } else if (withdrawal.hold() == null || withdrawal.is(HeldItem.State.RELEASED)) {
             transfers.database().transact(connection -> {
                 HeldItems.reopen(connection, withdrawal.item());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Accesses one chain's rows in {@code chain_scan} and {@code chain_deposits}. */
-record ScanRecords(int chain, boolean takesMinted) {
+record ScanRecords(int chain, boolean acceptsMinted) {
     private static final String CREATE = """
             INSERT INTO chain_scan (chain, next_height)
             SELECT ?, CASE WHEN EXISTS (SELECT FROM deposit_addresses) THEN 0 ELSE ? END ON CONFLICT DO NOTHING""";
@@ -67,7 +67,7 @@ record ScanRecords(int chain, boolean takesMinted) {
     void record(final Connection connection, final List<ChainScanner.Found> deposits) throws SQLException {
         for (final ChainScanner.Found found : deposits) {
             final NodeTransaction transaction = found.transaction();
-            final boolean counts = takesMinted || transaction.isSigned();
+            final boolean counts = acceptsMinted || transaction.isSigned();
             final BigDecimal amount = BigDecimal.valueOf(transaction.amount());
             final long height = transaction.height();
             final int added = Sql.change(

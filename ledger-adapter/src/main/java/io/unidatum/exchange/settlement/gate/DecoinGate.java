@@ -100,13 +100,13 @@ public final class DecoinGate implements AutoCloseable {
     public Map<String, Object> health() {
         final Map<String, Object> facts = new LinkedHashMap<>();
         final String problem = records.problem().isEmpty() ? gate.recordProblem() : records.problem();
-        facts.put("status", problem.isEmpty() ? node.answers() ? "UP" : "DEGRADED" : "DOWN");
+        facts.put("status", problem.isEmpty() ? node.isReachable() ? "UP" : "DEGRADED" : "DOWN");
         if (!problem.isEmpty()) {
             facts.put("message", problem);
-        } else if (!node.answers()) {
+        } else if (!node.isReachable()) {
             facts.put("message", "the DeCoin node at " + context.nodeUrl + " does not answer");
         }
-        facts.put("node", node.answers() ? "UP" : "DOWN");
+        facts.put("node", node.isReachable() ? "UP" : "DOWN");
         facts.put("token", records.token());
         facts.put("ids", records.size());
         facts.put("posts", gate.posts());
@@ -134,44 +134,44 @@ public final class DecoinGate implements AutoCloseable {
     private void serve(final HttpExchange exchange) throws IOException {
         // Always close the exchange, so that the client is not left waiting.
         try (exchange) {
-            answer(exchange);
+            respond(exchange);
         }
     }
 
-    private void answer(final HttpExchange exchange) throws IOException {
-        GateAnswer answer;
+    private void respond(final HttpExchange exchange) throws IOException {
+        GateResponse response;
         try {
-            answer = switch (exchange.getRequestMethod()) {
+            response = switch (exchange.getRequestMethod()) {
                 case "GET" -> passThrough(exchange);
                 case "POST" -> onPost(exchange);
-                default -> GateAnswer.own(GateCode.BAD_REQUEST, "only GET and POST pass the gate");
+                default -> GateResponse.own(GateCode.BAD_REQUEST, "only GET and POST pass the gate");
             };
         } catch (final RuntimeException ex) {
             LOGGER.error("event=gate_error", ex);
-            answer = GateAnswer.own(GateCode.NO_ANSWER, "the gate has failed: see its log");
+            response = GateResponse.own(GateCode.NO_ANSWER, "the gate has failed: see its log");
         }
-        exchange.getResponseHeaders().set("Content-Type", answer.contentType());
-        if (answer.code() != null) {
-            exchange.getResponseHeaders().set(GateAccess.CODE, answer.code().name());
+        exchange.getResponseHeaders().set("Content-Type", response.contentType());
+        if (response.code() != null) {
+            exchange.getResponseHeaders().set(GateAccess.CODE, response.code().name());
             exchange.getResponseHeaders().set(GateAccess.GREATEST, Long.toString(records.token()));
         }
-        exchange.sendResponseHeaders(answer.status(), answer.body().length == 0 ? -1 : answer.body().length);
-        exchange.getResponseBody().write(answer.body());
+        exchange.sendResponseHeaders(response.status(), response.body().length == 0 ? -1 : response.body().length);
+        exchange.getResponseBody().write(response.body());
     }
 
-    private GateAnswer passThrough(final HttpExchange exchange) {
+    private GateResponse passThrough(final HttpExchange exchange) {
         try {
             return node.get(exchange.getRequestURI().toString());
         } catch (final IOException ex) {
-            return GateAnswer.own(GateCode.NO_ANSWER, "the node does not answer: " + ex);
+            return GateResponse.own(GateCode.NO_ANSWER, "the node does not answer: " + ex);
         }
     }
 
-    private GateAnswer onPost(final HttpExchange exchange) throws IOException {
+    private GateResponse onPost(final HttpExchange exchange) throws IOException {
         final byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
         if (!StatusServer.hasSecret(exchange, context.secret)) {
             LOGGER.warn("event=gate_not_authenticated from={}", exchange.getRemoteAddress());
-            return GateAnswer.own(
+            return GateResponse.own(
                     GateCode.NOT_AUTHENTICATED, "the secret is missing or wrong: see DECOIN_GATE_SECRET_FILE");
         }
         final String path = exchange.getRequestURI().getPath();
@@ -191,15 +191,15 @@ public final class DecoinGate implements AutoCloseable {
             return gate.post(token, transfer);
         } catch (final IllegalArgumentException ex) {
             LOGGER.warn("event=gate_bad_request path={} message=\"{}\"", path, ex.getMessage());
-            return GateAnswer.own(GateCode.BAD_REQUEST, String.valueOf(ex.getMessage()));
+            return GateResponse.own(GateCode.BAD_REQUEST, String.valueOf(ex.getMessage()));
         }
     }
 
-    private GateAnswer announce(final long token) {
+    private GateResponse announce(final long token) {
         final long before = records.token();
-        final GateAnswer answer = gate.announce(token);
-        LOGGER.info("event=gate_term token={} before={} answer={}", token, before, answer.code());
-        return answer;
+        final GateResponse response = gate.announce(token);
+        LOGGER.info("event=gate_term token={} before={} answer={}", token, before, response.code());
+        return response;
     }
 
     private static long token(final HttpExchange exchange) {

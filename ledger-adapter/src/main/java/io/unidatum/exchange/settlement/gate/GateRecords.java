@@ -27,7 +27,7 @@ final class GateRecords implements AutoCloseable {
     private static final long MIN_AGE_MS = 60_000;
 
     private static final int REWRITE_AT = 4;
-    private static final int MAX_ANSWER = 512;
+    private static final int MAX_RESPONSE_LENGTH = 512;
 
     private final Path file;
     private final int maxIds;
@@ -50,7 +50,7 @@ final class GateRecords implements AutoCloseable {
      * @param atMs when it was last sent to the node, ms since 1970.
      * @param status the HTTP status of the node's response: 200 if accepted, 4xx if refused, 0 if unknown.
      */
-    record Posted(long timestamp, long atMs, int status, String answer) {
+    record Posted(long timestamp, long atMs, int status, String response) {
         boolean isRefused() {
             return status >= 400;
         }
@@ -122,9 +122,9 @@ final class GateRecords implements AutoCloseable {
     }
 
     /** Records the node's response without flushing. If the record is lost, the transfer is looked up by id. */
-    synchronized void answered(final PostedTransfer transfer, final int status, final String answer)
+    synchronized void recordResponse(final PostedTransfer transfer, final int status, final String response)
             throws IOException {
-        final String kept = answer.length() <= MAX_ANSWER ? answer : "{\"detail\":\"\"}";
+        final String kept = response.length() <= MAX_RESPONSE_LENGTH ? response : "{\"detail\":\"\"}";
         append("A " + transfer.id() + " " + status + " "
                 + Base64.getEncoder().encodeToString(kept.getBytes(StandardCharsets.UTF_8)));
         ids.computeIfPresent(transfer.id(), (id, posted) -> new Posted(posted.timestamp, posted.atMs, status, kept));
@@ -263,13 +263,13 @@ final class GateRecords implements AutoCloseable {
                 }
                 case "A" -> {
                     final Posted posted = ids.get(words[1]);
-                    final String answer = words.length < 4
+                    final String response = words.length < 4
                             ? ""
                             : new String(Base64.getDecoder().decode(words[3]), StandardCharsets.UTF_8);
                     if (posted != null) {
                         ids.put(
                                 words[1],
-                                new Posted(posted.timestamp, posted.atMs, Integer.parseInt(words[2]), answer));
+                                new Posted(posted.timestamp, posted.atMs, Integer.parseInt(words[2]), response));
                     }
                 }
                 default -> {
@@ -293,7 +293,7 @@ final class GateRecords implements AutoCloseable {
             text.append(' ').append(posted.atMs).append('\n');
             if (posted.status != 0) {
                 text.append("A ").append(id).append(' ').append(posted.status).append(' ');
-                text.append(Base64.getEncoder().encodeToString(posted.answer.getBytes(StandardCharsets.UTF_8)));
+                text.append(Base64.getEncoder().encodeToString(posted.response.getBytes(StandardCharsets.UTF_8)));
                 text.append('\n');
             }
         });

@@ -15,7 +15,7 @@ final class GatedNode {
 
     private final String url;
     private final BoundedHttpClient http;
-    private volatile boolean answers = true;
+    private volatile boolean isReachable = true;
 
     GatedNode(final URI url, final long timeoutMs) {
         this.url = url.toString();
@@ -23,8 +23,8 @@ final class GatedNode {
     }
 
     /** Whether the node responded to the last request. */
-    boolean answers() {
-        return answers;
+    boolean isReachable() {
+        return isReachable;
     }
 
     /**
@@ -33,7 +33,7 @@ final class GatedNode {
      * @throws ConnectException if the node has certainly not seen it.
      * @throws IOException if it may have arrived.
      */
-    GateAnswer post(final PostedTransfer transfer) throws IOException {
+    GateResponse post(final PostedTransfer transfer) throws IOException {
         return send(HttpRequest.newBuilder(URI.create(url + "/transaction"))
                 .header("Content-Type", JSON)
                 .POST(HttpRequest.BodyPublishers.ofByteArray(transfer.body())));
@@ -48,20 +48,20 @@ final class GatedNode {
         return status == 200;
     }
 
-    GateAnswer get(final String pathAndQuery) throws IOException {
+    GateResponse get(final String pathAndQuery) throws IOException {
         return send(HttpRequest.newBuilder(URI.create(url + pathAndQuery)).GET());
     }
 
-    private GateAnswer send(final HttpRequest.Builder request) throws IOException {
+    private GateResponse send(final HttpRequest.Builder request) throws IOException {
         try {
             final HttpResponse<byte[]> response = http.sendForBytes(request.build());
-            answers = true;
-            return GateAnswer.ofNode(
+            isReachable = true;
+            return GateResponse.ofNode(
                     response.statusCode(),
                     response.headers().firstValue("Content-Type").orElse(JSON),
                     response.body());
         } catch (final IOException ex) {
-            answers = false;
+            isReachable = false;
             throw ex;
         }
     }

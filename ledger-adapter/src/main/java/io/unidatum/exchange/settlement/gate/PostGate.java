@@ -55,7 +55,7 @@ final class PostGate {
         return recordProblem;
     }
 
-    GateAnswer announce(final long token) {
+    GateResponse announce(final long token) {
         terms.writeLock().lock();
         try {
             if (token < records.token()) {
@@ -65,7 +65,7 @@ final class PostGate {
                 records.token(token);
                 recordProblem = "";
             }
-            return GateAnswer.own(GateCode.TOKEN_ACCEPTED, "term " + token + " may post");
+            return GateResponse.own(GateCode.TOKEN_ACCEPTED, "term " + token + " may post");
         } catch (final IOException ex) {
             return notRecorded(ex);
         } finally {
@@ -73,29 +73,29 @@ final class PostGate {
         }
     }
 
-    GateAnswer post(final long token, final PostedTransfer transfer) {
+    GateResponse post(final long token, final PostedTransfer transfer) {
         if (token > records.token()) {
-            final GateAnswer announced = announce(token);
+            final GateResponse announced = announce(token);
             if (announced.code() != GateCode.TOKEN_ACCEPTED) {
                 return announced;
             }
         }
         terms.readLock().lock();
         try {
-            return token < records.token() ? superseded(token) : alone(transfer);
+            return token < records.token() ? superseded(token) : postExclusively(transfer);
         } finally {
             terms.readLock().unlock();
         }
     }
 
-    private GateAnswer alone(final PostedTransfer transfer) {
+    private GateResponse postExclusively(final PostedTransfer transfer) {
         if (!posting.add(transfer.id())) {
             repeated.incrementAndGet();
-            return GateAnswer.own(GateCode.OUTCOME_UNKNOWN, "the transfer is being posted right now");
+            return GateResponse.own(GateCode.OUTCOME_UNKNOWN, "the transfer is being posted right now");
         }
         try {
             final GateRecords.Posted before = records.find(transfer);
-            final GateAnswer known = before == null ? null : again(transfer, before);
+            final GateResponse known = before == null ? null : onDuplicate(transfer, before);
             return known == null ? send(transfer) : known;
         } finally {
             posting.remove(transfer.id());
@@ -103,25 +103,25 @@ final class PostGate {
     }
 
     /** Returns the response for a transfer that may have been posted before; null if it should be sent again. */
-    private GateAnswer again(final PostedTransfer transfer, final GateRecords.Posted before) {
+    private GateResponse onDuplicate(final PostedTransfer transfer, final GateRecords.Posted before) {
         repeated.incrementAndGet();
         if (before.isRefused()) {
-            return GateAnswer.refused(before);
+            return GateResponse.refused(before);
         }
         try {
             if (node.knows(transfer.id())) {
-                return GateAnswer.accepted(transfer.id());
+                return GateResponse.accepted(transfer.id());
             }
         } catch (final IOException ex) {
-            return GateAnswer.own(
+            return GateResponse.own(
                     GateCode.OUTCOME_UNKNOWN, "the transfer was posted before and the node does not answer: " + ex);
         }
         return clock.time() - before.atMs() < quietMs
-                ? GateAnswer.own(GateCode.OUTCOME_UNKNOWN, "the transfer was posted a moment ago: ask again shortly")
+                ? GateResponse.own(GateCode.OUTCOME_UNKNOWN, "the transfer was posted a moment ago: ask again shortly")
                 : null;
     }
 
-    private GateAnswer send(final PostedTransfer transfer) {
+    private GateResponse send(final PostedTransfer transfer) {
         crashPoints.at(GateStep.BEFORE_RECORD);
         try {
             records.sending(transfer, clock.time());
@@ -131,28 +131,28 @@ final class PostGate {
         }
         crashPoints.at(GateStep.RECORDED);
         try {
-            final GateAnswer answer = node.post(transfer);
+            final GateResponse response = node.post(transfer);
             posts.incrementAndGet();
             crashPoints.at(GateStep.ANSWERED);
-            if (answer.status() < 500) {
-                record(transfer, answer);
+            if (response.status() < 500) {
+                record(transfer, response);
             }
             crashPoints.at(GateStep.OUTCOME_RECORDED);
-            return answer;
+            return response;
         } catch (final ConnectException ex) {
             forget(transfer);
-            return GateAnswer.own(GateCode.NODE_UNREACHABLE, "the node cannot be reached: " + ex.getMessage());
+            return GateResponse.own(GateCode.NODE_UNREACHABLE, "the node cannot be reached: " + ex.getMessage());
         } catch (final IOException ex) {
-            return GateAnswer.own(GateCode.NO_ANSWER, "the node has not answered: " + ex);
+            return GateResponse.own(GateCode.NO_ANSWER, "the node has not answered: " + ex);
         }
     }
 
-    private void record(final PostedTransfer transfer, final GateAnswer answer) {
+    private void record(final PostedTransfer transfer, final GateResponse response) {
         try {
-            records.answered(
+            records.recordResponse(
                     transfer,
-                    answer.status(),
-                    answer.status() == 200 ? "" : new String(answer.body(), java.nio.charset.StandardCharsets.UTF_8));
+                    response.status(),
+                    response.status() == 200 ? "" : new String(response.body(), java.nio.charset.StandardCharsets.UTF_8));
         } catch (final IOException ex) {
             // The outcome can still be recovered from the node.
             recordProblem = String.valueOf(ex.getMessage());
@@ -167,14 +167,14 @@ final class PostGate {
         }
     }
 
-    private GateAnswer superseded(final long token) {
+    private GateResponse superseded(final long token) {
         superseded.incrementAndGet();
-        return GateAnswer.own(
+        return GateResponse.own(
                 GateCode.TOKEN_SUPERSEDED, "term " + token + " has ended: term " + records.token() + " has begun");
     }
 
-    private GateAnswer notRecorded(final IOException ex) {
+    private GateResponse notRecorded(final IOException ex) {
         recordProblem = String.valueOf(ex.getMessage());
-        return GateAnswer.own(GateCode.NOT_RECORDED, "nothing was posted: " + ex.getMessage());
+        return GateResponse.own(GateCode.NOT_RECORDED, "nothing was posted: " + ex.getMessage());
     }
 }

@@ -24,7 +24,7 @@ record Edition(
         return json;
     }
 
-    Map<String, Object> forEverybody() {
+    Map<String, Object> forPublic() {
         final Map<String, Object> json = signed(number, statement, signature);
         json.put("reserves_message", Statement.reservesMessage(statement));
         json.put("reserves", reserves);

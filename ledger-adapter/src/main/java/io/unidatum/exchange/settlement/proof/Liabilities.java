@@ -70,13 +70,13 @@ record Liabilities(long sequence, SortedMap<String, SumTree> trees) {
                 "SELECT asset_id, name FROM assets",
                 row -> assets.put(
                         row.getInt(1), new Rows(row.getString(2), LongStream.builder(), LongStream.builder())));
-        final long most = Runtime.getRuntime().maxMemory() / HEAP_PER_BALANCE;
+        final long limit = Runtime.getRuntime().maxMemory() / HEAP_PER_BALANCE;
         try (PreparedStatement select = connection.prepareStatement(BALANCES)) {
             select.setFetchSize(FETCH_SIZE);
             try (ResultSet row = select.executeQuery()) {
                 for (long count = 1; row.next(); count++) {
-                    if (count > most) {
-                        throw new IllegalStateException("there are more than " + most
+                    if (count > limit) {
+                        throw new IllegalStateException("there are more than " + limit
                                 + " balances: give the ledger adapter a larger heap in EXCHANGE_JAVA_OPTS");
                     }
                     final Rows rows = assets.get(row.getInt(1));

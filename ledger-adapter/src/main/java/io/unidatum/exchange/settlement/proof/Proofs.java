@@ -33,7 +33,7 @@ public final class Proofs implements LedgerCompanion {
     /**
      * Failures degrade health only after this time. Shorter outages of PostgreSQL or the vault are reported elsewhere.
      */
-    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(10);
+    private static final long DEGRADED_AFTER_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final ProofContext context;
     private final ScheduledExecutorService thread = Executors.newScheduledThreadPool(1, Daemons.named("proofs"));
@@ -87,7 +87,7 @@ public final class Proofs implements LedgerCompanion {
     public Map<String, Object> health() {
         final long ageNs = System.nanoTime() - publishedNs;
         final Map<String, Object> facts = new LinkedHashMap<>();
-        facts.put("status", problem.isEmpty() || ageNs < PATIENCE_NS ? "UP" : "DEGRADED");
+        facts.put("status", problem.isEmpty() || ageNs < DEGRADED_AFTER_NS ? "UP" : "DEGRADED");
         if (!problem.isEmpty()) {
             facts.put("message", "no statement can be published: " + problem);
         }
@@ -156,7 +156,7 @@ public final class Proofs implements LedgerCompanion {
         }
         final long number = request.number("number", newest.number(), 1, Long.MAX_VALUE);
         if (number == newest.number()) {
-            return JsonAnswer.ok(newest.forEverybody());
+            return JsonAnswer.ok(newest.forPublic());
         }
         final Map<String, Object> stored = new Database(source)
                 .byIndex(connection -> Sql.find(

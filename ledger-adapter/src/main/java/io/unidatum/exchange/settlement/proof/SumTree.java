@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 final class SumTree {
     private static final byte LEAF = 0;
     private static final byte PARENT = 1;
-    private static final int LEAST_PARTS = 2;
+    private static final int MIN_PARTS = 2;
     /**
      * A balance gets an extra leaf for each 1/32 of the total that it holds, so that large balances do not stand out.
      */
@@ -64,7 +64,7 @@ final class SumTree {
         new SecureRandom().nextBytes(secret);
         final long share = Arrays.stream(balances).reduce(0, Math::addExact) / SHARES + 1;
         final int size = Math.toIntExact(Arrays.stream(balances)
-                .map(balance -> LEAST_PARTS + balance / share)
+                .map(balance -> MIN_PARTS + balance / share)
                 .sum());
         accounts = new long[size];
         amounts = new long[size];
@@ -101,7 +101,7 @@ final class SumTree {
         final RandomGenerator random = new Hasher();
         int filled = 0;
         for (int i = 0; i < owners.length; i++) {
-            final long[] cuts = new long[(int) (LEAST_PARTS + balances[i] / share)];
+            final long[] cuts = new long[(int) (MIN_PARTS + balances[i] / share)];
             for (int cut = 1; cut < cuts.length; cut++) {
                 cuts[cut] = random.nextLong(balances[i]);
             }

@@ -58,17 +58,17 @@ final class AssetSurvey {
      * Queries the nodes and compares their balances with the records.
      *
      * @param accounts accounts whose addresses are queried even if unchanged.
-     * @param asksAllNodes false to stop at the first node that responds. Otherwise the most favourable response counts,
+     * @param queryAllNodes false to stop at the first node that responds. Otherwise the best coverage counts,
      *     so that one faulty node cannot pause withdrawals.
      */
-    void compare(final Set<Integer> accounts, final boolean asksAllNodes, final Runnable onProgress) {
+    void compare(final Set<Integer> accounts, final boolean queryAllNodes, final Runnable onProgress) {
         for (final NetworkBooks books : allBooks) {
             final List<NetworkComparison> responses = new ArrayList<>();
             String failure = "";
             for (final URI node : books.network().nodes()) {
                 try {
-                    if (asksAllNodes || responses.isEmpty()) {
-                        responses.add(ask(books, node, accounts, onProgress));
+                    if (queryAllNodes || responses.isEmpty()) {
+                        responses.add(query(books, node, accounts, onProgress));
                     }
                 } catch (final NodeException ex) {
                     failure = ex.getMessage();
@@ -126,7 +126,7 @@ final class AssetSurvey {
         return Optional.of(new Coverage(asset, shortfall, loss, scans));
     }
 
-    private static NetworkComparison ask(
+    private static NetworkComparison query(
             final NetworkBooks books, final URI node, final Set<Integer> accounts, final Runnable onProgress)
             throws NodeException {
         final NetworkHoldings holdings = NetworkHoldings.read(books, node, accounts, onProgress);

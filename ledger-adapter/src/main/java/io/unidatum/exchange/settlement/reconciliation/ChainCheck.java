@@ -55,7 +55,7 @@ final class ChainCheck {
             found.clear();
             final List<Wallet> differing = new ArrayList<>();
             for (final Wallet wallet : open) {
-                final long balance = ask(wallet);
+                final long balance = query(wallet);
                 report.progress();
                 if (!wallet.explains(balance)) {
                     differing.add(wallet);
@@ -124,7 +124,7 @@ final class ChainCheck {
         }
     }
 
-    private long ask(final Wallet wallet) {
+    private long query(final Wallet wallet) {
         try {
             return node.balance(wallet.address()).join();
         } catch (final CompletionException ex) {

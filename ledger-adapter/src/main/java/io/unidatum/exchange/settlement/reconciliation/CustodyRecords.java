@@ -91,7 +91,7 @@ final class CustodyRecords {
         return chain == null ? -1 : chain;
     }
 
-    static List<Wallet> wallets(final Connection connection, final int chain, final int most) throws SQLException {
+    static List<Wallet> wallets(final Connection connection, final int chain, final int limit) throws SQLException {
         return Sql.list(
                 connection,
                 WALLETS,
@@ -104,7 +104,7 @@ final class CustodyRecords {
                         row.getLong(6)),
                 chain,
                 chain,
-                most);
+                limit);
     }
 
     /** Each wallet's recorded balance must be what all recorded movements add up to. */
@@ -149,7 +149,7 @@ final class CustodyRecords {
     }
 
     /** {@return ids of confirmed transfers by the height of their blocks, newest first} */
-    static Map<Long, List<String>> confirmedTransfers(final Connection connection, final int chain, final int most)
+    static Map<Long, List<String>> confirmedTransfers(final Connection connection, final int chain, final int limit)
             throws SQLException {
         final Map<Long, List<String>> ids = new LinkedHashMap<>();
         Sql.each(
@@ -158,7 +158,7 @@ final class CustodyRecords {
                 row -> ids.computeIfAbsent(row.getLong(2), height -> new ArrayList<>())
                         .add(row.getString(1)),
                 chain,
-                most);
+                limit);
         return ids;
     }
 

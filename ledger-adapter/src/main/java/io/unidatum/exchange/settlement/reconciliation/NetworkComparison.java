@@ -131,7 +131,7 @@ final class NetworkComparison {
                     && notes.size() < MAX_NOTES) {
                 notes.add("account " + account + " has " + asset.text(more) + " " + asset.asset() + " more at "
                         + own.deposit(account) + " on " + books.network().name()
-                        + " than was seen to arrive: look whether it is a deposit");
+                        + " than was recorded: check whether it is a deposit");
             }
         });
         return notes;

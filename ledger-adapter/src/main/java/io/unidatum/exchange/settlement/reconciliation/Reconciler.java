@@ -30,7 +30,7 @@ import org.postgresql.util.PSQLState;
  */
 public final class Reconciler {
     private static final String CHECK = "balance";
-    private static final long BOOKS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long LEDGER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long POLL_MS = 20;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final int ALL_WALLETS = 1_000_000;
@@ -72,13 +72,13 @@ public final class Reconciler {
             balances(completeHistory, remember, report);
             database.change(connection -> {
                 final long after = completeHistory ? 0 : checkpoint(connection);
-                BookCheck.run(connection, after, completeHistory, report);
+                LedgerCheck.run(connection, after, completeHistory, report);
             });
             chain(completeHistory, report);
             new NetworkCheck(networks, database, RETRY_DELAY).run(report, remember);
             database.transact(WithdrawalPauses::open).forEach(pause -> report.note(pause.text()));
             if (remember && report.differenceCount() == 0) {
-                database.change(connection -> BookCheck.remember(connection, report.sequence()));
+                database.change(connection -> LedgerCheck.remember(connection, report.sequence()));
             }
             return report.end("");
         } catch (final SQLException ex) {
@@ -115,12 +115,12 @@ public final class Reconciler {
             final BalancesPage page = source.page(cursor);
             first = first < 0 ? page.sequence() : first;
             cursor = page.nextCursor();
-            awaitBooks(page.sequence());
+            awaitLedger(page.sequence());
             compare(page, completeHistory, remember, report);
             page.entries().forEach(entry -> seen.add(new Key(entry.account(), entry.assetId())));
         } while (cursor != 0);
         final long since = first;
-        database.change(connection -> strangers(connection, seen, since, report));
+        database.change(connection -> reportUnknownBalances(connection, seen, since, report));
     }
 
     private void compare(
@@ -131,13 +131,13 @@ public final class Reconciler {
         }
         database.change(connection -> {
             final List<BalancesPage.Entry> right = new ArrayList<>();
-            BookSums.page(connection, page, completeHistory, (entry, books) -> {
+            LedgerSums.page(connection, page, completeHistory, (entry, books) -> {
                 if (isRight(entry, books, page.sequence(), report)) {
                     right.add(entry);
                 }
             });
             if (remember && !right.isEmpty()) {
-                BookSums.checkpoint(connection, right, page.sequence());
+                LedgerSums.checkpoint(connection, right, page.sequence());
             }
         });
         report.compared(
@@ -149,7 +149,7 @@ public final class Reconciler {
     }
 
     private static boolean isRight(
-            final BalancesPage.Entry entry, final BookSums.Balance books, final long sequence, final Report report) {
+            final BalancesPage.Entry entry, final LedgerSums.Balance books, final long sequence, final Report report) {
         final long before = report.differenceCount();
         final String subject = "account " + Long.toUnsignedString(entry.account()) + " " + books.asset();
         final BigDecimal total = BigDecimal.valueOf(entry.available() + entry.held());
@@ -188,7 +188,7 @@ public final class Reconciler {
     }
 
     /** Reports balances that exist in the ledger but not in the state machine. */
-    private static void strangers(
+    private static void reportUnknownBalances(
             final Connection connection, final Set<Key> seen, final long since, final Report report)
             throws SQLException {
         try (PreparedStatement select = connection.prepareStatement("SELECT account_id, asset_id, available + held,"
@@ -238,8 +238,8 @@ public final class Reconciler {
         }
     }
 
-    private void awaitBooks(final long sequence) throws SQLException, InterruptedException {
-        final long deadlineNs = System.nanoTime() + BOOKS_TIMEOUT_NS;
+    private void awaitLedger(final long sequence) throws SQLException, InterruptedException {
+        final long deadlineNs = System.nanoTime() + LEDGER_TIMEOUT_NS;
         while (true) {
             final long reached =
                     database.transact(connection -> Math.max(0, LedgerProgress.request(connection, sequence)));

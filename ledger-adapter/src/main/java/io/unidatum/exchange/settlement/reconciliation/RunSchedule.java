@@ -9,7 +9,7 @@ import java.time.Duration;
 final class RunSchedule {
     private final long intervalNs;
     private boolean hasRun;
-    private boolean looksAgain;
+    private boolean isRecheckDue;
     private long lastDifferences;
     private long lastEndNs;
 
@@ -18,20 +18,20 @@ final class RunSchedule {
     }
 
     boolean isDue(final long nowNs) {
-        return !hasRun || looksAgain || nowNs - lastEndNs >= intervalNs;
+        return !hasRun || isRecheckDue || nowNs - lastEndNs >= intervalNs;
     }
 
     /** Records a failed run. The next one is due after the normal interval. */
     void failed(final long nowNs) {
         hasRun = true;
-        looksAgain = false;
+        isRecheckDue = false;
         lastEndNs = nowNs;
     }
 
     /** Records a finished run. */
     void ended(final long nowNs, final long differences) {
         hasRun = true;
-        looksAgain = differences > 0 && lastDifferences == 0;
+        isRecheckDue = differences > 0 && lastDifferences == 0;
         lastDifferences = differences;
         lastEndNs = nowNs;
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * {@code settlement_adoptions}, then derives the lost records from that list.
  */
 record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddresses own) {
-    private static final int PORTION = 10_000;
+    private static final int BATCH_SIZE = 10_000;
     private static final String ADD = """
             INSERT INTO settlement_adoptions (chain, tx_id, kind, subject, sender_wallet, recipient_wallet, recipient,
               amount, network_fee, nonce, body, signed_at, block_height, account_id, is_booked)
@@ -116,8 +116,8 @@ record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddress
                         chain.sent().stream().map(ChainTransfer::sender))
                 .toArray(String[]::new);
         final List<Map.Entry<String, Long>> all = List.copyOf(own.deposits().entrySet());
-        for (int i = 0; i < all.size(); i += PORTION) {
-            final List<Map.Entry<String, Long>> some = all.subList(i, Math.min(all.size(), i + PORTION));
+        for (int i = 0; i < all.size(); i += BATCH_SIZE) {
+            final List<Map.Entry<String, Long>> some = all.subList(i, Math.min(all.size(), i + BATCH_SIZE));
             Sql.change(
                     connection,
                     ADDRESSES,

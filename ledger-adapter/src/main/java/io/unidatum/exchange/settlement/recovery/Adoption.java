@@ -32,7 +32,7 @@ public final class Adoption implements Recovery {
     public Adoption() {}
 
     @Override
-    public String run(final RecoveryContext context, final boolean isToAdopt) throws SQLException {
+    public String run(final RecoveryContext context, final boolean shouldAdopt) throws SQLException {
         final OwnAddresses own = OwnAddresses.load(context);
         final KnownRecords.Scanned scanned =
                 context.database().transact(connection -> KnownRecords.scanned(connection, context.chain()));
@@ -50,7 +50,7 @@ public final class Adoption implements Recovery {
                     chain.height(),
                     chain.sent().size(),
                     chain.deposited().size());
-            return context.database().transact(connection -> compare(connection, context, own, chain, isToAdopt));
+            return context.database().transact(connection -> compare(connection, context, own, chain, shouldAdopt));
         } catch (final CompletionException ex) {
             return "nothing was adopted: "
                     + Objects.requireNonNullElse(
@@ -63,7 +63,7 @@ public final class Adoption implements Recovery {
             final RecoveryContext context,
             final OwnAddresses own,
             final ChainView chain,
-            final boolean isToAdopt)
+            final boolean shouldAdopt)
             throws SQLException {
         final AdoptedRecords records = new AdoptedRecords(connection, context, own);
         final List<FoundTransfer> found = new ArrayList<>();
@@ -73,7 +73,7 @@ public final class Adoption implements Recovery {
                     + foreign.get().sender() + ", but not by the exchange: treat the custody seed as stolen";
         }
         records.list(found);
-        if (!isToAdopt) {
+        if (!shouldAdopt) {
             return found.size() + " transfers on chain are not in the records: 'exchange settlement adopt' adopts them";
         }
         records.adopt(found, chain);

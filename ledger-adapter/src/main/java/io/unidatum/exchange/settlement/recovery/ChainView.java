@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionException;
  * safe.
  */
 final class ChainView {
-    private static final int AT_A_TIME = 16;
+    private static final int MAX_CONCURRENT_REQUESTS = 16;
 
     private final DecoinNodeClient node;
     private final OwnAddresses own;
@@ -79,12 +79,12 @@ final class ChainView {
     private void readBlocks() {
         boolean isAtEnd = false;
         while (!isAtEnd) {
-            final List<CompletableFuture<Optional<JsonNode>>> asked = new ArrayList<>();
-            for (int i = 0; i < AT_A_TIME; i++) {
-                asked.add(node.read("/block/" + (nextHeight + i)));
+            final List<CompletableFuture<Optional<JsonNode>>> requests = new ArrayList<>();
+            for (int i = 0; i < MAX_CONCURRENT_REQUESTS; i++) {
+                requests.add(node.read("/block/" + (nextHeight + i)));
             }
-            for (final CompletableFuture<Optional<JsonNode>> answer : asked) {
-                final Optional<JsonNode> block = answer.join();
+            for (final CompletableFuture<Optional<JsonNode>> response : requests) {
+                final Optional<JsonNode> block = response.join();
                 isAtEnd |= block.isEmpty();
                 if (!isAtEnd) {
                     takeBlock(block.get());

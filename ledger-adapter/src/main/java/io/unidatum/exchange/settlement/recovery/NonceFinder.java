@@ -25,13 +25,13 @@ final class NonceFinder {
 
     private static final int FAR = 20_000;
     private static final long ZONE_STEP_S = 900;
-    private static final int WESTMOST = -48;
-    private static final int EASTMOST = 56;
+    private static final int MIN_ZONE_STEP = -48;
+    private static final int MAX_ZONE_STEP = 56;
     /** The maximum daylight saving shift, in 15-minute steps. */
-    private static final int SAVING = 4;
+    private static final int MAX_DST_STEPS = 4;
 
     private final Map<String, Long> next;
-    private List<Long> zones = zones(0, WESTMOST, EASTMOST);
+    private List<Long> zones = zones(0, MIN_ZONE_STEP, MAX_ZONE_STEP);
     private long zoneS;
 
     /** Takes the lowest nonce that each sender's next transfer can have, by address; 0 where there is none. */
@@ -58,7 +58,7 @@ final class NonceFinder {
             next.put(found.sender(), found.nonce() + 1);
             local(transfer.timestamp()).ifPresent(time -> {
                 zoneS = time - found.timestamp();
-                zones = zones(zoneS, -SAVING, SAVING);
+                zones = zones(zoneS, -MAX_DST_STEPS, MAX_DST_STEPS);
             });
         });
         return signed;

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 record OwnAddresses(Map<String, Integer> wallets, Map<String, Long> deposits) {
     /** The number of ids to derive beyond the last known account, to cover accounts lost in a restore. */
-    private static final int BEYOND_THE_LAST = 1_000;
+    private static final int ACCOUNT_LOOKAHEAD = 1_000;
 
     private static final String ACCOUNTS = "SELECT account_id FROM accounts WHERE account_id BETWEEN "
             + ReservedAccounts.FIRST_CUSTOMER + " AND " + Integer.MAX_VALUE + " ORDER BY account_id";
@@ -99,15 +99,15 @@ record OwnAddresses(Map<String, Integer> wallets, Map<String, Long> deposits) {
             throws SQLException {
         final NavigableSet<Long> accounts = new TreeSet<>(Sql.list(connection, ACCOUNTS, row -> row.getLong(1)));
         if (isSegregated || accounts.ceiling(ReservedAccounts.FIRST_SUB_ACCOUNT) != null) {
-            addBeyondTheLast(accounts, ReservedAccounts.FIRST_SUB_ACCOUNT, Integer.MAX_VALUE);
+            addLookahead(accounts, ReservedAccounts.FIRST_SUB_ACCOUNT, Integer.MAX_VALUE);
         }
-        addBeyondTheLast(accounts, ReservedAccounts.FIRST_CUSTOMER, ReservedAccounts.FIRST_SUB_ACCOUNT - 1);
+        addLookahead(accounts, ReservedAccounts.FIRST_CUSTOMER, ReservedAccounts.FIRST_SUB_ACCOUNT - 1);
         return accounts;
     }
 
-    private static void addBeyondTheLast(final NavigableSet<Long> accounts, final long from, final long to) {
+    private static void addLookahead(final NavigableSet<Long> accounts, final long from, final long to) {
         final long last = Math.max(from - 1, Objects.requireNonNullElse(accounts.floor(to), 0L));
-        LongStream.rangeClosed(last + 1, Math.min(to, last + BEYOND_THE_LAST)).forEach(accounts::add);
+        LongStream.rangeClosed(last + 1, Math.min(to, last + ACCOUNT_LOOKAHEAD)).forEach(accounts::add);
     }
 
     private static Map<String, Long> read(final Connection connection, final String sql) throws SQLException {

@@ -38,7 +38,7 @@ public final class JamTrial {
                 .min()
                 .orElse(0);
         final boolean isFullOneMined = isMined(wallet.minted(carries - REWARD, 0), Waiting.DEADLINE);
-        tell(
+        report(
                 isFullOneMined,
                 "full block",
                 carries - REWARD + " base units are " + (isFullOneMined ? "" : "not ") + "mined");
@@ -56,7 +56,7 @@ public final class JamTrial {
                 && Waiting.until(() -> Waiting.isConfirmed(node, minted), within);
     }
 
-    private void tell(final boolean isGood, final String what, final String detail) {
-        findings.accept(new Finding(isGood ? Verdict.OK : Verdict.FAILED, what, detail));
+    private void report(final boolean passed, final String what, final String detail) {
+        findings.accept(new Finding(passed ? Verdict.OK : Verdict.FAILED, what, detail));
     }
 }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 public final class NodeTrial {
     private static final int LAST_BLOCKS = 10;
     private static final long SLOW_MS = 1_000;
-    private static final long MOST_REWARD = 50;
+    private static final long MAX_REWARD = 50;
     private static final long STOCK_STAKE = 10_000;
     private static final String UNKNOWN = "0".repeat(64);
 
@@ -34,7 +34,7 @@ public final class NodeTrial {
 
     public void run() {
         final long height = node.height().join();
-        tell(true, "height", "the last block is " + height);
+        report(true, "height", "the last block is " + height);
         validators();
         blocks(height);
         unknown();
@@ -43,7 +43,7 @@ public final class NodeTrial {
     private void validators() {
         final List<NodeValidator> validators = node.validators().join();
         final int peers = node.peers().join();
-        tell(
+        report(
                 validators.size() == 1 && peers == 0,
                 "alone",
                 validators.size() + " validators, " + peers + " peers"
@@ -72,16 +72,16 @@ public final class NodeTrial {
             isRewarded &= next == 0
                     || (!block.transactions().isEmpty()
                             && !block.transactions().get(0).isSigned()
-                            && block.transactions().get(0).amount() <= MOST_REWARD);
+                            && block.transactions().get(0).amount() <= MAX_REWARD);
             hash = block.hash();
         }
-        tell(isChained, "blocks", isChained ? "each links to the one before" : "one does not link to the one before");
-        tell(
+        report(isChained, "blocks", isChained ? "each links to the one before" : "one does not link to the one before");
+        report(
                 isRewarded,
                 "reward",
                 isRewarded
-                        ? "each block begins with the validator's reward, at most " + MOST_REWARD + " base units"
-                        : "a block does not begin with a reward, or it is above " + MOST_REWARD
+                        ? "each block begins with the validator's reward, at most " + MAX_REWARD + " base units"
+                        : "a block does not begin with a reward, or it is above " + MAX_REWARD
                                 + " base units: the exchange leaves no room for that");
     }
 
@@ -90,7 +90,7 @@ public final class NodeTrial {
         final long startNs = System.nanoTime();
         final Optional<?> found = node.transaction(UNKNOWN).join();
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-        tell(
+        report(
                 found.isEmpty(),
                 "look-up",
                 "a transfer that does not exist is " + (found.isEmpty() ? "unknown" : "found"));
@@ -100,7 +100,7 @@ public final class NodeTrial {
                 "a look-up takes " + tookMs + " ms; this grows with the chain, and mining waits for it"));
     }
 
-    private void tell(final boolean isGood, final String what, final String detail) {
-        findings.accept(new Finding(isGood ? Verdict.OK : Verdict.FAILED, what, detail));
+    private void report(final boolean passed, final String what, final String detail) {
+        findings.accept(new Finding(passed ? Verdict.OK : Verdict.FAILED, what, detail));
     }
 }

@@ -41,7 +41,7 @@ public final class TransferTrial {
     private boolean mint() {
         final Transfer minted = wallet.minted(MINTED / 2, 0);
         if (post(minted.unsignedBody()) != PostOutcome.Kind.ACCEPTED) {
-            tell(true, "minting", "the node does not accept DEC from nothing, so nothing else can be tested");
+            report(true, "minting", "the node does not accept minted DEC, so nothing else can be tested");
             return false;
         }
         final boolean isMined = isMined(minted);
@@ -61,7 +61,7 @@ public final class TransferTrial {
     private void repeat(final Transfer minted) {
         final boolean isTaken = post(minted.unsignedBody()) == PostOutcome.Kind.ACCEPTED;
         final boolean isRepeated = isTaken && Waiting.until(() -> balance(wallet) == MINTED, Waiting.DEADLINE);
-        tell(
+        report(
                 isRepeated || !isTaken,
                 "repeated id",
                 isRepeated
@@ -75,14 +75,14 @@ public final class TransferTrial {
         final long startNs = System.nanoTime();
         final boolean isMined = post(wallet.signed(transfer)) == PostOutcome.Kind.ACCEPTED && isMined(transfer);
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-        tell(isMined, "transfer", isMined ? "found by its id, and in a block after " + tookMs + " ms" : "not mined");
+        report(isMined, "transfer", isMined ? "found by its id, and in a block after " + tookMs + " ms" : "not mined");
         if (isMined) {
             final long height = node.height(before).join();
-            tell(
+            report(
                     height == before + 1,
                     "blocks",
                     height - before + " for one transfer" + (height == before + 1 ? ", and none without one" : ""));
-            tell(balance(other) == 1, "balance", "the recipient has " + balance(other) + " base unit");
+            report(balance(other) == 1, "balance", "the recipient has " + balance(other) + " base unit");
         }
         return isMined;
     }
@@ -91,16 +91,16 @@ public final class TransferTrial {
         final Transfer used = wallet.transfer(other.address(), 1, 0);
         final Transfer next = wallet.transfer(other.address(), 1, 1);
         final boolean isNonceRefused = post(wallet.signed(used)) == PostOutcome.Kind.REFUSED;
-        tell(isNonceRefused, "used nonce", isNonceRefused ? "refused" : "accepted: transfers can be paid twice");
+        report(isNonceRefused, "used nonce", isNonceRefused ? "refused" : "accepted: transfers can be paid twice");
         final boolean isForgeryRefused = post(other.signed(next)) == PostOutcome.Kind.REFUSED;
-        tell(isForgeryRefused, "another's key", isForgeryRefused ? "refused" : "accepted: anybody can spend anything");
+        report(isForgeryRefused, "another's key", isForgeryRefused ? "refused" : "accepted: anybody can spend anything");
     }
 
     /** Checks the self-transfer with which the exchange triggers a block for a waiting deposit. */
     private void self() {
         final Transfer transfer = wallet.transfer(wallet.address(), 1, 1);
         final boolean isMined = post(wallet.signed(transfer)) == PostOutcome.Kind.ACCEPTED && isMined(transfer);
-        tell(
+        report(
                 isMined && balance(wallet) == balanceOfAll(wallet.address()),
                 "to itself",
                 isMined ? "a unit sent to the wallet itself makes a block" : "not mined: lone deposits wait forever");
@@ -126,7 +126,7 @@ public final class TransferTrial {
         return node.balance(of.address()).join();
     }
 
-    private void tell(final boolean isGood, final String what, final String detail) {
-        findings.accept(new Finding(isGood ? Verdict.OK : Verdict.FAILED, what, detail));
+    private void report(final boolean passed, final String what, final String detail) {
+        findings.accept(new Finding(passed ? Verdict.OK : Verdict.FAILED, what, detail));
     }
 }

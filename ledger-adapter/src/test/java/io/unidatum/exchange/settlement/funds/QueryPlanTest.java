@@ -24,7 +24,7 @@ class QueryPlanTest {
             database.byIndex(connection -> {
                 try (Statement statement = connection.createStatement()) {
                     statement.execute("SET plan_cache_mode = force_generic_plan");
-                    prepare(statement, "paid", "(integer, bigint, integer, bigint)", WithdrawalEnds.PAID);
+                    prepare(statement, "paid", "(integer, bigint, integer, bigint)", WithdrawalFinalizer.PAID);
                     prepare(statement, "unpaid", "(bigint)", Payouts.UNPAID);
                     prepare(statement, "undecided", "", String.format(WithdrawalChecks.UNDECIDED, "NULL::text", ""));
                     prepare(statement, "refused", "", String.format(WithdrawalChecks.REFUSED, ""));
@@ -34,7 +34,7 @@ class QueryPlanTest {
                             statement,
                             "waiting",
                             "(bigint, integer, bigint, integer, bigint, bigint)",
-                            MissingBlocks.WAITING);
+                            BlockTrigger.WAITING);
                     statement.execute("EXECUTE paid (1, 1, 1, 1); EXECUTE unpaid (0); EXECUTE unswept (1);"
                             + " EXECUTE undecided; EXECUTE refused;"
                             + " EXECUTE due (1, 1, 1); EXECUTE waiting (6, 1, 1, 1, 1, 6)");

@@ -193,7 +193,7 @@ public final class Bitcoin implements Network {
     private long number(final JsonNode value) throws NodeException {
         if (!value.isIntegralNumber()) {
             throw new NodeException(
-                    "the node at " + node.place() + " answers with something that is no number", Kind.MALFORMED);
+                    "the node at " + node.place() + " returned an invalid number", Kind.MALFORMED);
         }
         return value.asLong();
     }
@@ -203,13 +203,13 @@ public final class Bitcoin implements Network {
             return reader.apply(bytes);
         } catch (final IllegalArgumentException ex) {
             throw new NodeException(
-                    "the node at " + node.place() + " answers with bytes that make no sense: " + ex.getMessage(),
+                    "the node at " + node.place() + " returned malformed data: " + ex.getMessage(),
                     Kind.MALFORMED);
         }
     }
 
     private List<Coin> coins(final BitcoinReader.Transaction transaction) {
-        final boolean isMined = transaction.spends().stream().anyMatch(BitcoinReader.Spent::isNothing);
+        final boolean isMined = transaction.spends().stream().anyMatch(BitcoinReader.Spent::isCoinbase);
         final List<Coin> coins = new ArrayList<>();
         for (int i = 0; i < transaction.outputs().size(); i++) {
             final BitcoinReader.Output output = transaction.outputs().get(i);

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.AsyncRequest;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.net.URI;
@@ -39,7 +39,7 @@ public final class BitcoinPayments {
 
     /** The median of the nodes' estimates, and the highest of their pools' minimums. */
     public FeeRates feeRates() throws NodeException {
-        final List<FeeRates> all = Overlapped.each(nodes, BitcoinPayments::feeRates);
+        final List<FeeRates> all = AsyncRequest.each(nodes, BitcoinPayments::feeRates);
         final long[] estimates = all.stream()
                 .mapToLong(FeeRates::estimate)
                 .filter(rate -> rate > 0)

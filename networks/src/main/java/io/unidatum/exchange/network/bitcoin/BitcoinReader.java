@@ -26,7 +26,7 @@ final class BitcoinReader {
     /** An output that a transaction spends. */
     record Spent(String transaction, int output) {
         /** Whether this is the null outpoint of a coinbase transaction. */
-        boolean isNothing() {
+        boolean isCoinbase() {
             return output == -1;
         }
     }

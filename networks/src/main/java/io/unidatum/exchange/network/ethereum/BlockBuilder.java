@@ -15,7 +15,7 @@ import java.util.Set;
 
 /** Accumulates a block's transfers and fees into a {@link Block}. Not thread safe. */
 final class BlockBuilder {
-    private static final String NOBODY = "0x" + "0".repeat(40);
+    private static final String ZERO_ADDRESS = "0x" + "0".repeat(40);
 
     /** On Gnosis and its test network Chiado, validators are paid in the token GNO, not in the network's coin. */
     private static final Set<Long> STAKED_IN_A_TOKEN = Set.of(100L, 10_200L);
@@ -76,7 +76,7 @@ final class BlockBuilder {
     Block build(final BlockBody body) {
         if (!STAKED_IN_A_TOKEN.contains(settings.chainId())) {
             for (final BlockBody.Withdrawal each : body.withdrawals()) {
-                add("validator-withdrawal-" + each.index(), ether, new Movement(NOBODY, each.address(), each.units()));
+                add("validator-withdrawal-" + each.index(), ether, new Movement(ZERO_ADDRESS, each.address(), each.units()));
             }
         }
         final List<Arrival> arrivals = new ArrayList<>();

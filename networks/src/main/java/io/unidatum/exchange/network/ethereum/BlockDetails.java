@@ -224,7 +224,7 @@ final class BlockDetails {
         } else if (transaction == null
                 || !trace.matches(transaction)
                 || receipt != null && receipt.succeeded() != trace.succeeded()) {
-            traceFailures.put(id, "that of the node at " + node.place() + " contradicts the transaction");
+            traceFailures.put(id, "the trace from the node at " + node.place() + " contradicts the transaction");
         } else {
             traces.put(id, trace);
         }

@@ -5,7 +5,7 @@ import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
-import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Reply;
 import io.unidatum.exchange.network.RpcCall;
 import io.unidatum.exchange.network.ethereum.CallTraces.Trace;
@@ -54,8 +54,8 @@ final class BlockReader {
                 .toList();
         final List<Reply<Optional<List<Receipt>>>> allReceipts;
         final List<Reply<Map<String, Trace>>> allTraces;
-        try (Overlapped<List<Reply<Map<String, Trace>>>> tracing =
-                new Overlapped<>(() -> traces(isTraced ? hashes : List.of()))) {
+        try (AsyncRequest<List<Reply<Map<String, Trace>>>> tracing =
+                new AsyncRequest<>(() -> traces(isTraced ? hashes : List.of()))) {
             allReceipts = receipts(hashes);
             allTraces = tracing.get();
         }
@@ -100,7 +100,7 @@ final class BlockReader {
             }
             if (body.height() != height) {
                 throw new NodeException(
-                        "the node at " + node.place() + " responds with another block than " + height, Kind.MALFORMED);
+                        "the node at " + node.place() + " returned the wrong block for height " + height, Kind.MALFORMED);
             }
             bodies.add(body);
             gas += body.gasUsed();

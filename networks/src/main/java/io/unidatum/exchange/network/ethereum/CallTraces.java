@@ -20,10 +20,10 @@ import java.util.Set;
  * of their own.
  */
 final class CallTraces {
-    private static final Set<String> CARRIERS = Set.of("call", "create", "create2", "selfdestruct");
+    private static final Set<String> VALUE_CALL_TYPES = Set.of("call", "create", "create2", "selfdestruct");
 
     /** Call types that may report a value but move no ether out of the caller's account. */
-    private static final Set<String> OTHERS = Set.of("delegatecall", "callcode", "staticcall");
+    private static final Set<String> NON_VALUE_CALL_TYPES = Set.of("delegatecall", "callcode", "staticcall");
 
     private static final Set<String> FRAME = Set.of("type", "from", "to", "value", "error");
 
@@ -125,7 +125,7 @@ final class CallTraces {
         }
 
         Trace trace(final List<Movement> inner) {
-            if (!isUnderstood || !CARRIERS.contains(fields.text("type"))) {
+            if (!isUnderstood || !VALUE_CALL_TYPES.contains(fields.text("type"))) {
                 return Trace.NOT_UNDERSTOOD;
             }
             try {
@@ -150,7 +150,7 @@ final class CallTraces {
         /** Returns false if it is unclear what the call moved. */
         private boolean addMovement(final List<Movement> movements) {
             final String type = fields.text("type");
-            if (OTHERS.contains(type) || "0x0".equals(fields.text("value")) || isBlankSelfDestruct()) {
+            if (NON_VALUE_CALL_TYPES.contains(type) || "0x0".equals(fields.text("value")) || isBlankSelfDestruct()) {
                 return true;
             }
             try {
@@ -159,7 +159,7 @@ final class CallTraces {
                     movements.add(new Movement(
                             fields.address("from"), fields.address("to"), value, "selfdestruct".equals(type)));
                 }
-                return CARRIERS.contains(type);
+                return VALUE_CALL_TYPES.contains(type);
             } catch (final NodeException ex) {
                 return false;
             }

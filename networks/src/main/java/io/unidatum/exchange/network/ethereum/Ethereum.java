@@ -79,7 +79,7 @@ public final class Ethereum implements Network {
         return new Head(
                 Quantity.readLong(newest.path("number").asText()),
                 hash,
-                settings.asksForFinal() ? finalHeight(hash) : -1,
+                settings.requiresFinality() ? finalHeight(hash) : -1,
                 Quantity.readLong(newest.path("timestamp").asText()));
     }
 

@@ -5,7 +5,7 @@ import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
-import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.RpcError;
 import java.math.BigInteger;
@@ -178,8 +178,8 @@ public final class EthereumPayments {
 
     /** Runs a request. An error is a refusal if the control succeeds, and the request then fails again. */
     private static <T> T controlled(
-            final Overlapped.Request<T> request,
-            final Overlapped.Request<?> control,
+            final AsyncRequest.Request<T> request,
+            final AsyncRequest.Request<?> control,
             final Function<NodeException, String> reason)
             throws NodeException {
         try {

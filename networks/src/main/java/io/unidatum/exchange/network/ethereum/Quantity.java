@@ -24,7 +24,7 @@ final class Quantity {
 
     static BigInteger read(final String text) throws NodeException {
         if (text == null || !FORM.matcher(text).matches()) {
-            throw new NodeException("the node answers with something that is no number", Kind.MALFORMED);
+            throw new NodeException("the node returned an invalid number", Kind.MALFORMED);
         }
         return new BigInteger(text.substring(PREFIX), HEX);
     }
@@ -32,7 +32,7 @@ final class Quantity {
     static long readLong(final String text) throws NodeException {
         final BigInteger number = read(text);
         if (number.bitLength() >= Long.SIZE) {
-            throw new NodeException("the node answers with a number that is too large", Kind.MALFORMED);
+            throw new NodeException("the node returned a number that is too large", Kind.MALFORMED);
         }
         return number.longValue();
     }

@@ -37,7 +37,7 @@ public final class Base58 {
         for (int i = 0; i < Math.min(text.length(), MAX_LENGTH); i++) {
             final int digit = DIGITS.indexOf(text.charAt(i));
             if (digit < 0) {
-                throw new IllegalArgumentException("its character " + (i + 1) + " is not one of Base58");
+                throw new IllegalArgumentException("its character " + (i + 1) + " is not a Base58 digit");
             }
             zeros += digit == 0 && value.signum() == 0 ? 1 : 0;
             value = value.multiply(BASE).add(BigInteger.valueOf(digit));

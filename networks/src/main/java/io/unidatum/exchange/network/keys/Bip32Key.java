@@ -58,7 +58,7 @@ public final class Bip32Key {
 
     private static BigInteger valid(final BigInteger secret) {
         if (secret.signum() == 0 || secret.compareTo(Secp256k1.order()) >= 0) {
-            throw new IllegalStateException("there is no such key: one chance in 2^127");
+            throw new IllegalStateException("the derived key is invalid (probability 2^-127)");
         }
         return secret;
     }

@@ -42,7 +42,7 @@ record Bip32Node(int depth, int parent, int number, ECPoint point, byte[] chainC
     Halves derive(final byte[] data) {
         final Halves halves = hmac(chainCode, data);
         if (halves.left().compareTo(Secp256k1.order()) >= 0) {
-            throw new IllegalStateException("there is no such key: one chance in 2^127");
+            throw new IllegalStateException("the derived key is invalid (probability 2^-127)");
         }
         return halves;
     }

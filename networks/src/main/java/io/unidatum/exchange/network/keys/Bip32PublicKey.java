@@ -57,7 +57,7 @@ public final class Bip32PublicKey {
         final Bip32Node.Halves halves = node.derive(node.childData(number));
         final ECPoint point = Secp256k1.point(halves.left()).add(node.point()).normalize();
         if (point.isInfinity()) {
-            throw new IllegalStateException("there is no such key: one chance in 2^127");
+            throw new IllegalStateException("the derived key is invalid (probability 2^-127)");
         }
         return new Bip32PublicKey(node.child(number, point, halves.right()));
     }

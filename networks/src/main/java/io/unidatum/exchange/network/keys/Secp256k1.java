@@ -62,7 +62,7 @@ public final class Secp256k1 {
                 return new Signature(rs[0], s, recovery);
             }
         }
-        throw new IllegalStateException("there is no such signature: one chance in 2^127");
+        throw new IllegalStateException("the signature is not recoverable (probability 2^-127)");
     }
 
     private static ECPoint recover(final BigInteger r, final BigInteger s, final int recovery, final byte[] hash) {

@@ -57,9 +57,9 @@ class JsonRpcTest {
         answer(401, "");
         assertRefused("HTTP 401");
         answer(200, "<html>");
-        assertRefused("something else than JSON");
+        assertRefused("a body that is not JSON");
         answer(200, "{\"result\":{\"a\":");
-        assertRefused("something else than JSON");
+        assertRefused("a body that is not JSON");
         answer(200, "{}");
         assertRefused("HTTP 200");
     }

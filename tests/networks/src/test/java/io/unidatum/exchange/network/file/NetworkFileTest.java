@@ -56,7 +56,7 @@ sUDFdp6W1EGMcet8",
         assertThat(confirmations.areMet(head, 101, 1)).isFalse();
         assertThat(confirmations.areMet(head, 50, Long.MAX_VALUE)).isTrue();
         assertThat(confirmations.areMet(head, 51, Long.MAX_VALUE)).isFalse();
-        assertThat(network.asksForFinal()).isTrue();
+        assertThat(network.requiresFinality()).isTrue();
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** Reads ledger balances, both as stored rows and as sums of entries, in the caller's snapshot. */
-final class BookSums {
+final class LedgerSums {
     /** Entries of single accounts are found by the index on (account_id, asset_id, sequence). */
     private static final String PAGE = """
             SELECT p.account_id, p.asset_id, coalesce(c.amount, 0) + coalesce((SELECT sum(e.amount)
@@ -30,7 +30,7 @@ final class BookSums {
             ON CONFLICT (account_id, asset_id) DO UPDATE SET sequence = excluded.sequence, amount = excluded.amount
               WHERE reconciliation_checkpoints.sequence < excluded.sequence""";
 
-    private BookSums() {}
+    private LedgerSums() {}
 
     /**
      * A balance according to the ledger.
@@ -74,7 +74,7 @@ final class BookSums {
                 !completeHistory,
                 page.sequence());
         if (balances.size() != entries.size()) {
-            throw new SQLException("a balance is missing in the answer");
+            throw new SQLException("a balance is missing from the query result");
         }
         for (int i = 0; i < entries.size(); i++) {
             consumer.accept(entries.get(i), balances.get(i));

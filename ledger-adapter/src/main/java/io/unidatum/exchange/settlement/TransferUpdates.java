@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Transfer state changes observed on the node, to be written in one transaction. Confined to one thread. */
-final class Findings {
+final class TransferUpdates {
     private final List<OpenTransfer> accepted = new ArrayList<>();
     private final List<OpenTransfer> stuck = new ArrayList<>();
     private final Map<OpenTransfer, String> failed = new LinkedHashMap<>();

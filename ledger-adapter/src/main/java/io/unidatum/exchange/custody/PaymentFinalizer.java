@@ -32,10 +32,10 @@ import org.slf4j.LoggerFactory;
  * Completes or fails withdrawals once their payments are confirmed. The vault states which withdrawals a payment
  * covers, and all nodes must agree on its outcome. PostgreSQL only supplies the block to check. Not thread safe.
  */
-final class PaymentEnds {
+final class PaymentFinalizer {
     static final String FAILED_ON_NETWORK = "the payment has failed on the network";
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(PaymentEnds.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger(PaymentFinalizer.class);
     private static final int MAX_REASON = 64;
     private static final int FORGOTTEN = 0;
     private static final int OPEN = 1;
@@ -56,7 +56,7 @@ final class PaymentEnds {
     private Map<List<Long>, Booked> states = Map.of();
     private boolean areOthersKnown;
 
-    PaymentEnds(final NetworkSession session, final OpenPayments payments, final ClusterCommands commands) {
+    PaymentFinalizer(final NetworkSession session, final OpenPayments payments, final ClusterCommands commands) {
         this.session = session;
         this.payments = payments;
         this.commands = commands;
@@ -100,7 +100,7 @@ final class PaymentEnds {
     }
 
     /** Whether a payment on any network may have been made without being debited from the customer's balance. */
-    boolean lackPayments() throws SQLException, NodeException {
+    boolean hasUnrecordedPayments() throws SQLException, NodeException {
         // Only a restore loses withdrawals, and the adapter restarts after one, so one successful check is enough.
         if (!areOthersKnown) {
             final List<Payment.Withdrawal> others = payments.ofOtherNetworks();

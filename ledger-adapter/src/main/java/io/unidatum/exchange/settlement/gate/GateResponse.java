@@ -7,18 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** A response to the gate's client. {@code code} is null if the response is the node's. */
-record GateAnswer(int status, GateCode code, String contentType, byte[] body) {
+record GateResponse(int status, GateCode code, String contentType, byte[] body) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final String JSON = "application/json";
 
-    static GateAnswer own(final GateCode code, final String message) {
-        return new GateAnswer(
+    static GateResponse own(final GateCode code, final String message) {
+        return new GateResponse(
                 code.status(), code, JSON, json(Map.of("error", Map.of("code", code.name(), "message", message))));
     }
 
     /** Builds the equivalent of the node's success response, for a transfer that it already has. */
-    static GateAnswer accepted(final String id) {
-        return new GateAnswer(
+    static GateResponse accepted(final String id) {
+        return new GateResponse(
                 200,
                 null,
                 JSON,
@@ -31,12 +31,12 @@ record GateAnswer(int status, GateCode code, String contentType, byte[] body) {
                         Map.of("transaction_id", id, "status", "pending"))));
     }
 
-    static GateAnswer ofNode(final int status, final String contentType, final byte[] body) {
-        return new GateAnswer(status, null, contentType, body);
+    static GateResponse ofNode(final int status, final String contentType, final byte[] body) {
+        return new GateResponse(status, null, contentType, body);
     }
 
-    static GateAnswer refused(final GateRecords.Posted posted) {
-        return ofNode(posted.status(), JSON, posted.answer().getBytes(StandardCharsets.UTF_8));
+    static GateResponse refused(final GateRecords.Posted posted) {
+        return ofNode(posted.status(), JSON, posted.response().getBytes(StandardCharsets.UTF_8));
     }
 
     private static byte[] json(final Map<String, ?> members) {

@@ -12,7 +12,7 @@ import java.time.Duration;
  * Replicates the vault's file to the second site's {@link StandbyVault}. A payment is returned to the caller only after
  * it is replicated, so the second site never pays a withdrawal again. Thread safe.
  */
-final class SignedCopy {
+final class SignedFileReplicator {
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private final JsonClient client = new JsonClient(TIMEOUT);
@@ -29,7 +29,7 @@ final class SignedCopy {
      * @param writer the object whose monitor is held while the file is modified.
      * @param endpoint the standby vault's host:port.
      */
-    SignedCopy(final Path file, final Object writer, final String endpoint, final String secret) {
+    SignedFileReplicator(final Path file, final Object writer, final String endpoint, final String secret) {
         this.file = file;
         this.writer = writer;
         this.endpoint = endpoint;

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class NodeAnswersTest {
+class NodeResponsesTest {
     private static final String ID = "a".repeat(64);
     private static final String BLOCK = """
             {"index": 7, "hash": "b", "previous_hash": "a",
@@ -23,7 +23,7 @@ class NodeAnswersTest {
 
     @Test
     void shouldReadABlock() throws IOException {
-        assertThat(NodeAnswers.block(mapper.readTree(BLOCK)).transactions())
+        assertThat(NodeResponses.block(mapper.readTree(BLOCK)).transactions())
                 .containsExactly(new NodeTransaction(ID, "s", "r", 5, true, 7));
     }
 
@@ -41,7 +41,7 @@ class NodeAnswersTest {
         "\"r\", []"
     })
     void shouldSetAsideATransactionOfAnotherShape(final String usual, final String odd) throws IOException {
-        final NodeBlock block = NodeAnswers.block(mapper.readTree(BLOCK.replace(usual, odd)));
+        final NodeBlock block = NodeResponses.block(mapper.readTree(BLOCK.replace(usual, odd)));
 
         assertThat(block.transactions()).isEmpty();
         assertThat(block.unreadable()).singleElement().matches(each -> each.mayPay(Set.of("r")));
@@ -50,7 +50,7 @@ class NodeAnswersTest {
     @ParameterizedTest
     @ValueSource(strings = {"{}", "null", "{\"transactions\": []}", "[{\"transaction_id\": \"t\", \"from\": \"s\"}]"})
     void shouldNotTakeAHistoryOfAnotherShapeForOneWithoutPayments(final String json) {
-        assertThatThrownBy(() -> NodeAnswers.history(mapper.readTree(json)))
+        assertThatThrownBy(() -> NodeResponses.history(mapper.readTree(json)))
                 .hasMessageContaining("has an unknown shape");
     }
 
@@ -58,6 +58,6 @@ class NodeAnswersTest {
     @ValueSource(strings = {"index", "hash", "transactions"})
     void shouldNotTakeABlockOfAnotherShapeForOneWithoutDeposits(final String field) throws IOException {
         final JsonNode block = mapper.readTree(BLOCK.replace('"' + field + '"', "\"renamed\""));
-        assertThatThrownBy(() -> NodeAnswers.block(block)).hasMessageContaining("has an unknown shape");
+        assertThatThrownBy(() -> NodeResponses.block(block)).hasMessageContaining("has an unknown shape");
     }
 }

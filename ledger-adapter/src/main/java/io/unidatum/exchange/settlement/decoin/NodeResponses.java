@@ -11,14 +11,14 @@ import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 
 /** Parses the node's responses. Invalid ones throw a {@link CompletionException} that wraps a {@link NodeException}. */
-final class NodeAnswers {
+final class NodeResponses {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final BigDecimal MAX_AMOUNT = BigDecimal.valueOf(Long.MAX_VALUE);
     private static final int OK = 200;
     private static final int MAX_DETAIL = 200;
     private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
 
-    private NodeAnswers() {}
+    private NodeResponses() {}
 
     static JsonNode json(final HttpResponse<String> response) {
         if (response.statusCode() != OK) {
@@ -133,14 +133,14 @@ final class NodeAnswers {
             throw failure(response, "without balance");
         }
         if (balance.decimalValue().stripTrailingZeros().scale() > 0) {
-            throw failure(response, "whose balance is no integer: " + balance);
+            throw failure(response, "with a non-integer balance: " + balance);
         }
         return saturated(balance);
     }
 
     /** Clamps an amount to {@code Long.MAX_VALUE}, which minted amounts can exceed. */
     private static long saturated(final JsonNode number) {
-        return number.decimalValue().min(MOST).longValue();
+        return number.decimalValue().min(MAX_AMOUNT).longValue();
     }
 
     static CompletionException failure(final HttpResponse<String> response, final String what) {

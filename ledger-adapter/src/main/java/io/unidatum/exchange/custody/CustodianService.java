@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  * Applies an external custodian's requests. They are idempotent: a deposit is credited once per id, and a withdrawal
  * ends once. Thread safe.
  */
-final class CustodianBooks {
+final class CustodianService {
     private static final int PAGE = 100;
     private static final int COMPLETED = 2;
     private static final String OPEN = """
@@ -65,7 +65,7 @@ final class CustodianBooks {
      * @param paidHere assets whose withdrawals the exchange pays itself.
      * @param creditedHere assets whose deposits are all detected by the exchange itself.
      */
-    CustodianBooks(
+    CustodianService(
             final CommandGateway gateway,
             final Database database,
             final Set<String> paidHere,
@@ -107,7 +107,7 @@ final class CustodianBooks {
                     depositId));
             if (!booked.equals(known)) {
                 return known == null
-                        ? JsonAnswer.error(503, "NOT_YET", "the ledger has not got there yet: send it again")
+                        ? JsonAnswer.error(503, "NOT_YET", "the ledger has not caught up yet: send it again")
                         : JsonAnswer.error(409, "DUPLICATE_DEPOSIT", "another deposit was credited under this id");
             }
         } else if (!result.accepted()) {
@@ -164,7 +164,7 @@ final class CustodianBooks {
         if (withdrawal.state() != 1) {
             return !isHeld && isCompleted == (withdrawal.state() == COMPLETED)
                     ? JsonAnswer.ok(Map.of("status", status))
-                    : JsonAnswer.error(409, "ENDED_OTHERWISE", "withdrawal " + id + " has already ended otherwise");
+                    : JsonAnswer.error(409, "ENDED_OTHERWISE", "withdrawal " + id + " has a different outcome");
         }
         if (isHeld) {
             return hold(
@@ -178,7 +178,7 @@ final class CustodianBooks {
                 : AdapterCommands.failWithdrawal(withdrawal.account(), id, reason);
         final CommandResult result = execute(command, RequestId.derived(status, String.valueOf(id)));
         if (result.rejectReason() == RejectReason.UNKNOWN_WITHDRAWAL) {
-            return JsonAnswer.error(503, "NOT_YET", "the ledger has not got there yet: send it again");
+            return JsonAnswer.error(503, "NOT_YET", "the ledger has not caught up yet: send it again");
         }
         return result.accepted() ? JsonAnswer.ok(Map.of("status", status)) : refused(result);
     }

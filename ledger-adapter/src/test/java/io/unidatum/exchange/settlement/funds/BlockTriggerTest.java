@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** On a chain on which nobody else does anything: it makes a block only when there is a transfer to put into it. */
 @Execution(ExecutionMode.CONCURRENT)
-class MissingBlocksTest {
+class BlockTriggerTest {
     private static final int CONFIRMATIONS = 6;
 
     private FundsHarness harness;

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Records mempool deposits for display to customers, and removes those that are dropped or replaced. Not thread safe.
  */
-final class WaitingDeposits {
-    private static final Logger LOGGER = LoggerFactory.getLogger(WaitingDeposits.class);
+final class MempoolDeposits {
+    private static final Logger LOGGER = LoggerFactory.getLogger(MempoolDeposits.class);
 
     /**
      * The maximum number of transactions read per step. A mempool can hold 100,000, and must not delay block scanning.
@@ -35,7 +35,7 @@ final class WaitingDeposits {
     private static final int MAX_KNOWN = 500_000;
 
     /** The rounds between mempool polls. Nodes return only the full list of ids, which can be megabytes long. */
-    private static final int ROUNDS_PER_LOOK = 3;
+    private static final int ROUNDS_PER_POLL = 3;
 
     private static final String GONE = """
             UPDATE network_deposits SET state = 'gone'
@@ -49,7 +49,7 @@ final class WaitingDeposits {
 
     private long nextMs = Long.MIN_VALUE;
 
-    WaitingDeposits(final NetworkSession session) {
+    MempoolDeposits(final NetworkSession session) {
         this.session = session;
     }
 
@@ -57,8 +57,8 @@ final class WaitingDeposits {
     void doWork(final Head head, final long nowMs) throws SQLException {
         try {
             if (nowMs >= nextMs) {
-                nextMs = nowMs + ROUNDS_PER_LOOK * session.context().roundMs;
-                look(head);
+                nextMs = nowMs + ROUNDS_PER_POLL * session.context().roundMs;
+                pollMempool(head);
             }
             readSome();
         } catch (final NodeException ex) {
@@ -80,7 +80,7 @@ final class WaitingDeposits {
         }
     }
 
-    private void look(final Head head) throws SQLException, NodeException {
+    private void pollMempool(final Head head) throws SQLException, NodeException {
         final Network node = session.nodes().first();
         final Set<String> missing = new HashSet<>(session.list(
                 "SELECT transaction_id FROM network_deposits WHERE network = ? AND state = 'waiting'",

@@ -8,7 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** A request to a node that runs on another thread while its caller makes further ones. Closing cancels it. */
-public final class Overlapped<T> implements AutoCloseable {
+public final class AsyncRequest<T> implements AutoCloseable {
     /** Callers wait for their requests, which keeps the number of threads at a few for each node. */
     private static final ExecutorService THREADS = Executors.newCachedThreadPool(task -> {
         final Thread thread = new Thread(task, "node-request");
@@ -19,25 +19,25 @@ public final class Overlapped<T> implements AutoCloseable {
     private final Future<T> future;
 
     /** Starts the request. */
-    public Overlapped(final Request<T> request) {
+    public AsyncRequest(final Request<T> request) {
         future = THREADS.submit(request::send);
     }
 
     /** Sends the same request to all nodes at once, and returns their results in order. */
     public static <N, T> List<T> each(final List<N> nodes, final NodeRequest<N, T> request) throws NodeException {
-        final List<Overlapped<T>> others = nodes.stream()
+        final List<AsyncRequest<T>> others = nodes.stream()
                 .skip(1)
-                .map(node -> new Overlapped<>(() -> request.send(node)))
+                .map(node -> new AsyncRequest<>(() -> request.send(node)))
                 .toList();
         try {
             final List<T> results = new ArrayList<>();
             results.add(request.send(nodes.get(0)));
-            for (final Overlapped<T> other : others) {
+            for (final AsyncRequest<T> other : others) {
                 results.add(other.get());
             }
             return results;
         } finally {
-            others.forEach(Overlapped::close);
+            others.forEach(AsyncRequest::close);
         }
     }
 

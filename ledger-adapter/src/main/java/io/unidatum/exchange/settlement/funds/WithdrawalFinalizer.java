@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Completes withdrawals whose payouts have enough confirmations, retrying until the ledger shows them as ended. */
-final class WithdrawalEnds {
-    private static final Logger LOGGER = LoggerFactory.getLogger(WithdrawalEnds.class);
+final class WithdrawalFinalizer {
+    private static final Logger LOGGER = LoggerFactory.getLogger(WithdrawalFinalizer.class);
     /**
      * Selects confirmed payouts, including those on a chain that was later abandoned. The lateral join forces a lookup
      * per open payout, even if the plan was cached while the tables were small.
@@ -35,7 +35,7 @@ final class WithdrawalEnds {
     private final ClusterCommands commands;
     private long nextMs;
 
-    WithdrawalEnds(final FundsContext context, final TransferService transfers, final ClusterCommands commands) {
+    WithdrawalFinalizer(final FundsContext context, final TransferService transfers, final ClusterCommands commands) {
         this.context = context;
         this.transfers = transfers;
         this.commands = commands;
@@ -69,7 +69,7 @@ final class WithdrawalEnds {
         if (result.accepted()) {
             LOGGER.info("withdrawal={} account={} completed", id, result.account());
         } else if (result.rejectReason() != RejectReason.UNKNOWN_WITHDRAWAL) {
-            LOGGER.error("withdrawal={} is paid but does not end: {}", id, result.rejectReason());
+            LOGGER.error("withdrawal={} is paid but cannot be completed: {}", id, result.rejectReason());
             commands.trouble("the cluster refuses to end withdrawals: " + result.rejectReason());
         }
     }

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * Screens withdrawals on a dedicated thread, so that a network outage does not delay them. DEC is excluded while DeCoin
  * settlement is enabled, because it must first be checked on chain for payments missing from the records.
  */
-final class OtherChecks implements Agent {
-    private static final Logger LOGGER = LoggerFactory.getLogger(OtherChecks.class);
+final class WithdrawalScreeningAgent implements Agent {
+    private static final Logger LOGGER = LoggerFactory.getLogger(WithdrawalScreeningAgent.class);
 
     private final WithdrawalChecks checks;
     private final DataSource dataSource;
@@ -26,7 +26,7 @@ final class OtherChecks implements Agent {
     private Database database;
     private long nextMs;
 
-    OtherChecks(
+    WithdrawalScreeningAgent(
             final CustodyContext context,
             final ClusterCommands commands,
             final DataSource dataSource,

@@ -6,9 +6,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /** Checks the ledger's double-entry invariants for each event and each asset. */
-final class BookCheck {
+final class LedgerCheck {
     private static final String CHECK = "books";
-    private static final int MOST = 100;
+    private static final int MAX_DIFFERENCES = 100;
 
     /** Filters by sequence, so that only entries after the checkpoint are read. */
     private static final String IMBALANCES = """
@@ -41,7 +41,7 @@ final class BookCheck {
               ON c.account_id = w.account_id AND c.asset_id = a.asset_id
             ON CONFLICT (account_id, asset_id) DO UPDATE SET sequence = excluded.sequence, amount = excluded.amount""";
 
-    private BookCheck() {}
+    private LedgerCheck() {}
 
     /**
      * Runs the checks and adds any differences to the report.
@@ -51,7 +51,7 @@ final class BookCheck {
      */
     static void run(final Connection connection, final long after, final boolean completeHistory, final Report report)
             throws SQLException {
-        final long sequence = BookSums.sequence(connection);
+        final long sequence = LedgerSums.sequence(connection);
         report.sequence(sequence);
         imbalances(connection, after, sequence, report);
         entriesOfDeposits(connection, after, sequence, report);
@@ -94,7 +94,7 @@ final class BookCheck {
                         "the event's entries do not sum to zero: one is lost, doubled or changed")),
                 after,
                 sequence,
-                MOST);
+                MAX_DIFFERENCES);
     }
 
     private static void entriesOfDeposits(
@@ -107,6 +107,6 @@ final class BookCheck {
                         CHECK, "deposit at event " + row.getLong(1), 2, 0, "the deposit has no ledger entries")),
                 after,
                 sequence,
-                MOST);
+                MAX_DIFFERENCES);
     }
 }

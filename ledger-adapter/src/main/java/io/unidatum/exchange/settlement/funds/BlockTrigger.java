@@ -9,7 +9,7 @@ import java.sql.SQLException;
  * Triggers blocks on an idle chain. The node produces no empty blocks, so a deposit or payout could wait for
  * confirmations indefinitely. While one is waiting and the mempool is empty, this class sends a self-transfer.
  */
-final class MissingBlocks {
+final class BlockTrigger {
     static final String WAITING = """
             SELECT d.account_id FROM chain_scan s CROSS JOIN LATERAL (SELECT account_id FROM chain_deposits
                 WHERE state = 'pending' AND chain = s.chain AND block_height > s.next_height - ? LIMIT 1) d
@@ -26,7 +26,7 @@ final class MissingBlocks {
     private final TransferService transfers;
     private long nextMs;
 
-    MissingBlocks(final FundsContext context, final TransferService transfers) {
+    BlockTrigger(final FundsContext context, final TransferService transfers) {
         this.context = context;
         this.transfers = transfers;
     }
