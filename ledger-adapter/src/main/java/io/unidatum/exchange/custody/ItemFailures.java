@@ -51,7 +51,7 @@ final class ItemFailures {
             if (isOutage(ex)) {
                 throw ex;
             }
-            session.waits(item, item + " is postponed: " + ex.getMessage());
+            session.waits(item, item + " is put off: " + ex.getMessage());
         }
     }
 }

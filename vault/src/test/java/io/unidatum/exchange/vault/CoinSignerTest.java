@@ -64,8 +64,8 @@ class CoinSignerTest extends VaultHarness {
         final Payment first = vault.pay(asking(5, List.of(coin(0, 5), coin(1, 1)), 1L));
         assertThatThrownBy(() -> raise(first, 5, List.of(coin(1, 5)))).hasMessageContaining("is spent already");
         assertRefused(asking(5, List.of(coin(1, 5)), 2L), "is spent already");
-        assertRefused(asking(5, List.of(new Spent("AB".repeat(32) + ":1", 0, 5 * ONE)), 2L), "no coins");
-        assertRefused(asking(5, List.of(new Spent("ab".repeat(32) + ":01", 0, 5 * ONE)), 2L), "no coins");
+        assertRefused(asking(5, List.of(new Spent("AB".repeat(32) + ":1", 0, 5 * ONE)), 2L), "inputs");
+        assertRefused(asking(5, List.of(new Spent("ab".repeat(32) + ":01", 0, 5 * ONE)), 2L), "inputs");
         assertRefused(asking(5, List.of(coin(2, 1)), 2L), "do not cover");
         assertRefused(asking(10_000, List.of(coin(2, 5)), 2L), "fee_limit");
         final PaymentRequest move = asking(5, List.of(coin(2, 5)));
