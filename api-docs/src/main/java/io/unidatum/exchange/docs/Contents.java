@@ -6,24 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The table of contents, grouped by audience as in the README's table. Unlisted pages come last. */
+/** The table of contents, grouped by audience as in docs/README.md. Unlisted pages come last. */
 record Contents(Map<String, List<Entry>> groups) {
     static final String OVERVIEW = "overview";
+    static final String INDEX = "index";
 
     record Entry(Page page, String title, String summary) {}
 
     static Contents of(final Map<String, Page> pages) {
         final Map<String, Page> unlisted = new TreeMap<>(pages);
         final Map<String, List<Entry>> groups = new LinkedHashMap<>();
-        String reader = "";
-        for (final Page.Row row : pages.get(OVERVIEW).rows()) {
-            if (row.section().equals("documentation") && !row.links(1).isEmpty()) {
-                reader = row.text(0).isEmpty() ? reader : row.text(0);
-                final Page page = unlisted.remove(Links.toHtml(row.links(1).get(0)));
-                if (page != null) {
-                    groups.computeIfAbsent(reader, name -> new ArrayList<>())
-                            .add(new Entry(page, row.text(1), row.text(2)));
-                }
+        for (final Page.Row row : unlisted.remove(INDEX).rows()) {
+            final Page page = unlisted.remove(Links.toHtml(row.links(0).get(0)));
+            if (page != null) {
+                groups.computeIfAbsent(heading(row.section()), name -> new ArrayList<>())
+                        .add(new Entry(page, row.text(0), row.text(1)));
             }
         }
         groups.put(
@@ -32,6 +29,10 @@ record Contents(Map<String, List<Entry>> groups) {
                         .map(page -> new Entry(page, page.title(), ""))
                         .toList());
         return new Contents(groups);
+    }
+
+    private static String heading(final String anchor) {
+        return Character.toUpperCase(anchor.charAt(0)) + anchor.substring(1).replace('-', ' ');
     }
 
     List<Page> pages() {

@@ -80,7 +80,7 @@ public final class DocsBuilder {
         }
 
         final MovedAnchors moved = new MovedAnchors(resource("moved-anchors.txt"), pages);
-        pages.put("index", new Page("index", resource("index.md") + contents.markdown("")));
+        pages.put(Contents.INDEX, new Page(Contents.INDEX, resource("index.md") + contents.markdown("")));
         for (final Page page : pages.values()) {
             files.put(page.name() + ".md", bytes(page.markdown()));
             files.put(page.name() + ".html", bytes(HtmlPage.of(page, contents, moved.from(page))));

@@ -42,6 +42,7 @@ final class Sources {
                     .filter(name -> name.matches(SERVED))
                     .forEach(name -> served.put("docs/" + name, name));
         }
+        served.put("docs/README.md", Contents.INDEX + ".md");
         return served;
     }
 }

@@ -125,22 +125,16 @@ class ManualTest {
     @Test
     void shouldHeadlineTheFiguresThatWereMeasured() throws IOException {
         final Map<String, String> measuredAs = Map.of(
-                "an order over REST",
+                "REST order latency",
                 "one REST order after the other",
-                "orders a second over REST",
+                "REST throughput",
                 "REST, 64 connections",
-                "orders a second that the three nodes",
+                "cluster throughput",
                 "3 members, 20 orders a message",
-                "messages a second in the order book",
-                "in one JVM",
-                "the same for exchange-core",
-                "exchange-core |",
+                "order book alone",
+                "in the harness",
                 "recovery time",
-                "`leader-kill`",
-                "seconds until it is ready",
-                "seconds until it is ready",
-                "processor at rest",
-                "processor at rest");
+                "`leader-kill`");
         final String measured =
                 Files.readString(Path.of("../docs/benchmarks.md")) + Files.readString(Path.of("../docs/drills.md"));
         final String figures =
