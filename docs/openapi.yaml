@@ -1302,7 +1302,7 @@ components:
     PasskeyOptions: {description: "Options in the JSON format that PublicKeyCredential parses", content: {application/json: {schema: {$ref: "#/components/schemas/PasskeyOptions"}}}}
     AddressBook: {description: "The address book", content: {application/json: {schema: {$ref: "#/components/schemas/AddressBook"}}}}
     Told: {description: "Done; the account's owner gets an e-mail", content: {application/json: {schema: {$ref: "#/components/schemas/Invitation"}}}}
-    Error: {description: "Programs should go by the code. Only a request that failed with 504 may have taken effect", content: {application/json: {schema: {$ref: "#/components/schemas/Error"}}}}
+    Error: {description: "Programs should go by the code. A request may have taken effect after IN_DOUBT (502 or 504), INTERNAL (500) or PEOPLE_UNAVAILABLE (503)", content: {application/json: {schema: {$ref: "#/components/schemas/Error"}}}}
 
   schemas:
     SpendingPeriod: {type: string, enum: [hour, day, week, total], description: "In UTC; a week begins on Monday, and total never resets"}

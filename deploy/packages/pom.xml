@@ -16,6 +16,7 @@
   <properties>
     <distribution>${project.basedir}/../../launcher/target/exchange</distribution>
     <manual>${project.basedir}/../../api-docs/target/classes/io/unidatum/exchange/docs/site</manual>
+    <package.maintainer>Local build &lt;root@localhost&gt;</package.maintainer>
   </properties>
 
   <!-- For the order of the build: what is packed is the launcher's distribution. -->
