@@ -61,7 +61,7 @@ class DocsBuilderTest {
     @Test
     void shouldLeadToTheRowOfAnAlertOrAnError() {
         assertThat(isThere("", "operations#NodeDown")).isTrue();
-        assertThat(text("errors.html")).contains("<tr id=\"MALFORMED_JSON\">", "<code id=\"MALFORMED_REQUEST\">");
+        assertThat(text("errors.html")).contains("<tr id=\"MALFORMED_JSON\">", "<code id=\"INVALID_TYPE\">");
     }
 
     @Test
