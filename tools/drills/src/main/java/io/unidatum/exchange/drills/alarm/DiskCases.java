@@ -49,7 +49,7 @@ final class DiskCases {
                                 SlowDisk.late(target.slowDisks(), List.of(target.leader(), target.follower()), LATE)),
                         "SlowOrders",
                         "SnapshotPause")
-                .follow("check the nodes (disk, processor)", AlarmTestExchange::heal)
+                .follow("check the nodes (disk, CPU)", AlarmTestExchange::heal)
                 .needs(AlarmTestExchange.Need.SLOW_DISKS);
     }
 

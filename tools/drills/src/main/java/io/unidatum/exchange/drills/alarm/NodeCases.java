@@ -40,7 +40,7 @@ final class NodeCases {
                         NodeCases::freezeForMoments,
                         "ElectionWithoutFault")
                 .follow(
-                        "check it for garbage collection, stolen processor time or a hanging disk",
+                        "check it for garbage collection, CPU steal time or a hanging disk",
                         AlarmTestExchange::heal)
                 .lingers("ElectionWithoutFault");
     }
@@ -155,7 +155,7 @@ final class NodeCases {
                         "a program asks the cluster again and again, and reads no response",
                         target -> target.begin(new DeafSession(target.exchange())),
                         "AnswersDropped")
-                .follow("check that process's processor time and network", AlarmTestExchange::heal)
+                .follow("check that process's CPU time and network", AlarmTestExchange::heal)
                 .lingers("AnswersDropped");
     }
 }
