@@ -11,8 +11,8 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A command under way, and then its answer, framed. Pooled: the event loop fills it and hands it to the cluster client,
- * whose thread puts the answer in and queues it back to the event loop.
+ * Tracks one in-flight command and holds its framed response. Instances are pooled. The event loop passes one to the
+ * cluster client, whose thread writes the response and queues it back.
  */
 final class Answer implements CommandListener {
     static final int FRAME_LENGTH =
@@ -27,7 +27,7 @@ final class Answer implements CommandListener {
     int templateId;
     long startedNs;
 
-    /** Null if there is an outcome, which is in the frame then. */
+    /** The failure, or null if the frame holds an outcome. */
     CommandFailure failure;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(frame);
@@ -45,13 +45,13 @@ final class Answer implements CommandListener {
         return buffer.getLong(BLOCK + CommandOutcomeEncoder.accountEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Why the cluster rejected the command, NONE if it did not. */
+    /** Returns the reject reason, or NONE if the command was accepted. */
     RejectReason rejectReason() {
         return outcome.wrap(buffer, BLOCK, CommandOutcomeEncoder.BLOCK_LENGTH, CommandOutcomeEncoder.SCHEMA_VERSION)
                 .rejectReason();
     }
 
-    /** Last event of the outcome, 0 if none. */
+    /** Returns the sequence of the command's last event, or 0 if it caused none. */
     long lastSequence() {
         return buffer.getLong(BLOCK + CommandOutcomeEncoder.lastSequenceEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
     }

@@ -6,9 +6,8 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * Answers on their way from the cluster client's thread to the event loop, and the pool that they come from. It has
- * room for all that can be under way, so adding never fails and never waits. Taking and giving back is for the event
- * loop.
+ * Pools response objects and passes completed ones from the cluster client's thread to the event loop. The queue is as
+ * large as the pool, so adding never fails or blocks. Only the event loop may acquire and release objects.
  */
 final class AnswerQueue {
     private final ManyToOneConcurrentArrayQueue<Answer> queue;
@@ -18,14 +17,14 @@ final class AnswerQueue {
     private final int capacity;
     private int made;
 
-    /** {@code wake} has {@link #drain} called on the event loop; any thread may call it. */
+    /** {@code wake} must schedule {@link #drain} on the event loop, and be callable from any thread. */
     AnswerQueue(final int capacity, final Runnable wake) {
         this.capacity = capacity;
         this.queue = new ManyToOneConcurrentArrayQueue<>(capacity);
         this.wake = wake;
     }
 
-    /** Takes answers from the pool. If there are too few, takes none and returns false. */
+    /** Acquires {@code count} objects from the pool. If too few are free, acquires none and returns false. */
     boolean take(final Answer[] answers, final int count) {
         while (pool.size() < count && made < capacity) {
             pool.add(new Answer(this));
@@ -45,7 +44,7 @@ final class AnswerQueue {
         pool.add(answer);
     }
 
-    /** The answer is there; any thread. */
+    /** Queues a completed response. May be called from any thread. */
     void add(final Answer answer) {
         queue.offer(answer);
         if (awake.compareAndSet(false, true)) {
@@ -53,7 +52,7 @@ final class AnswerQueue {
         }
     }
 
-    /** Passes on what has come and takes it back to the pool. On the event loop. */
+    /** Delivers the completed responses and returns them to the pool. Runs on the event loop. */
     void drain(final Consumer<Answer> consumer) {
         awake.set(false);
         Answer answer;

@@ -11,8 +11,8 @@ import io.unidatum.exchange.sbe.session.RejectCode;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Takes commands of sessions that are logged on: looks at their form, stamps whom they are from, submits them, and
- * sends back what becomes of them. On the event loop.
+ * Validates the commands of logged-on sessions, stamps them with the caller's identity, submits them and sends back the
+ * outcomes. Confined to the binary port's event loop.
  */
 final class BinaryCommandHandler {
     private final CommandSender sender;
@@ -71,7 +71,7 @@ final class BinaryCommandHandler {
             final RejectReason reason = answer.rejectReason();
             counters.onOutcome(reason, System.nanoTime() - answer.startedNs);
             if (reason == RejectReason.ORDER_TOO_SMALL) {
-                // Clients that are older than the reject know this answer.
+                // Use the session-level reject, which clients that predate ORDER_TOO_SMALL understand.
                 session.rejectTooSmall(answer.templateId, answer.requestIdHigh, answer.requestIdLow);
                 return;
             }
@@ -91,7 +91,10 @@ final class BinaryCommandHandler {
         session.reject(code, answer.templateId, answer.requestIdHigh, answer.requestIdLow);
     }
 
-    /** Refuses orders that are worth too little, each by itself. Returns the length of what is left, 0 for nothing. */
+    /**
+     * Rejects and removes each order below the minimum value. Returns the remaining message length, or 0 if nothing
+     * remains.
+     */
     private int withoutTooSmall(
             final BinarySession session, final UnsafeBuffer buffer, final int offset, final int length) {
         if (CommandGate.templateId(buffer, offset) != BatchDecoder.TEMPLATE_ID) {
@@ -173,7 +176,7 @@ final class BinaryCommandHandler {
         };
     }
 
-    /** Each of a batch's commands is refused by itself, so that whoever waits for one of them learns of it. */
+    /** Rejects each command of a batch individually, because clients wait for a response per request id. */
     private void rejectAll(
             final BinarySession session,
             final UnsafeBuffer buffer,

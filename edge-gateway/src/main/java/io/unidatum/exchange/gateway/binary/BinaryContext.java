@@ -8,9 +8,9 @@ import io.unidatum.exchange.runtime.settings.SettingField;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** How the binary port is served. Not thread safe; not to be changed after the launch. */
+/** Configuration of the binary port. Not thread safe; do not modify it after launch. */
 public final class BinaryContext {
-    /** The value of {@link #port} for which there is no binary port; 0 is any free one. */
+    /** The value of {@link #port} that disables the port. 0 selects an ephemeral port. */
     public static final int OFF = -1;
 
     @Setting(
@@ -21,7 +21,7 @@ public final class BinaryContext {
                     + "address")
     public int port = 8_100;
 
-    /** For {@link #tls}, as the next; read by whoever sets it. */
+    /** The caller must copy this and {@link #keyFile} into {@link #tls}. */
     @Setting(name = "BINARY_TLS_CERT_FILE", text = "PEM file with the certificate chain for the binary API")
     public Path certFile;
 
@@ -33,7 +33,7 @@ public final class BinaryContext {
             text = "Whether a proxy terminates TLS for the binary API, so that the port opens without a certificate")
     public boolean tlsByProxy;
 
-    /** As many more connections may be about to log on. */
+    /** The same limit applies separately to connections that have not logged on yet. */
     @Setting(
             name = "BINARY_MAX_SESSIONS",
             max = 10_000,
@@ -73,19 +73,19 @@ public final class BinaryContext {
 
     public TlsFiles tls = TlsFiles.NONE;
 
-    /** The number of bytes waiting for a client above which it is disconnected. */
+    /** Maximum bytes queued for a client before it is disconnected. */
     public int queueBytes = 1024 * 1024;
 
-    /** The number of bytes of private events, of all accounts together, that are kept for clients that resume. */
+    /** Size of the buffer of private events from which clients resume. All accounts share it. */
     public int replayBytes = 16 * 1024 * 1024;
 
-    /** How long a connection may take to log on. */
+    /** Maximum time from connecting to logging on. */
     public Duration logonTimeout = Duration.ofSeconds(5);
 
     /**
-     * Validates.
+     * Validates the configuration.
      *
-     * @throws IllegalArgumentException if a setting is wrong; the message says which and what to set.
+     * @throws IllegalArgumentException if a setting is missing or invalid; the message names it.
      */
     public void conclude() {
         if (port == OFF) {
@@ -98,7 +98,7 @@ public final class BinaryContext {
         Checks.check(!logonTimeout.isNegative() && !logonTimeout.isZero(), "logonTimeout: not above 0");
     }
 
-    /** Whether the port is on, and may be opened: see {@link TlsFiles#isSafe}. */
+    /** Whether the port is enabled and safe to open; see {@link TlsFiles#isSafe}. */
     public boolean isServed(final boolean developmentMode, final String bindHost) {
         return port != OFF && tls.isSafe(bindHost, developmentMode, tlsByProxy);
     }

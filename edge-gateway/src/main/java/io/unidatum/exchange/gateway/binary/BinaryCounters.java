@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
-/** What the binary port counts. For the event loop; scraped by any thread. */
+/** Metrics of the binary port. Updated on the event loop and scraped from any thread. */
 final class BinaryCounters {
     private final Metrics metrics;
     private final Counter commands;

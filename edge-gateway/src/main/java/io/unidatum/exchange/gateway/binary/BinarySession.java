@@ -13,12 +13,12 @@ import io.unidatum.exchange.sbe.session.RejectCode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 
-/** One client's connection: what it sends and is sent, whom it acts for. On the binary port's event loop. */
+/** The state and buffers of one client connection. Confined to the binary port's event loop. */
 final class BinarySession {
-    /** Longest frame once logged on. */
+    /** Maximum frame length after logon. */
     static final int MAX_FRAME_LENGTH = SimpleOpenFraming.HEADER_LENGTH + CommandGate.MAX_MESSAGE_LENGTH;
 
-    /** Longest frame before: a Logon, and room for fields of later versions. */
+    /** Maximum frame length before logon: a Logon message, with room for future fields. */
     private static final int MAX_LOGON_LENGTH =
             SimpleOpenFraming.HEADER_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH + LogonDecoder.BLOCK_LENGTH + 128;
 
@@ -30,20 +30,20 @@ final class BinarySession {
     long nextHeartbeatNs;
     int inFlight;
 
-    /** Whom it acts for, null until logged on. */
+    /** The authenticated caller; null before logon. */
     Caller caller;
 
-    /** Holds its logical connection, null for none. */
+    /** The session's logical connection; null without cancel on disconnect. */
     ConnectionHold hold;
 
     long connectionId;
     long eventsAfter = -1;
     int heartbeatMs;
 
-    /** True once the beginning of its private events has been sent: what happens follows. */
+    /** True once the initial snapshot or replay has been sent, so that live events may follow. */
     boolean isStreaming;
 
-    /** Set for as long as it is in the list of those with something to write. */
+    /** True while the session is in the server's flush list. */
     boolean isDirty;
 
     private final BinaryVerticle server;
@@ -115,12 +115,12 @@ final class BinarySession {
         }
     }
 
-    /** Counts commands that came together; returns false if there were too many within a second. */
+    /** Charges commands to the session's rate limit. Returns false if they would exceed it. */
     boolean admit(final int count) {
         return commands.tryConsume(count);
     }
 
-    /** Sends a frame with the next flush. Who does not read is disconnected instead. */
+    /** Queues a frame for the next flush, and disconnects the client if its backlog exceeds the limit. */
     void send(final byte[] frame, final int offset, final int length) {
         if (state == State.ENDED) {
             return;
@@ -141,7 +141,7 @@ final class BinarySession {
         send(server.messages().frame(), 0, length);
     }
 
-    /** Sends a snapshot or a replay: however long, it does not make a slow consumer by itself. */
+    /** Sends a snapshot or replay, which is exempt from the slow-consumer limit. */
     void sendAll(final byte[] frames) {
         allowedUntil = written + out.length() + frames.length + queueBytes;
         send(frames, 0, frames.length);
@@ -158,7 +158,7 @@ final class BinarySession {
         out = Buffer.buffer(FLUSH_LENGTH);
     }
 
-    /** A message is not taken, and the connection ends for it. */
+    /** Rejects a message and closes the connection. */
     void refuse(final RejectCode code, final int templateId) {
         refuse(code, templateId, RejectTexts.of(code));
     }
@@ -167,7 +167,7 @@ final class BinarySession {
         reject(code, templateId, requestIdHigh, requestIdLow, RejectTexts.of(code));
     }
 
-    /** An order is not taken because it is worth too little. */
+    /** Rejects an order below the minimum value. */
     void rejectTooSmall(final int templateId, final long requestIdHigh, final long requestIdLow) {
         reject(RejectCode.COMMAND_NOT_ALLOWED, templateId, requestIdHigh, requestIdLow, RejectTexts.ORDER_TOO_SMALL);
     }

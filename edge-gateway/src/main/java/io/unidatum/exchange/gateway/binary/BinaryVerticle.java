@@ -36,9 +36,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The binary port: accepts clients up to the limits, gives each message to who it is for, keeps time. */
+/**
+ * Serves the binary port: accepts connections up to the limits, dispatches messages, and runs heartbeats and timeouts.
+ */
 public final class BinaryVerticle extends VerticleBase {
-    /** How long a client may take to read why its session ended, ms. */
+    /** Time allowed for a client to read the Logout message before its socket is closed. */
     static final long FAREWELL_MS = 1_000;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(BinaryVerticle.class);
@@ -67,7 +69,7 @@ public final class BinaryVerticle extends VerticleBase {
     private volatile int port;
     private volatile int sessions;
 
-    /** What all sessions share. */
+    /** Dependencies shared by all sessions. */
     public record Parts(
             ReadModel readModel,
             AccountFeed feed,
@@ -83,8 +85,8 @@ public final class BinaryVerticle extends VerticleBase {
     /**
      * Constructs the port; it is opened when the verticle is deployed.
      *
-     * @param windowSize commands of the gateway under way at most: its sessions may have half of them.
-     * @param maxOrdersPerSecond that an account is told it may send.
+     * @param windowSize the gateway's maximum number of in-flight commands; binary sessions may use half.
+     * @param maxOrdersPerSecond the per-account limit advertised at logon.
      */
     public BinaryVerticle(
             final String host,
@@ -99,7 +101,7 @@ public final class BinaryVerticle extends VerticleBase {
         this.events = new PrivateEvents(
                 parts.feed(), settings.replayBytes, batch -> loop.runOnContext(done -> onEvents(batch)));
         this.maxOrdersPerSecond = maxOrdersPerSecond;
-        // The other half is REST's, whatever market makers do.
+        // Leave half of the window to the other protocols, so that market makers cannot starve them.
         this.answers = new AnswerQueue(Math.max(1, windowSize / 2), () -> loop.runOnContext(done -> drain()));
         this.counters = new BinaryCounters(parts.metrics(), this::openSessions, answers::underWay);
         this.commands = new BinaryCommandHandler(parts, answers, counters, settings.maxInFlight);
@@ -111,7 +113,7 @@ public final class BinaryVerticle extends VerticleBase {
         return port;
     }
 
-    /** The number of sessions that are logged on. Any thread may ask. */
+    /** Returns the number of logged-on sessions. May be called from any thread. */
     public int openSessions() {
         return sessions;
     }
@@ -145,7 +147,7 @@ public final class BinaryVerticle extends VerticleBase {
         return counters;
     }
 
-    /** Runs a task on this port's event loop, behind those before; any thread. */
+    /** Queues a task on this port's event loop, in submission order. May be called from any thread. */
     void onLoop(final Runnable task) {
         loop.runOnContext(done -> {
             task.run();
@@ -173,7 +175,7 @@ public final class BinaryVerticle extends VerticleBase {
                         settings.maxSessionsPerAccount);
     }
 
-    /** It is known whom a session acts for: it counts from now on. */
+    /** Registers an authenticated session, which now counts towards the limits. */
     void onCaller(final BinarySession session) {
         byAccount
                 .computeIfAbsent(session.caller.account(), account -> new ArrayList<>())
@@ -200,7 +202,7 @@ public final class BinaryVerticle extends VerticleBase {
     }
 
     private void onConnected(final NetSocket socket) {
-        // As many again as may be logged on may be about to log on, so that they do not keep each other out.
+        // Pending logons are limited separately, so that they do not compete with established sessions.
         if (sockets.size() - sessions - marketData.count() >= settings.maxSessions) {
             counters.onReject(RejectCode.TOO_MANY_SESSIONS);
             socket.close();
@@ -308,7 +310,7 @@ public final class BinaryVerticle extends VerticleBase {
                 }
                 case ACTIVE, LOGGING_OUT -> keepAlive(session, nowNs);
                 default -> {
-                    // On its way out, or kept alive by its market data.
+                    // The session has ended, or is a market data session with its own timers.
                 }
             }
         }

@@ -22,15 +22,15 @@ import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * What of the order entry schema a market maker may send, and its form: that a message is as long as it says, and
- * that a batch is made of whole messages that may be in one. What the fields say is for the exchange to judge. Takes
- * any bytes without an exception and without allocating. Not thread safe.
+ * Checks that a message is a command that clients may send, and that it is well-formed: its length matches its header,
+ * and a batch contains only complete commands of permitted types. Order fields are validated by the engine. Never
+ * throws or allocates, whatever the input. Not thread safe.
  */
 final class CommandGate {
-    /** Shortest command: one that is all header. */
+    /** Minimum command length: the headers alone. */
     static final int MIN_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.ENCODED_LENGTH;
 
-    /** Longest frame that a command can be in: a full batch. */
+    /** Maximum message length: a full batch. */
     static final int MAX_MESSAGE_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH
             + BatchDecoder.BLOCK_LENGTH
             + CommandRules.MAX_BATCH_COMMANDS * CommandRules.MAX_FIXED_LENGTH;
@@ -43,11 +43,11 @@ final class CommandGate {
     private long validUntil;
 
     /**
-     * Looks at a message of the order entry schema.
+     * Validates a message of the order entry schema.
      *
-     * @param length of it, at least that of the message header.
-     * @return NULL_VAL if it may go on, once stamped; BAD_MESSAGE if the stream makes no sense; another code if this
-     *     command is refused.
+     * @param length the message length, at least that of the message header.
+     * @return NULL_VAL if it is valid, BAD_MESSAGE if the stream is corrupt, or another code if only this command is
+     *     rejected.
      */
     RejectCode inspect(final MutableDirectBuffer buffer, final int offset, final int length) {
         commands = 1;
@@ -88,27 +88,27 @@ final class CommandGate {
         return header(buffer, offset);
     }
 
-    /** Commands in the message that was looked at: more than one in a batch. */
+    /** Returns the number of commands in the last inspected message. */
     int commands() {
         return commands;
     }
 
-    /** Of them, those that the rate limit counts: new and amended orders. */
+    /** Returns the number of new and amended orders in the last inspected message, for rate limiting. */
     int orders() {
         return orders;
     }
 
-    /** The latest validUntil in it, ns. */
+    /** Returns the latest validUntil in the last inspected message, in ns. */
     long validUntil() {
         return validUntil;
     }
 
-    /** Offset of the first command behind a batch's block. */
+    /** Returns the offset of the first command in a batch. */
     static int firstInner(final int offset) {
         return offset + FIRST_INNER;
     }
 
-    /** Length of the command at an offset of a batch that was found well-formed. */
+    /** Returns the length of a command within a validated batch. */
     static int innerLength(final MutableDirectBuffer buffer, final int offset) {
         return BLOCK + blockLength(buffer, offset);
     }
@@ -131,12 +131,12 @@ final class CommandGate {
                 offset + BLOCK + CommandHeaderDecoder.requestIdLowEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Writes how many commands a batch has. */
+    /** Sets a batch's command count. */
     static void count(final MutableDirectBuffer buffer, final int offset, final int commands) {
         buffer.putShort(offset + BLOCK + BatchDecoder.countEncodingOffset(), (short) commands, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Writes over whatever the client put there who the command is from. */
+    /** Overwrites the client-supplied identity fields with the authenticated ones. */
     static void stamp(
             final MutableDirectBuffer buffer,
             final int offset,

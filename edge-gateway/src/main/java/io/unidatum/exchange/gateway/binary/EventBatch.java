@@ -3,9 +3,9 @@ package io.unidatum.exchange.gateway.binary;
 import java.io.ByteArrayOutputStream;
 import java.util.Collection;
 
-/** Private events of one journal frame, which ends at the sequence, on their way to the event loop. */
+/** The private events of one journal frame, for handover to the event loop. The sequence is the frame's last. */
 record EventBatch(Collection<AccountFrames> accounts, long sequence) {
-    /** What the sessions of an account are sent: its events, and how far that is everything. */
+    /** The encoded events of one account, followed by an EventsThrough marker. */
     static final class AccountFrames {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
         final long account;

@@ -8,8 +8,8 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Cuts a stream of bytes into messages. Holds no more than one frame of the length that is allowed; takes anything
- * without an exception. Not thread safe.
+ * Splits a byte stream into messages. Its buffer is bounded by the maximum frame length, and invalid input never causes
+ * an exception. Not thread safe.
  */
 final class FrameDecoder {
     private static final int MIN_FRAME_LENGTH = SimpleOpenFraming.HEADER_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH;
@@ -22,10 +22,10 @@ final class FrameDecoder {
     @FunctionalInterface
     interface MessageHandler {
         /**
-         * A whole message has come, at least as long as a message header.
+         * Handles a complete message, which is at least as long as a message header.
          *
-         * @param message holds it during the call; may be changed.
-         * @return false to be given no more, for good.
+         * @param message valid only during the call; may be modified.
+         * @return false to stop decoding, after which the decoder must not be used.
          */
         boolean onMessage(UnsafeBuffer message, int offset, int length);
     }
@@ -38,7 +38,9 @@ final class FrameDecoder {
         maxFrameLength = value;
     }
 
-    /** Takes bytes as they come; returns NULL_VAL, or what is wrong with the stream, which cannot be read further. */
+    /**
+     * Consumes received bytes. Returns NULL_VAL, or a reject code if the stream is corrupt and cannot be read further.
+     */
     RejectCode onBytes(final Buffer bytes, final MessageHandler handler) {
         final int length = bytes.length();
         int taken = 0;

@@ -12,18 +12,18 @@ import java.security.MessageDigest;
 import org.agrona.DirectBuffer;
 
 /**
- * Decides whom a session acts for. The signature covers the nonce of this very connection, so a Logon that was
- * overheard is of no use on another one. Thread safe.
+ * Authenticates Logon messages. The signature covers the connection's nonce, so a captured Logon cannot be replayed on
+ * another connection. Thread safe.
  */
 record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
     private static final int MIN_HEARTBEAT_MS = 100;
     private static final int MAX_HEARTBEAT_MS = 60_000;
 
     /**
-     * What became of a Logon.
+     * The result of a logon check.
      *
      * @param code NULL_VAL if it is accepted.
-     * @param caller whom the session acts for; null unless accepted.
+     * @param caller the authenticated caller; null if rejected.
      * @param proof that the gateway knows the secret; zeros without a key.
      */
     record Result(RejectCode code, Caller caller, byte[] proof) {
@@ -32,7 +32,7 @@ record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
         }
     }
 
-    /** Decides whom a Logon is for; it has the block length that this build knows at least. */
+    /** Authenticates and validates a Logon. Its block must be at least as long as this build's schema defines. */
     Result check(final LogonDecoder logon, final byte[] serverNonce, final String address) {
         final Result result =
                 logon.apiKeyId() == 0 ? ofTestAccount(logon.account()) : ofKey(logon, serverNonce, address);

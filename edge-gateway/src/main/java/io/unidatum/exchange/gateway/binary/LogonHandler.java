@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
- * Logs sessions on and out: credentials, the logical connection, the beginning of private events. On the binary port's
- * event loop; what concerns logical connections goes over to theirs and comes back.
+ * Handles logon and logout: checks credentials, opens the logical connection and starts the private event stream. Runs
+ * on the binary port's event loop; operations on logical connections are handed to their own loop.
  */
 final class LogonHandler {
     private final LogonCheck check;
@@ -69,7 +69,7 @@ final class LogonHandler {
         return true;
     }
 
-    /** The client goes for good. The answer comes once the exchange knows. */
+    /** Handles a client's Logout. With a logical connection, the response waits for the cluster to close it. */
     void onLogout(final BinarySession session) {
         session.state(BinarySession.State.LOGGING_OUT);
         if (session.hold == null) {
@@ -116,8 +116,9 @@ final class LogonHandler {
     }
 
     /**
-     * The question is answered on the view's thread, which then hands the answer to the event loop as it does with the
-     * events themselves: so those that are in the answer come before it, and all others behind.
+     * Starts the private event stream. The read model's thread builds the initial frames and passes them through the
+     * same event loop queue as live events. Events that the frames already cover therefore arrive before them, and all
+     * others after.
      */
     private void beginEvents(final BinarySession session) {
         final long account = session.caller.account();

@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
-/** The subscriptions of a connection that reads public market data. On the market hub's event loop. */
+/** The subscriptions of a connection that reads public market data. Confined to the market hub's event loop. */
 final class MarketDataSession implements MarketListener {
-    /** How long a client may read nothing, or have no subscription. */
+    /** A client is disconnected after this time without reading, or without a subscription. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Map<Key, Entry> subscriptions = new LinkedHashMap<>();
@@ -34,14 +34,14 @@ final class MarketDataSession implements MarketListener {
     private long subscribedNs = writableNs;
     private volatile boolean isClosed;
 
-    /** What a client asks for. The symbol is printable ASCII. */
+    /** A subscribe or unsubscribe request. The symbol is printable ASCII. */
     record Request(boolean isSubscribe, String symbol, DataChannel channel, int depth) {}
 
     private record Key(DataChannel channel, String symbol) {}
 
     private record Entry(Subscription subscription, long sinceNs) {}
 
-    /** {@code end} tells the client why, and closes the connection. */
+    /** {@code end} sends a Logout with the reason and closes the connection. */
     MarketDataSession(
             final MarketDataSessions.Parts parts, final NetSocket socket, final BiConsumer<LogoutReason, String> end) {
         this.parts = parts;
@@ -67,7 +67,7 @@ final class MarketDataSession implements MarketListener {
         }
     }
 
-    /** Is called once a second. */
+    /** Sends a heartbeat and checks timeouts. Called once a second. */
     void onTick(final long nowNs) {
         subscriptions.entrySet().removeIf(entry -> giveUp(entry.getKey(), entry.getValue(), nowNs));
         if (isWritable()) {
@@ -84,7 +84,7 @@ final class MarketDataSession implements MarketListener {
         }
     }
 
-    /** Requests that still wait are skipped from now on. Any thread. */
+    /** Marks the session as closed, so that queued requests are skipped. May be called from any thread. */
     void onClosed() {
         isClosed = true;
     }
@@ -137,7 +137,10 @@ final class MarketDataSession implements MarketListener {
         return true;
     }
 
-    /** Counts the unread bytes itself: to another thread than its own, a socket looks full after a few writes. */
+    /**
+     * Writes a frame and tracks the backlog. The socket's own check is unusable: from another thread, it reports a full
+     * queue after a few writes.
+     */
     private void write(final byte[] frame) {
         final int limit = parts.limits().webSocketQueueBytes;
         unread.addAndGet(frame.length);

@@ -16,14 +16,17 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * The connections that began with a request for market data instead of a logon. They can never log on, and have a limit
- * of their own, so they take no trader's place. Their requests are read here, on the binary port's event loop, and
- * carried out on the market hub's.
+ * Manages connections that began with a market data request instead of a logon. They can never log on, and have a
+ * separate limit so that they cannot displace traders. Requests are decoded on the binary port's event loop and
+ * executed on the market hub's.
  */
 public final class MarketDataSessions {
     static final long TICK_MS = 1_000;
 
-    /** Of all connections together: each new one brings a new burst, and the hub's loop also carries orders. */
+    /**
+     * Limit across all connections. It protects the hub's loop, which also handles orders, because reconnecting resets
+     * a client's own limit.
+     */
     private static final int REQUESTS_PER_SECOND = 5_000;
 
     private final Bucket allRequests = Sockets.perSecond(REQUESTS_PER_SECOND);
@@ -35,10 +38,10 @@ public final class MarketDataSessions {
     private final Parts parts;
     private final int maxSessions;
 
-    /** Connections that are closed, but whose requests may still wait on the hub's loop. They keep their place. */
+    /** Closed connections whose requests may still be queued on the hub's loop. They count towards the limit. */
     private int closing;
 
-    /** Where market data comes from; the limits are those of WebSocket. */
+    /** Dependencies of market data sessions, which use the WebSocket limits. */
     public record Parts(Markets markets, InstrumentDirectory instruments, GatewayLimits limits) {}
 
     private record Reader(MarketDataSession data, Bucket requests, String address) {}
@@ -97,7 +100,7 @@ public final class MarketDataSessions {
         }
     }
 
-    /** One address may have a quarter of the places. */
+    /** Checks the session limit, of which one address may use at most a quarter. */
     private boolean hasRoomFor(final String address) {
         final long own = readers.values().stream()
                 .filter(reader -> reader.address().equals(address))
@@ -114,7 +117,7 @@ public final class MarketDataSessions {
                 data, ClientWebSocket.messageLimit(parts.limits().maxSubscriptionsPerConnection), session.address());
     }
 
-    /** Null if the message is not a whole request. */
+    /** Decodes a request, or returns null if the message is not a valid one. */
     private MarketDataSession.Request read(final DirectBuffer buffer, final int offset, final int length) {
         header.wrap(buffer, offset);
         if (header.schemaId() != SubscribeDecoder.SCHEMA_ID

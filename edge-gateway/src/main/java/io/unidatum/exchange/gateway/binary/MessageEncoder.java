@@ -32,8 +32,8 @@ import io.unidatum.exchange.sbe.session.TransferUpdateEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes what clients are sent as frames, each into the same buffer; all methods return the frame's length. Not thread
- * safe; does not allocate.
+ * Encodes outbound frames into one reused buffer. Each encoding method returns the frame length. Not thread safe; does
+ * not allocate.
  */
 final class MessageEncoder {
     private static final int MESSAGE = SimpleOpenFraming.HEADER_LENGTH;
@@ -57,7 +57,7 @@ final class MessageEncoder {
     private final EventsStartEncoder start = new EventsStartEncoder();
     private final EventsThroughEncoder through = new EventsThroughEncoder();
 
-    /** The frame that was encoded last, from 0 on. */
+    /** Returns the buffer, which holds the last encoded frame at offset 0. */
     byte[] frame() {
         return frame;
     }
@@ -214,13 +214,13 @@ final class MessageEncoder {
         return framed(protection.encodedLength());
     }
 
-    /** The beginning of a stream of private events. */
+    /** Encodes the start of a private event stream. */
     int start(final StreamKind kind, final long sequence) {
         start.wrapAndApplyHeader(buffer, MESSAGE, header).sequence(sequence).kind(kind);
         return framed(start.encodedLength());
     }
 
-    /** How far the private events have been sent. */
+    /** Encodes a marker confirming that all private events up to a sequence have been sent. */
     int through(final long sequence, final long time) {
         through.wrapAndApplyHeader(buffer, MESSAGE, header).sequence(sequence).time(time);
         return framed(through.encodedLength());

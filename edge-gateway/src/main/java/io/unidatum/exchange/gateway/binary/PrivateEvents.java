@@ -22,9 +22,9 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Frames what happens to accounts, each journal frame's events together, and keeps a window of all accounts' events
- * from which sessions resume: so it does not allocate for accounts that no session follows. On the view's thread, but
- * for {@link #begin} and {@link #end}.
+ * Encodes account events in batches, one per journal frame. It also records the events of all accounts in a replay
+ * window from which sessions resume, without allocating for accounts that have no session. Confined to the read model's
+ * thread, except for {@link #begin} and {@link #end}.
  */
 final class PrivateEvents implements AccountFeed.Recorder {
     private static final long MARK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -41,9 +41,9 @@ final class PrivateEvents implements AccountFeed.Recorder {
     private long nextMarkNs = System.nanoTime();
 
     /**
-     * Constructs with the size of the window; before the view's thread starts.
+     * Registers with the feed. Must be called before the read model's thread starts.
      *
-     * @param sink takes what a journal frame caused, on the view's thread; must not block.
+     * @param sink receives each batch on the read model's thread; must not block.
      */
     PrivateEvents(final AccountFeed feed, final int replayBytes, final Consumer<EventBatch> sink) {
         this.sink = sink;
@@ -52,12 +52,12 @@ final class PrivateEvents implements AccountFeed.Recorder {
     }
 
     /**
-     * Begins to follow an account.
+     * Starts streaming an account's events.
      *
-     * @param after sequence up to which the client has everything; 0: it has nothing.
-     * @param first takes the frames to begin with, on the view's thread, behind the events that are in them and before
-     *     all others: the account's events since then if the window goes back so far, else a snapshot.
-     * @return fails if the view does not get there in time.
+     * @param after the last sequence that the client has, or 0 for none.
+     * @param first receives a replay if the window reaches back far enough, otherwise a snapshot. It is called on the
+     *     read model's thread, after the events that it covers and before any later ones.
+     * @return a future that fails if the read model does not catch up in time.
      */
     CompletableFuture<?> begin(
             final ReadModel readModel, final long account, final long after, final Consumer<byte[]> first) {
@@ -73,14 +73,14 @@ final class PrivateEvents implements AccountFeed.Recorder {
         });
     }
 
-    /** No session follows the account any more. */
+    /** Stops streaming an account's events once its last session has ended. */
     void end(final long account) {
         synchronized (followed) {
             followed.remove(account);
         }
     }
 
-    /** Whoever listens gets a snapshot. */
+    /** Resets the replay window and queues a snapshot for each subscribed account. */
     @Override
     public void onLoaded(final ExchangeView loaded) {
         view = loaded;

@@ -2,14 +2,14 @@ package io.unidatum.exchange.gateway.binary;
 
 import io.unidatum.exchange.sbe.session.RejectCode;
 
-/** What people read beside the code of a Reject, in 64 characters at most. Stateless. */
+/** Human-readable texts for Reject messages, at most 64 characters each. Stateless. */
 final class RejectTexts {
-    /** Shares {@link RejectCode#COMMAND_NOT_ALLOWED}: programs tell the two apart by its first word. */
+    /** Sent with {@link RejectCode#COMMAND_NOT_ALLOWED}; clients recognise it by its first word. */
     static final String ORDER_TOO_SMALL = "ORDER_TOO_SMALL: worth less than min_notional";
 
     private RejectTexts() {}
 
-    /** The text of a code, and of no other one. */
+    /** Returns the unique text of a reject code. */
     static String of(final RejectCode code) {
         return switch (code) {
             case BAD_FRAME -> "the length in the framing header is out of range";

@@ -5,8 +5,8 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The newest private events of all accounts, framed, in a ring of fixed size: the oldest make room for new ones. Not
- * thread safe; does not allocate.
+ * A fixed-size ring buffer of encoded private events of all accounts. New events overwrite the oldest. Not thread safe;
+ * adding does not allocate.
  */
 final class ReplayWindow {
     private static final int LENGTH = 0;
@@ -29,14 +29,14 @@ final class ReplayWindow {
         this.ring = new UnsafeBuffer(bytes);
     }
 
-    /** Forgets everything: from now on there is what comes after this sequence. */
+    /** Discards all events and restarts the window after the given sequence. */
     void clear(final long sequence) {
         head = 0;
         tail = 0;
         floor = sequence;
     }
 
-    /** Every event after this sequence is here. */
+    /** Returns the sequence after which the window holds every event. */
     long floor() {
         return floor;
     }
@@ -58,7 +58,7 @@ final class ReplayWindow {
         tail += record;
     }
 
-    /** Passes on an account's events after a sequence, in their order, as one array each. */
+    /** Replays an account's events after a sequence, in order, with one array per event. */
     void replay(final long account, final long after, final Consumer<byte[]> consumer) {
         long position = head;
         while (position < tail) {

@@ -6,7 +6,10 @@ import io.vertx.core.Context;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What a session on another event loop than that of {@link LogicalConnections} holds one by. Thread safe. */
+/**
+ * A handle to a logical connection, for sessions that do not run on the event loop of {@link LogicalConnections}.
+ * Thread safe.
+ */
 public final class ConnectionHold implements ConnectionHolder {
     private final LogicalConnections connections;
     private final Supplier<Context> loop;
@@ -14,10 +17,10 @@ public final class ConnectionHold implements ConnectionHolder {
     private LogicalConnection logical;
 
     /**
-     * Constructs without a connection.
+     * Creates a handle without a connection.
      *
-     * @param loop of the logical connections, on which everything is told.
-     * @param superseded told that another session holds the connection now.
+     * @param loop the event loop of the logical connections, on which all callbacks run.
+     * @param superseded called when another session takes over the connection.
      */
     public ConnectionHold(
             final LogicalConnections connections, final Supplier<Context> loop, final Consumer<ApiError> superseded) {
@@ -29,8 +32,8 @@ public final class ConnectionHold implements ConnectionHolder {
     /**
      * Opens a connection or takes it over.
      *
-     * @param wantedId the client's own id of it, 0 for a new one.
-     * @return its id.
+     * @param wantedId the id chosen by the client, or 0 to generate one.
+     * @return the connection id.
      */
     public long open(
             final Caller caller,
@@ -47,7 +50,7 @@ public final class ConnectionHold implements ConnectionHolder {
         return id;
     }
 
-    /** The client goes for good; {@code done} is told null once the cluster knows, or the error. */
+    /** Closes the connection permanently. {@code done} receives null on success, or the error. */
     public void logOut(final Consumer<ApiError> done) {
         loop.get().runOnContext(there -> {
             if (logical == null) {
@@ -58,7 +61,7 @@ public final class ConnectionHold implements ConnectionHolder {
         });
     }
 
-    /** The client's socket is gone. */
+    /** Reports the connection as lost after the client's socket has closed. */
     public void lose() {
         loop.get().runOnContext(there -> connections.onSocketClosed(this, loop.get()));
     }

@@ -4,12 +4,12 @@ import io.unidatum.exchange.gateway.api.ApiError;
 
 /** A client's session that can hold a logical connection. Called on the event loop of {@link LogicalConnections}. */
 public interface ConnectionHolder {
-    /** The logical connection that it holds; null if it holds none. */
+    /** Returns the session's logical connection, or null. */
     LogicalConnection logical();
 
-    /** Gives it a connection to hold; null takes it away. */
+    /** Sets the session's logical connection; null clears it. */
     void logical(LogicalConnection held);
 
-    /** Another session holds the connection now: this one is to end. */
+    /** Called when another session has taken over the connection. This session must end. */
     void superseded(ApiError error);
 }

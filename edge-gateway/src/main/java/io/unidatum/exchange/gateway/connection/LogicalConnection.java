@@ -4,8 +4,8 @@ import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 
 /**
- * A logical connection that a session of this gateway holds, or has lost and not yet told the cluster so. Lives on the
- * event loop of {@link LogicalConnections}; what is final may be read by anybody.
+ * A logical connection that a local session holds, or whose end has yet to be reported to the cluster. Confined to the
+ * event loop of {@link LogicalConnections}, except that any thread may read the final fields.
  */
 public final class LogicalConnection {
     private static final long NEVER = Long.MIN_VALUE;
@@ -20,7 +20,7 @@ public final class LogicalConnection {
     private long openedSequence = Long.MAX_VALUE;
     private boolean inFlight;
 
-    /** A connection that is to be opened under the client's own id. */
+    /** Creates a connection that has yet to be opened in the cluster. */
     public LogicalConnection(final Caller caller, final long id, final long sessionId, final long gracePeriodNs) {
         this.caller = caller;
         this.id = id;
@@ -41,7 +41,7 @@ public final class LogicalConnection {
         return id;
     }
 
-    /** Names this holding of it: another session that opens it supersedes this one. */
+    /** Identifies the current holder. Opening the connection with another session id supersedes it. */
     long sessionId() {
         return sessionId;
     }
@@ -54,19 +54,21 @@ public final class LogicalConnection {
         return wanted;
     }
 
-    /** Says in which state it is to be. A loss does not undo a logout. */
+    /** Sets the desired state. CLOSED is final, so a later loss does not undo a logout. */
     void want(final ConnectionState state) {
         if (wanted != ConnectionState.CLOSED) {
             wanted = state;
         }
     }
 
-    /** Whether the cluster is to be told, through this session with it. An open one is told again in a new session. */
+    /**
+     * Whether the state must be sent to the cluster. An open connection is reported again in each new cluster session.
+     */
     boolean isToBeTold(final long clusterSessionId) {
         return !inFlight && (told != wanted || wanted == ConnectionState.OPEN && toldThrough != clusterSessionId);
     }
 
-    /** Whether there is nothing left to be told. */
+    /** Whether the connection has ended and the cluster has acknowledged that. */
     boolean isDone() {
         return wanted != ConnectionState.OPEN && told == wanted;
     }
@@ -88,12 +90,12 @@ public final class LogicalConnection {
         inFlight = false;
     }
 
-    /** The cluster lost or closed it although it is held here: it is to be opened again. */
+    /** Forces a reopen after the cluster has lost or closed a connection that is still held here. */
     void forgetTold() {
         told = ConnectionState.NULL_VAL;
     }
 
-    /** Whether an event is newer than its opening. */
+    /** Whether the connection was opened before the given event. */
     boolean isBefore(final long sequence) {
         return openedSequence < sequence;
     }

@@ -22,12 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cancel-on-disconnect: tells the cluster which logical connections are open, lost or closed, until it knows. Open ones
- * are told again whenever this gateway has a new session with the cluster, because the cluster takes those of a session
- * that ended for lost. An election is no such end. Shared by all kinds of sessions; lives on one event loop.
+ * Implements cancel on disconnect by reporting to the cluster which logical connections are open, lost or closed, and
+ * retrying until it acknowledges.
+ *
+ * <p>When a gateway's cluster session ends, the cluster treats its connections as lost, so open ones are reported again
+ * in each new session. A leader election does not end the session. Shared by all protocols and confined to one event
+ * loop.
  */
 public final class LogicalConnections {
-    /** How often {@link #onTimer} is to be called, ms. */
+    /** The interval at which {@link #onTimer} must be called. */
     public static final long TIMER_MS = 200;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogicalConnections.class);
@@ -42,14 +45,14 @@ public final class LogicalConnections {
 
     private record Holding(LogicalConnection connection, ConnectionHolder holder) {}
 
-    /** What a client is told of its opening. */
+    /** Callback for an attempt to open a connection. */
     @FunctionalInterface
     public interface Opened {
         /**
-         * It is open, or not.
+         * Reports the result.
          *
-         * @param error null if it is open.
-         * @param resumed true if it was known before.
+         * @param error null on success.
+         * @param resumed true if the connection already existed.
          */
         void on(ApiError error, boolean resumed);
     }
@@ -61,12 +64,12 @@ public final class LogicalConnections {
         this.directory = directory;
     }
 
-    /** An id above 0 for a client that has none. */
+    /** Generates a random positive id. */
     public long newId() {
         return 1 + random.nextLong(ProtocolLimits.MAX_CONNECTION_ID);
     }
 
-    /** Opens a connection for a socket that holds none, or takes it over from whoever holds it. */
+    /** Opens a connection for a socket that has none, superseding any previous holder. */
     public void open(
             final ConnectionHolder socket,
             final LogicalConnection connection,
@@ -81,7 +84,7 @@ public final class LogicalConnections {
         final boolean resumed = directory.isKnown(connection.account(), connection.id());
         tell(connection, loop, error -> {
             if (error != null && connection.wanted() == ConnectionState.OPEN) {
-                // It may be open all the same if there was no answer: then it is given up.
+                // After a timeout the connection may be open in the cluster, so report it as lost.
                 connection.want(ConnectionState.LOST);
                 if (socket.logical() == connection) {
                     socket.logical(null);
@@ -91,22 +94,22 @@ public final class LogicalConnections {
         });
     }
 
-    /** The socket is gone: its connection is lost, and its grace period begins. */
+    /** Marks the socket's connection as lost, which starts its grace period. */
     public void onSocketClosed(final ConnectionHolder socket, final Context loop) {
         end(socket, ConnectionState.LOST, loop, error -> {});
     }
 
     /**
-     * The client goes for good: its connection's orders are cancelled at once.
+     * Closes the socket's connection permanently, which cancels its orders immediately.
      *
-     * @param socket that goes; if it holds no connection nothing is done, and nobody told.
-     * @param done told once, on the loop: null, or the error.
+     * @param socket the holder; if it has no connection, nothing happens and {@code done} is not called.
+     * @param done called once on the loop, with null or the error.
      */
     public void logOut(final ConnectionHolder socket, final Context loop, final Consumer<ApiError> done) {
         end(socket, ConnectionState.CLOSED, loop, done);
     }
 
-    /** Tells the cluster what it has not been told, or not in its present session. */
+    /** Sends unacknowledged state changes, and reopens connections after a change of cluster session. */
     public void onTimer(final Context loop) {
         final long session = clusterSessionId.getAsLong();
         for (final Holding holding : List.copyOf(holdings.values())) {
@@ -116,7 +119,7 @@ public final class LogicalConnections {
         }
     }
 
-    /** The journal tells of a connection, perhaps one of this gateway's. */
+    /** Handles a connection event from the journal, which may concern any gateway. */
     public void onConnection(final ConnectionView change) {
         final Holding holding = holdings.get(new Key(change.account(), change.connectionId()));
         if (holding == null || !holding.connection().isBefore(change.sequence())) {
@@ -155,7 +158,7 @@ public final class LogicalConnections {
     private void tell(final LogicalConnection connection, final Context loop, final Consumer<ApiError> done) {
         final long session = clusterSessionId.getAsLong();
         if (!connection.isToBeTold(session)) {
-            // Under way already: what it is to be is told when that is answered.
+            // Either nothing has changed, or a command is in flight and the timer sends the new state afterwards.
             done.accept(null);
             return;
         }
@@ -194,7 +197,7 @@ public final class LogicalConnections {
                 failure, new ApiError(500, "INTERNAL", "the logical connection could not be opened: send auth again"));
         final boolean isFinal = error.status() < 500 && error.status() != 429;
         if (isFinal) {
-            // Superseded or gone, if it was to be lost or closed; refused, if it was to be opened.
+            // Retrying is pointless: the connection was superseded, has already ended, or may not be opened.
             forget(connection);
         }
         if (isFinal && state == ConnectionState.OPEN) {

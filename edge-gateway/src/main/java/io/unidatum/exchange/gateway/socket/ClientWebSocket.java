@@ -6,8 +6,8 @@ import io.vertx.core.http.ServerWebSocket;
 import java.time.Duration;
 
 /**
- * One client's WebSocket, whatever it speaks: how much it may say, whether it lives, and an end behind which it is sent
- * nothing. On the event loop.
+ * The protocol-independent part of a client's WebSocket: rate limiting, liveness checks and suppression of writes after
+ * closing. Confined to the event loop.
  */
 public class ClientWebSocket {
     public static final short POLICY_VIOLATION = 1008;
@@ -21,14 +21,17 @@ public class ClientWebSocket {
     private final ServerWebSocket socket;
     private final Bucket messages = messageLimit(0);
     private int unanswered;
-    /** Vert.x calls a socket closed when the client has answered; until then it would send data behind the end. */
+    /**
+     * Vert.x reports a socket as closed only once the client has confirmed. Until then it would send data after the
+     * Close frame.
+     */
     private boolean isClosing;
 
     protected ClientWebSocket(final ServerWebSocket socket) {
         this.socket = socket;
     }
 
-    /** Counts what a client may send, with so many more messages in a burst than a WebSocket has. */
+    /** Creates a rate limiter for inbound messages, with {@code extraBurst} added to the standard burst size. */
     public static Bucket messageLimit(final int extraBurst) {
         return Bucket.builder()
                 .addLimit(limit -> limit.capacity(MESSAGE_BURST + extraBurst)
@@ -40,22 +43,22 @@ public class ClientWebSocket {
         return messages.tryConsume(1);
     }
 
-    /** The last message does not count: it was something that has limits of its own. */
+    /** Refunds the last message, because it is subject to a separate limit. */
     public final void forgiveMessage() {
         messages.addTokens(1);
     }
 
-    /** Something came from the client. */
+    /** Records activity from the client. */
     public final void onSign() {
         unanswered = 0;
     }
 
-    /** How often the client has been asked for a sign of life since the last one. */
+    /** Returns the number of pings sent since the client's last activity. */
     protected final int unanswered() {
         return unanswered;
     }
 
-    /** Asks the client for a sign of life. */
+    /** Sends a ping. */
     public void ping() {
         unanswered++;
         if (isOpen()) {
@@ -71,21 +74,21 @@ public class ClientWebSocket {
         return isOpen() && !socket.writeQueueFull();
     }
 
-    /** Sends a text message, however much waits already. */
+    /** Sends a text message, regardless of the backlog. */
     public void send(final String text) {
         if (isOpen()) {
             socket.writeTextMessage(text);
         }
     }
 
-    /** Sends a binary message, however much waits already. */
+    /** Sends a binary message, regardless of the backlog. */
     public final void sendBinary(final byte[] bytes) {
         if (isOpen()) {
             socket.writeBinaryMessage(Buffer.buffer(bytes));
         }
     }
 
-    /** Closes it because the gateway stops. */
+    /** Closes the socket because the gateway is shutting down. */
     public final void goAway() {
         close(GOING_AWAY, "the gateway is closing");
     }

@@ -5,8 +5,8 @@ import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The line by which a proxy says where a client is, before the client's own bytes (PROXY protocol, version 1). It
- * may be missing: no protocol of this gateway begins like it. Not thread safe.
+ * Parses the PROXY protocol version 1 header, which carries the client's address. The header is optional, because no
+ * supported protocol starts with the same bytes. Not thread safe.
  */
 public final class ProxyLine {
     private static final byte[] START = "PROXY ".getBytes(StandardCharsets.US_ASCII);
@@ -16,12 +16,12 @@ public final class ProxyLine {
     private Buffer begun;
     private String client;
 
-    /** For a new connection. Unless a proxy is expected before the port, all bytes are the client's own. */
+    /** Creates a parser for a new connection. Unless a proxy is expected, all bytes pass through. */
     public ProxyLine(final boolean isExpected) {
         begun = isExpected ? Buffer.buffer() : null;
     }
 
-    /** The client's address; that of the socket if no proxy has said it. */
+    /** Returns the address from the header, or the socket's peer address if there was none. */
     public String clientOf(final NetSocket socket) {
         return client == null ? socket.remoteAddress().hostAddress() : client;
     }
@@ -30,7 +30,7 @@ public final class ProxyLine {
         return client;
     }
 
-    /** Takes bytes as they come, and returns those that are the client's own. */
+    /** Consumes received bytes and returns those that follow the header. */
     public Buffer behind(final Buffer bytes) {
         if (begun == null) {
             return bytes;

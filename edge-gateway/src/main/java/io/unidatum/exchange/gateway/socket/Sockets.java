@@ -10,11 +10,11 @@ import io.vertx.core.net.NetSocket;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** What the binary port and the FIX ports do alike. Stateless. */
+/** Socket helpers shared by the binary and FIX ports. Stateless. */
 public final class Sockets {
     private Sockets() {}
 
-    /** A server that does not listen yet. A client's TLS handshake may take as long as its log-on. */
+    /** Creates a server without binding it. The logon timeout also applies to the TLS handshake. */
     public static NetServer server(
             final Vertx vertx, final String host, final int port, final TlsFiles tls, final Duration logonTimeout) {
         final NetServerOptions options = new NetServerOptions()
@@ -28,7 +28,7 @@ public final class Sockets {
         return vertx.createNetServer(options);
     }
 
-    /** Closes a socket for good, at once for 0, whether or not the client has read everything by then. */
+    /** Forcibly closes a socket after a delay, even if data is still unsent. A delay of 0 closes it immediately. */
     public static void closeAfter(final Vertx vertx, final NetSocket socket, final long delayMs) {
         if (delayMs == 0) {
             ((NetSocketInternal) socket).channelHandlerContext().close();
@@ -37,7 +37,7 @@ public final class Sockets {
         }
     }
 
-    /** Counts what a client may send in a second. */
+    /** Creates a rate limiter for the given number of messages per second. */
     public static Bucket perSecond(final int messages) {
         return Bucket.builder()
                 .addLimit(limit -> limit.capacity(messages).refillGreedy(messages, Duration.ofSeconds(1)))

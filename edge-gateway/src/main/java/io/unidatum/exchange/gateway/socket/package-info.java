@@ -1,2 +1,2 @@
-/** What protocols on sockets share: their servers, where a client behind a proxy is, how a WebSocket lives and ends. */
+/** Socket support shared by all protocols: server set-up, the PROXY protocol and the WebSocket life cycle. */
 package io.unidatum.exchange.gateway.socket;

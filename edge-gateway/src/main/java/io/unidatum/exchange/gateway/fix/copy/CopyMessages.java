@@ -13,11 +13,11 @@ import quickfix.field.ExecID;
 import quickfix.field.Text;
 import quickfix.field.TransactTime;
 
-/** Writes what happened to accounts. Stateless. */
+/** Encodes account changes as drop copy messages. Stateless. */
 final class CopyMessages {
     private CopyMessages() {}
 
-    /** Writes a change; with its account if the client follows several. */
+    /** Encodes a change. Execution reports include Account (1) only if {@code hasAccount} is set. */
     static Message of(final AccountChange change, final boolean hasAccount) {
         if (change instanceof Funding funding) {
             return funding(funding);

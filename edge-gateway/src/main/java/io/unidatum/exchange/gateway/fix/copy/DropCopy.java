@@ -21,8 +21,8 @@ import quickfix.Message;
 import quickfix.UnsupportedMessageType;
 
 /**
- * Tells a client of all that happens to the accounts whose keys it has, from where its session stands: each thing once
- * and in order, however long it was away.
+ * The FIX drop copy service. It streams the events of every account for which the client has presented a key, once each
+ * and in order. It resumes from the session's stored position, however long the client was disconnected.
  */
 public final class DropCopy implements FixService {
     private static final int MAX_ACCOUNTS = 500;
@@ -79,8 +79,8 @@ public final class DropCopy implements FixService {
     }
 
     /**
-     * Who may read which account. A key belongs to one account, so a log-on proves that it has a key of each: all sign
-     * the same text.
+     * Authenticates all keys in the Logon and returns the callers by account. Each account needs its own key, and all
+     * keys sign the same text.
      */
     private static Map<Long, Caller> callersOf(final FixClient client) throws FieldNotFound {
         final Map<Long, Caller> callers = new HashMap<>();

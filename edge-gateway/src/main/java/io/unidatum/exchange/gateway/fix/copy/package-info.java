@@ -1,5 +1,5 @@
 /**
- * Drop copies: what happens to orders and funds of several accounts, for back offices. Start with {@link
- * io.unidatum.exchange.gateway.fix.copy.DropCopy}.
+ * Drop copies: order and funding events of several accounts, for back offices. Start with
+ * {@link io.unidatum.exchange.gateway.fix.copy.DropCopy}.
  */
 package io.unidatum.exchange.gateway.fix.copy;

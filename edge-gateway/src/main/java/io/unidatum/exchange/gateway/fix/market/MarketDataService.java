@@ -12,13 +12,13 @@ import quickfix.UnsupportedMessageType;
 import quickfix.field.MDReqID;
 import quickfix.field.MsgType;
 
-/** Answers who asks for market data and symbols. */
+/** Serves FIX requests for market data and security lists. */
 public final class MarketDataService implements FixService {
     private final InstrumentDirectory instruments;
     private final MarketSubscriptions subscriptions;
     private final Executor marketLoop;
 
-    /** The loop is the one on which the hub lives. Each symbol of a request counts as a subscription. */
+    /** {@code marketLoop} must be the hub's event loop. Each symbol of a request counts as a subscription. */
     public MarketDataService(
             final InstrumentDirectory instruments,
             final MarketHub hub,
@@ -31,7 +31,7 @@ public final class MarketDataService implements FixService {
 
     @Override
     public void onLogon(final FixClient client) {
-        // Says nothing until it is asked.
+        // Nothing is sent until the client requests it.
     }
 
     @Override

@@ -23,14 +23,14 @@ import quickfix.field.TransactTime;
 import quickfix.fix44.MarketDataIncrementalRefresh;
 import quickfix.fix44.MarketDataSnapshotFullRefresh;
 
-/** Writes books, changes of them, and trades. Stateless. */
+/** Encodes book snapshots, book updates and trades as FIX messages. Stateless. */
 final class MarketMessages {
     private static final int AGGRESSOR_SIDE = 2446;
     private static final int FIRST_UPDATE = 25043;
     private static final int LAST_UPDATE = 25044;
     private static final int SNAPSHOT_TRADES = 50;
 
-    /** As the dictionary has them. */
+    /** The field order of the repeating group, as defined in the dictionary. */
     private static final int[] ENTRY = {MDEntryType.FIELD, MDEntryPx.FIELD, MDEntrySize.FIELD, 0};
 
     private static final int[] UPDATE = {
@@ -49,7 +49,7 @@ final class MarketMessages {
 
     private MarketMessages() {}
 
-    /** Everything that a request asks for, once. */
+    /** Encodes a one-off snapshot of the requested levels and trades. */
     static Message snapshot(final MarketRequest request, final Instrument instrument, final Market market) {
         final Message message = book(request, instrument, market);
         if (request.hasTrades()) {
@@ -60,7 +60,7 @@ final class MarketMessages {
         return message;
     }
 
-    /** The levels that a request asks for. */
+    /** Encodes a snapshot of the requested book levels. */
     static Message book(final MarketRequest request, final Instrument instrument, final Market market) {
         final Message message = new MarketDataSnapshotFullRefresh();
         message.setString(MDReqID.FIELD, request.id());
@@ -76,7 +76,7 @@ final class MarketMessages {
         return message;
     }
 
-    /** What has happened to the levels that a subscription follows, since it was last told. */
+    /** Encodes the changes to the subscribed levels since the previous update. */
     static Message changes(
             final MarketSubscription subscription,
             final SideChange bids,
@@ -92,7 +92,7 @@ final class MarketMessages {
         return message;
     }
 
-    /** Trades, oldest first. */
+    /** Encodes trades, oldest first. */
     static Message trades(final MarketSubscription subscription, final List<FeedMessage.Trade> trades) {
         final Message message = update(subscription);
         for (final FeedMessage.Trade trade : trades) {
@@ -133,7 +133,7 @@ final class MarketMessages {
             final MarketSubscription subscription,
             final long lastUpdate) {
         final long[] before = side.before().prices();
-        // A best price takes the place of the one before, whatever both are.
+        // At depth 1, a new best price is sent as a change of the previous entry, even if the price differs.
         final boolean isReplaced = subscription.request().depth() == 1
                 && before.length > 0
                 && side.now().prices().length > 0;
@@ -150,7 +150,7 @@ final class MarketMessages {
                     : isKnown ? MDUpdateAction.CHANGE : MDUpdateAction.NEW;
             final Group group = entry(message, subscription, action, type, price, changed.quantities()[i]);
             if (!message.hasGroup(NoMDEntries.FIELD)) {
-                // Those that follow have the same.
+                // Only the first entry carries the update range, which applies to all entries.
                 group.setString(FIRST_UPDATE, Long.toString(subscription.lastUpdate() + 1));
                 group.setString(LAST_UPDATE, Long.toString(lastUpdate));
             }

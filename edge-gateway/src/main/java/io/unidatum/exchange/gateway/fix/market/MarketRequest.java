@@ -19,12 +19,12 @@ import quickfix.field.SubscriptionRequestType;
 import quickfix.field.Symbol;
 
 /**
- * What a client asks for. Immutable.
+ * A parsed MarketDataRequest. Immutable.
  *
- * @param id the client's own.
- * @param type of {@link SubscriptionRequestType}.
- * @param depth levels a side; 1 for the best price.
- * @param instruments whose markets; none when a subscription ends.
+ * @param id the client's MDReqID.
+ * @param type a {@link SubscriptionRequestType} value.
+ * @param depth levels per side; 1 for the top of the book.
+ * @param instruments empty when unsubscribing.
  */
 record MarketRequest(
         String id,
@@ -34,15 +34,18 @@ record MarketRequest(
         boolean hasAsks,
         boolean hasTrades,
         List<Instrument> instruments) {
-    /** Deepest book that the feed tells of. */
+    /** Maximum depth that the feed provides. */
     static final int MAX_DEPTH = 1_000;
 
-    /** Most levels that can be asked for, as clients are used to it; no more than {@link #MAX_DEPTH} come. */
+    /**
+     * Maximum depth accepted in a request, for compatibility with existing clients. At most {@link #MAX_DEPTH} levels
+     * are sent.
+     */
     private static final int HIGHEST_DEPTH = 5_000;
 
     private static final int MAX_ID_LENGTH = 64;
 
-    /** Each depth costs a comparison an update, so they are few. */
+    /** Requests are rounded up to these depths, because each distinct depth costs one comparison per update. */
     private static final int[] DEPTHS = {1, 5, 10, 20, 50, 100, 200, 500, MAX_DEPTH};
 
     static MarketRequest parse(final Message message, final InstrumentDirectory known)

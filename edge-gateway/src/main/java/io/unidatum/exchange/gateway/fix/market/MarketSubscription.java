@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One client's interest in one market. If it cannot take a change, it gets a whole book later, and the trades that it
- * missed, as far as they are kept. Lives on the hub's event loop.
+ * One client's subscription to one market. A slow client skips updates, and later receives a fresh book and those
+ * missed trades that are still retained. Confined to the hub's event loop.
  */
 final class MarketSubscription implements MarketFollower {
     private final FixClient client;
@@ -23,7 +23,7 @@ final class MarketSubscription implements MarketFollower {
     private long lastUpdate;
     private long lastTradeId;
 
-    /** {@code behind} is told when the client must be told more later: {@link #catchUp} does it. */
+    /** {@code behind} is called when data is held back, and must schedule a call to {@link #catchUp}. */
     MarketSubscription(
             final FixClient client,
             final MarketRequest request,
@@ -57,7 +57,7 @@ final class MarketSubscription implements MarketFollower {
         return instrument;
     }
 
-    /** Sequence of the book as the client was last told of it. */
+    /** Returns the book sequence last sent to the client. */
     long lastUpdate() {
         return lastUpdate;
     }
@@ -78,7 +78,7 @@ final class MarketSubscription implements MarketFollower {
         catchUp();
     }
 
-    /** Tells the client what it has not been told, if it can take that now. */
+    /** Sends any outstanding snapshot and trades, unless the client is back-pressured. */
     void catchUp() {
         if (!client.hasRoom()) {
             behind.accept(this);

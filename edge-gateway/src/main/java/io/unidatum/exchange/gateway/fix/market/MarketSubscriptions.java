@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import quickfix.field.MDReqRejReason;
 import quickfix.field.SubscriptionRequestType;
 
-/** Who has subscribed to which markets. Lives on the hub's event loop. */
+/** Tracks the market data subscriptions of all FIX clients. Confined to the hub's event loop. */
 final class MarketSubscriptions {
     private static final long RETRY_MS = 50;
 
@@ -32,7 +32,7 @@ final class MarketSubscriptions {
         this.maxSubscriptions = maxSubscriptions;
     }
 
-    /** Carries out what a client asks for, or tells it why not. */
+    /** Executes a request or sends a reject. */
     void on(final FixClient client, final MarketRequest request) {
         try {
             switch (request.type()) {
@@ -52,7 +52,7 @@ final class MarketSubscriptions {
         }
     }
 
-    /** Some client reads slowly, or the market data is not there yet. */
+    /** Schedules a retry for a subscription whose client is slow or whose market data has not arrived. */
     private void onBehind(final MarketSubscription subscription) {
         if (behind.isEmpty()) {
             CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS, loop)

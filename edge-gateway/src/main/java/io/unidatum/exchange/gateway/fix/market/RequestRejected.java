@@ -6,7 +6,7 @@ import quickfix.field.MDReqRejReason;
 import quickfix.field.Text;
 import quickfix.fix44.MarketDataRequestReject;
 
-/** A request for market data that cannot be carried out. The message tells the client why. */
+/** Thrown when a market data request is rejected. The message is sent to the client. */
 final class RequestRejected extends Exception {
     private static final long serialVersionUID = 1L;
 

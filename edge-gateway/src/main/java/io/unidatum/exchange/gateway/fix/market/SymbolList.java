@@ -17,13 +17,13 @@ import quickfix.field.SecurityReqID;
 import quickfix.field.Symbol;
 import quickfix.fix44.SecurityList;
 
-/** Tells of symbols and the steps of their prices and quantities. Stateless. */
+/** Builds SecurityList responses with the tick and lot size of each symbol. Stateless. */
 final class SymbolList {
     private static final int MAX_TRADE_VOLUME = 1140;
     private static final int MIN_PRICE_INCREMENT = 969;
     private static final int MIN_QUANTITY_INCREMENT = 25039;
 
-    /** As the dictionary has them. */
+    /** The field order of the repeating group, as defined in the dictionary. */
     private static final int[] ORDER = {
         Symbol.FIELD,
         Currency.FIELD,

@@ -4,7 +4,7 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.Map;
 
-/** Why something was refused: the number that programs decide by, and a text that names the field. Stateless. */
+/** Maps API errors to FIX error codes and texts. Stateless. */
 public final class Reasons {
     private static final int ORDER_REJECTED = -2010;
 
@@ -34,7 +34,7 @@ public final class Reasons {
 
     private Reasons() {}
 
-    /** Text (58): what to do, behind the field that is wrong if there is one. */
+    /** Returns Text (58): the error message, prefixed with the offending field if known. */
     public static String text(final ApiError error) {
         if (error.code().equals(RejectReason.REQUEST_ID_REUSED.name())) {
             return "ClOrdID (11): was used for another request, choose another";
@@ -43,7 +43,7 @@ public final class Reasons {
         return field == null ? error.message() : field + ": " + error.message();
     }
 
-    /** ErrorCode (25016). Some errors have another number in the common spot API: programs rely on both. */
+    /** Returns ErrorCode (25016). Some codes differ from the spot API's, and clients depend on both sets. */
     public static int code(final ApiError error) {
         return switch (error.code()) {
             case "UNKNOWN_SYMBOL", "UNKNOWN_INSTRUMENT" -> -1121;
@@ -56,7 +56,7 @@ public final class Reasons {
                 switch (error.status()) {
                     case 400 -> -1013;
                     case 403 -> -2015;
-                    // Certainly without effect: it can be sent again.
+                    // The request had no effect and is safe to retry.
                     case 503 -> -1008;
                     default -> ORDER_REJECTED;
                 };

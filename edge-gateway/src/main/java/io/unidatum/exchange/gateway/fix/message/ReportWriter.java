@@ -42,21 +42,21 @@ import quickfix.fix44.ExecutionReport;
 
 /** Writes execution reports, for order sessions and drop copies alike. Stateless. */
 public final class ReportWriter {
-    /** ExecType (150) of an answer to the question how an order stands. */
+    /** ExecType (150) of a response to an order status request. */
     private static final char ORDER_STATUS = 'I';
 
     private ReportWriter() {}
 
-    /** Says what happened to an order. */
+    /** Builds the report of an execution. */
     public static ExecutionReport of(final Execution execution) {
         return of(execution, execution.order().clientOrderId(), null);
     }
 
     /**
-     * Says what happened to an order that goes by another name in a session.
+     * Builds the report of an execution with session-specific client order ids.
      *
-     * @param name that the client gave it last, or that of the request that caused this.
-     * @param original name of the order before that request, null if no request is meant.
+     * @param name the order's current ClOrdID, or that of the request that caused the execution.
+     * @param original the ClOrdID before that request, or null if the report is unsolicited.
      */
     public static ExecutionReport of(final Execution execution, final String name, final String original) {
         final OrderRecord order = execution.order();
@@ -75,7 +75,7 @@ public final class ReportWriter {
         return report;
     }
 
-    /** Says how an order stands, to whoever asked. */
+    /** Builds the response to an order status request. */
     public static ExecutionReport ofStatus(final OrderRecord order, final String name) {
         final ExecutionReport report = order(order, name);
         report.setString(ExecID.FIELD, "0");
@@ -161,7 +161,7 @@ public final class ReportWriter {
 
     private static char type(final Execution execution) {
         return switch (execution.kind()) {
-            // An order that was triggered enters the market as a new one does.
+            // A triggered order is reported as new, because it only now enters the market.
             case NEW, TRIGGERED -> execution.order().isPending() ? ExecType.PENDING_NEW : ExecType.NEW;
             case TRADE -> ExecType.TRADE;
             case REPLACED, RESTATED -> ExecType.REPLACED;

@@ -20,18 +20,21 @@ import quickfix.field.Side;
 import quickfix.field.StopPx;
 import quickfix.field.Symbol;
 
-/** Answers for clients whose dictionary is that of FIX 4.4 itself: all that it requires, and no more. Stateless. */
+/**
+ * Adapts messages for clients with the standard FIX 4.4 dictionary, by adding required fields and removing custom ones.
+ * Stateless.
+ */
 public final class StandardMessages {
     private static final int LAST_FIELD = 956;
     private static final int DECIMALS = 8;
     private static final String NONE = "NONE";
 
-    /** As {@link Reasons#code} has an order that is not known, and a closed one. */
+    /** The {@link Reasons#code} values for an unknown order and a closed order. */
     private static final Set<String> NO_OPEN_ORDER = Set.of("-2013", "-2011");
 
     private StandardMessages() {}
 
-    /** Changes a message to one of FIX 4.4. */
+    /** Converts a message to standard FIX 4.4, in place. */
     public static void reduce(final Message message) {
         switch (Words.typeOf(message)) {
             case MsgType.EXECUTION_REPORT -> {
@@ -52,7 +55,7 @@ public final class StandardMessages {
             }
             case MsgType.ORDER_MASS_CANCEL_REPORT -> complete(message, OrderID.FIELD, NONE);
             default -> {
-                // Has nothing that the standard lacks.
+                // Other message types already have all required fields.
             }
         }
         final List<Integer> unknown = new ArrayList<>();
@@ -65,7 +68,7 @@ public final class StandardMessages {
         unknown.forEach(message::removeField);
     }
 
-    /** Clients take an order that is told as rejected for gone: one that stays open must not be. */
+    /** Clients treat an order with status Rejected as closed, so an order that stays open is reported as New. */
     private static char statusAfter(final Message reject) {
         return NO_OPEN_ORDER.contains(reject.getOptionalString(Tags.ERROR_CODE).orElse(""))
                 ? OrdStatus.REJECTED

@@ -15,7 +15,7 @@ import quickfix.Message;
 import quickfix.UtcTimestampPrecision;
 import quickfix.field.MsgType;
 
-/** What FIX calls symbols, amounts, times and the terms of orders. Stateless. */
+/** Converts amounts, times and order terms to FIX field values. Stateless. */
 public final class Words {
     private Words() {}
 
@@ -24,7 +24,7 @@ public final class Words {
         return Decimal8.format(value);
     }
 
-    /** Sets a field to a time of the cluster, given in ns. */
+    /** Sets a timestamp field from a cluster time in ns. */
     public static void putTime(final FieldMap fields, final int field, final long timeNs) {
         final long seconds = Math.floorDiv(timeNs, TimeUnit.SECONDS.toNanos(1));
         final LocalDateTime time = LocalDateTime.ofEpochSecond(
@@ -43,7 +43,7 @@ public final class Words {
         return message.getHeader().getOptionalString(MsgType.FIELD).orElse("");
     }
 
-    /** Whether a flag is there, and says Y. */
+    /** Whether a flag is present and set to Y. */
     public static boolean isYes(final FieldMap fields, final int flag) {
         return fields.getOptionalString(flag).orElse("N").equals("Y");
     }
@@ -53,7 +53,7 @@ public final class Words {
         return side == Side.BUY ? '1' : '2';
     }
 
-    /** The character for OrdType (40). What waits for a trigger is a stop, whichever way it waits. */
+    /** Returns OrdType (40). All conditional orders map to stop types, whatever their trigger direction. */
     public static char type(final OrderType type) {
         if (OrderTypes.isConditional(type)) {
             return OrderTypes.hasLimitPrice(type) ? '4' : '3';
@@ -87,7 +87,7 @@ public final class Words {
         return OrderTypes.waitsForRise(type, side == Side.BUY) ? 'U' : 'D';
     }
 
-    /** OrdStatus (39); for a cancelled order it matters whether its owner cancelled it. */
+    /** Returns OrdStatus (39). An order cancelled by the exchange rather than its owner is reported as expired. */
     public static char status(final OrderStatus status, final boolean isByOwner) {
         return switch (status) {
             case PARTIALLY_FILLED -> '1';

@@ -1,2 +1,2 @@
-/** The words of the FIX ports: tags of their own, and what orders and amounts are called. Knows no session. */
+/** FIX message encoding: custom tags, field values and execution reports. Independent of the session layer. */
 package io.unidatum.exchange.gateway.fix.message;

@@ -26,9 +26,9 @@ import quickfix.field.Symbol;
 import quickfix.field.Text;
 import quickfix.field.TotalAffectedOrders;
 
-/** Writes answers that no event of the journal gives: what was refused, and how many were cancelled. Stateless. */
+/** Builds the responses that have no journal event: rejects and mass cancel reports. Stateless. */
 final class Answers {
-    /** MsgType of a request to take some quantity off an order. */
+    /** MsgType of a request to reduce an order's quantity. */
     static final String AMEND = "XAK";
 
     private static final String AMEND_REJECT = "XAR";

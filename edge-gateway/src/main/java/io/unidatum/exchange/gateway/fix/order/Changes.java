@@ -9,13 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Cancels and replacements that are under way, by the numbers of their messages. The journal tells what they did to an
- * order, and by that they are found again, oldest first. In the client's turn.
+ * Tracks in-flight cancel and replace requests by MsgSeqNum. Each execution from the journal is matched to the oldest
+ * request that could have caused it. Confined to the connection's event loop.
  */
 final class Changes {
     private final Map<Integer, Change> underWay = new LinkedHashMap<>();
 
-    /** A request to change an order, and the effect that it has if it is carried out. A cancel's terms are null. */
+    /** A request to change an order, with its expected effect. The terms are null for a cancel. */
     record Change(int number, OrderName order, Execution.Kind effect, String name, AmendRequest terms) {
         private boolean isCauseOf(final Execution execution) {
             return effect == execution.kind()
@@ -50,16 +50,16 @@ final class Changes {
         underWay.remove(number);
     }
 
-    /** Whether an order is just being given this name. */
+    /** Whether an in-flight replace assigns this ClOrdID. */
     boolean isNaming(final String name) {
         return underWay.values().stream()
                 .anyMatch(change -> change.effect() == Execution.Kind.REPLACED
                         && change.name().equals(name));
     }
 
-    /** Takes out the change that caused an execution; null if no change of this session did. */
+    /** Removes and returns the request that caused an execution, or null if none of this session did. */
     Change take(final Execution execution) {
-        // Nearly always the first: the cluster carries them out as they were sent.
+        // The first entry nearly always matches, because the cluster executes requests in order.
         for (final Iterator<Change> changes = underWay.values().iterator(); changes.hasNext(); ) {
             final Change change = changes.next();
             if (change.isCauseOf(execution)) {

@@ -10,9 +10,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Cancel on disconnect, if the log-on asks for it: the session's orders belong to a logical connection, the same at
- * every gateway, and are cancelled if nobody holds it for the grace period. A client that logs out has them cancelled
- * at once.
+ * Implements cancel on disconnect for sessions that request it at logon. The session's orders belong to a logical
+ * connection whose id is the same on every gateway. They are cancelled when the grace period passes without a
+ * reconnect, or immediately on logout.
  */
 final class ConnectionWatch {
     private final FixClient client;
@@ -31,7 +31,7 @@ final class ConnectionWatch {
         return connectionId;
     }
 
-    /** Begins to be watched; the client is logged out if it cannot be. */
+    /** Opens the logical connection if one was requested. Logs the client out on failure. */
     void open(final Runnable opened) {
         if (connectionId == 0) {
             opened.run();

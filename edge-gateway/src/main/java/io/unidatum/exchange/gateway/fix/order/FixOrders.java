@@ -14,7 +14,7 @@ import quickfix.field.Account;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 
-/** Orders over FIX. For one event loop. */
+/** The FIX order entry service. Confined to one event loop. */
 public final class FixOrders implements FixService {
     private final Map<FixClient, OrderSession> sessions = new HashMap<>();
     private final OrderParts parts;

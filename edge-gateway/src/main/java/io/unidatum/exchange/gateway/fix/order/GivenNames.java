@@ -5,15 +5,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a client calls its orders, or its lists, where the cluster does not know it: to replace an order gives it a new
- * ClOrdID. The session keeps it until the order is closed. In the client's turn.
+ * Maps client-assigned ids that the cluster does not store, such as the new ClOrdID of a replaced order, to order or
+ * list ids. An alias is persisted with the session until the order closes. Confined to the connection's event loop.
  */
 final class GivenNames {
     private final FixClient client;
     private final String kind;
     private final Map<String, Long> ids = new HashMap<>();
 
-    /** Begins with those of the session's notes whose names begin with the kind. */
+    /** Restores the aliases from the session notes whose names start with {@code kind}. */
     GivenNames(final FixClient client, final String kind) {
         this.client = client;
         this.kind = kind;
@@ -24,12 +24,12 @@ final class GivenNames {
         });
     }
 
-    /** What a name was given to; null for nothing. */
+    /** Returns the order or list id for an alias, or null. */
     Long find(final String name) {
         return ids.get(name);
     }
 
-    /** The name that was given; null for none. */
+    /** Returns the alias of an order or list, or null. */
     String of(final long id) {
         return client.notes().get(kind + id);
     }

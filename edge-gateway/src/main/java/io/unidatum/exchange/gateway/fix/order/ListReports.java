@@ -30,14 +30,17 @@ final class ListReports {
     private static final int ALL_DONE = 5;
     private static final int OTHER = 99;
 
-    /** As the dictionaries have them. */
+    /** The field order of the repeating group, as defined in the dictionary. */
     private static final int[] ENTRY = {
         ClOrdID.FIELD, Symbol.FIELD, OrderID.FIELD, OrdRejReason.FIELD, Tags.ERROR_CODE, Text.FIELD, 0
     };
 
     private ListReports() {}
 
-    /** The most common dictionary has the reason with each order, older copies of this exchange's beside them. */
+    /**
+     * Builds a list reject. The common spot dictionary expects the reason in each order entry, whereas older versions
+     * of this exchange's dictionary expect it at the top level.
+     */
     static Message rejected(final OrderSession session, final Message request, final ApiError error) {
         final Message status = status(request, RESPONSE, ALL_DONE_BY_REJECT);
         if (!session.client().logon().isSetField(Tags.MESSAGE_HANDLING)) {
@@ -52,7 +55,7 @@ final class ListReports {
         return status;
     }
 
-    /** All orders of a list are closed. */
+    /** Builds the status that is sent when all orders of a list have closed. */
     static Message ended(final String name, final OrderRecord order) {
         final Message status = status(
                 name,
@@ -64,7 +67,7 @@ final class ListReports {
         return status;
     }
 
-    /** The response to a request whose list exists. */
+    /** Builds the response to an accepted list request. */
     static Message accepted(
             final Message request, final String name, final List<OrderRecord> orders, final boolean isDone) {
         final Message status = isDone

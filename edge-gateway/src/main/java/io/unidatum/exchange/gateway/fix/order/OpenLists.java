@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lists that a session has placed, until all their orders are closed. The journal may tell of that before the list is
- * answered. In the client's turn.
+ * Tracks a session's order lists until all their orders have closed. The journal may report a close before the list's
+ * response has been sent. Confined to the connection's event loop.
  */
 final class OpenLists {
-    /** Notes one character for each closed order of a list: its place in the list. */
+    /** Prefix of the session note that holds the indexes of a list's closed orders, one digit each. */
     private static final String CLOSED = "closed ";
 
-    /** Notes that a list begins with an entry. */
+    /** Prefix of the session note that marks a list as starting with an entry order. */
     private static final String ENTRY = "entry ";
 
     private static final int MAX_EARLY_LISTS = 100_000;
@@ -38,7 +38,7 @@ final class OpenLists {
         if (id == null) {
             return null;
         }
-        // An exit takes its entry along, but not the other way round.
+        // Cancelling an exit also cancels its entry, but not vice versa.
         final int first = client.notes().containsKey(ENTRY + id) ? 1 : 0;
         return id + first + (closed(id).contains(String.valueOf(first)) ? 1 : 0);
     }
@@ -54,7 +54,7 @@ final class OpenLists {
         }
     }
 
-    /** A list was placed; returns whether it has already ended. */
+    /** Registers a placed list, and returns whether it has already ended. */
     boolean placed(final OrderListing list, final String name) {
         names.give(list.id(), name);
         if (list.type() != ListType.OCO) {
@@ -81,7 +81,7 @@ final class OpenLists {
         return hasEnded;
     }
 
-    /** An order of a list is closed; returns the list's name if it has ended with that, else null. */
+    /** Records that an order has closed. Returns the list's name if this ended the list, otherwise null. */
     String onClosed(final OrderListing list, final long orderId) {
         if (unanswered > 0) {
             early.computeIfAbsent(list.id(), id -> new ArrayList<>()).add(orderId);

@@ -31,7 +31,10 @@ import quickfix.field.OrderID;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.Symbol;
 
-/** Cancels, replaces and amends orders. What that did to them the journal tells; here only refusals are answered. */
+/**
+ * Handles cancel, replace and amend requests. Successful changes of an order are reported from the journal rather than
+ * here.
+ */
 record OrderChanges(Core core) {
     private static final Duration VIEW_WAIT = Duration.ofSeconds(1);
     private static final ApiError STATE_UNKNOWN = new ApiError(
@@ -59,7 +62,8 @@ record OrderChanges(Core core) {
                 if (!namesList(message) || known == null || !known.isPersistentStop()) {
                     return cancel.apply(target);
                 }
-                // A persistent stop outlasts the other orders of its list, but takes them along.
+                // A persistent stop survives the cancellation of its siblings. Cancel the stop itself to end the whole
+                // list.
                 final OrderName stop = OrderName.of(known.orderId());
                 final Changes.Change redirected =
                         new Changes.Change(number, stop, Execution.Kind.CANCELLED, name, null);
@@ -82,14 +86,14 @@ record OrderChanges(Core core) {
                         OrderName.of(order.list().id() + order.list().size() - 1));
     }
 
-    /** The order as the read model has it; null if it is not known there. */
+    /** Returns the order from the read model, or null if it is not there. */
     private CompletableFuture<OrderRecord> orderNow(final long account, final OrderName name) {
         return core.readModel()
                 .orderNow(account, name.orderId(), name.clientOrderId())
                 .exceptionally(failure -> null);
     }
 
-    /** Makes sure that an order is the one, and stands as, the client thinks. One that is not known here may be it. */
+    /** Checks OrigClOrdID and CancelRestrictions against the order. An order that is not in the read model passes. */
     private CompletableFuture<OrderRecord> requireMeant(
             final OrderSession session, final Message message, final OrderName target) {
         final String name = message.getOptionalString(OrigClOrdID.FIELD).orElse("");
@@ -127,7 +131,7 @@ record OrderChanges(Core core) {
         return known;
     }
 
-    /** With all that the cluster has done to it so far. */
+    /** Looks up an order after the read model has caught up with the cluster. */
     private CompletableFuture<OrderRecord> asOfNow(final long account, final OrderName target) {
         return core.readModel()
                 .journalEnd()
@@ -137,7 +141,7 @@ record OrderChanges(Core core) {
                         found.orders().isEmpty() ? null : found.orders().get(0));
     }
 
-    /** Gives an order new terms, and its name is that of the request from then on. */
+    /** Amends an order, which then takes the ClOrdID of the request. */
     void amend(final OrderSession session, final int number, final Message message, final String type)
             throws FieldNotFound, IncorrectTagValue {
         final String name = message.getString(ClOrdID.FIELD);
@@ -191,7 +195,7 @@ record OrderChanges(Core core) {
             final Changes.Change change,
             final Supplier<CompletableFuture<PlacedOrder>> request) {
         final int number = change.number();
-        // Before it is sent: the journal may be faster than the answer.
+        // Register the change before sending it, because the journal event may arrive before the response.
         session.changes().add(change);
         session.carryOut(number, request, (placed, error) -> {
             if (error != null) {
@@ -200,13 +204,13 @@ record OrderChanges(Core core) {
             } else if (placed.replayed()
                     && Repetition.of(message) != Repetition.POSSIBLE_DUPLICATE
                     && session.changes().contains(number)) {
-                // A replay causes no event, so the journal will not answer it.
+                // A replay causes no journal event, so respond here.
                 reportStatus(session, number, message, type, placed.order().orderId());
             }
         });
     }
 
-    /** Answers a change that an earlier attempt has made with the order's present state. */
+    /** Responds with the order's current state to a change that an earlier attempt has already made. */
     private void reportStatus(
             final OrderSession session,
             final int number,
@@ -226,7 +230,7 @@ record OrderChanges(Core core) {
         });
     }
 
-    /** The order that is meant: by its id, or by a name that it has or had. */
+    /** Resolves the target order from its id, its list, or its current or original ClOrdID. */
     private static OrderName target(final OrderSession session, final Message message)
             throws FieldNotFound, IncorrectTagValue {
         if (message.isSetField(OrderID.FIELD)) {
@@ -260,7 +264,7 @@ record OrderChanges(Core core) {
                 .orElse(null);
     }
 
-    /** A replacement repeats what it cannot change: if that is another order's, one of the two is a mistake. */
+    /** Rejects a replace whose symbol, side or type differs from the order's, since it may target the wrong order. */
     private void requireSame(final Message message, final OrderRecord known) {
         if (known == null) {
             return;

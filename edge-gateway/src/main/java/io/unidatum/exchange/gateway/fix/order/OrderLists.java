@@ -122,7 +122,10 @@ final class OrderLists {
         }
     }
 
-    /** Exits without a quantity wake up with each fill of their entry; with one, once it is filled whole. */
+    /**
+     * Parses a list. Exits without a quantity are activated by each fill of the entry; exits with one, only when it is
+     * fully filled.
+     */
     private OrderListRequest read(final Message message, final List<Group> entries, final String name)
             throws FieldNotFound, IncorrectTagValue {
         final boolean isPair = message.getString(Tags.CONTINGENCY_TYPE).equals(ListReports.ONE_CANCELS_THE_OTHER);
@@ -138,7 +141,7 @@ final class OrderLists {
             requireInstructions(entries, i, isPair);
             orders.add(reader.read(entries.get(i), i == 0 || !isBracket));
         }
-        // A name that the cluster has no room for is known to this session alone.
+        // A list id that does not fit the cluster's field is stored only in this session.
         final boolean fits = name.matches("[ -~]{1,36}");
         final OrderListRequest list = new OrderListRequest(
                 isPair ? ListType.OCO : isBracket ? ListType.BRACKET : ListType.OTO, fits ? name : "", orders);
@@ -148,7 +151,7 @@ final class OrderLists {
         return list;
     }
 
-    /** Instructions may be left out. Those that are given must say what the list does anyway. */
+    /** Triggering instructions are optional, but must match the list's fixed behaviour if present. */
     private static void requireInstructions(final List<Group> entries, final int index, final boolean isPair)
             throws FieldNotFound {
         final boolean isLeg = isPair || entries.size() == 3 && index > 0;

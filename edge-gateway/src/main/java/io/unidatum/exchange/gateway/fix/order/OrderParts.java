@@ -6,6 +6,6 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.vertx.core.Context;
 import java.util.function.Supplier;
 
-/** What orders over FIX are carried out with. */
+/** Dependencies of FIX order entry. */
 public record OrderParts(
         Core core, Executions executions, LogicalConnections connections, Supplier<Context> connectionsLoop) {}

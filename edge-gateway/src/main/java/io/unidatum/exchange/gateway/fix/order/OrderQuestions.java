@@ -19,14 +19,14 @@ import quickfix.field.OrderID;
 import quickfix.field.Symbol;
 import quickfix.field.TotNumReports;
 
-/** Says how orders stand. */
+/** Handles order status requests. */
 record OrderQuestions(Core core) {
     private static final int MAX_ORDERS = 10_000;
     private static final ApiError UNKNOWN =
             new ApiError(404, "UNKNOWN_ORDER", "your account has never had an order with this id");
     private static final ApiError NONE_OPEN = new ApiError(404, "UNKNOWN_ORDER", "there is no such open order");
 
-    /** One order, by its id or by a name that it has or had. */
+    /** Reports one order, identified by its id or by its current or original ClOrdID. */
     void status(final OrderSession session, final int number, final Message message) throws FieldNotFound {
         final String id = message.getOptionalString(OrderID.FIELD).orElse("");
         final String name = id.isEmpty() ? message.getString(ClOrdID.FIELD) : "";
@@ -48,7 +48,7 @@ record OrderQuestions(Core core) {
                 });
     }
 
-    /** All open orders, or those of a symbol. */
+    /** Reports all open orders, optionally for one symbol. */
     void manyStatus(final OrderSession session, final int number, final Message message)
             throws FieldNotFound, IncorrectTagValue {
         final String request = message.getString(MassStatusReqID.FIELD);

@@ -44,7 +44,7 @@ record OrderReader(InstrumentDirectory instruments) {
     private static final int SOR = 25032;
     private static final int MAX_BIPS = 9_999;
 
-    /** Fields that ask for what this exchange does not do, unless they say no. */
+    /** Fields of unsupported features. Any value other than N is rejected. */
     private static final Map<Integer, String> UNSUPPORTED = new TreeMap<>(Map.of(
             PegOffsetValue.FIELD,
             "PegOffsetValue",
@@ -61,7 +61,7 @@ record OrderReader(InstrumentDirectory instruments) {
         return read(fields, true);
     }
 
-    /** Reads an order; one that is not sized is an exit that gets its quantity from its entry. */
+    /** Parses an order. {@code isSized} is false for an exit that takes its quantity from its entry. */
     NewOrderRequest read(final FieldMap fields, final boolean isSized) throws FieldNotFound, IncorrectTagValue {
         UNSUPPORTED.forEach((field, name) -> {
             if (!fields.getOptionalString(field).orElse("N").equals("N")) {
@@ -123,7 +123,7 @@ record OrderReader(InstrumentDirectory instruments) {
                         Words.isYes(fields, Tags.PERSISTENT), Words.isYes(fields, Tags.KEEP_ON_DISCONNECT)));
     }
 
-    /** The new terms of an order; what is missing stays as it is. */
+    /** Parses the new terms of an order. Absent fields stay unchanged. */
     static AmendRequest terms(final FieldMap fields) throws IncorrectTagValue {
         return new AmendRequest(amount(fields, Price.FIELD), amount(fields, OrderQty.FIELD), trigger(fields));
     }
@@ -237,7 +237,7 @@ record OrderReader(InstrumentDirectory instruments) {
                 return value;
             }
         } catch (final NumberFormatException | ArithmeticException ex) {
-            // Told below.
+            // Rejected below.
         }
         throw new IncorrectTagValue(field, text, "must be above 0, with at most 8 decimals");
     }

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 import quickfix.Message;
 
 /**
- * A client that trades: what it hears of its account's orders, and what its requests need in common. In the client's
- * turn.
+ * The order entry state of one FIX client. Sequences its requests and sends execution reports for its account. Confined
+ * to the connection's event loop.
  */
 final class OrderSession {
     private static final Logger LOGGER = LoggerFactory.getLogger(OrderSession.class);
@@ -44,7 +44,7 @@ final class OrderSession {
     private final Changes changes = new Changes();
     private final ConnectionWatch watch;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
-    /** Of earlier orders: each ends when all before it have ended. */
+    /** Recent lookups of earlier orders. Each future completes only after all previous ones. */
     private final Deque<CompletableFuture<?>> lookups = new ArrayDeque<>();
 
     private boolean isReady;
@@ -64,7 +64,7 @@ final class OrderSession {
         return client;
     }
 
-    /** Which order a name means that it has or had. */
+    /** Resolves a current or original ClOrdID to an order reference. */
     OrderName named(final String name) {
         final Long id = names.find(name);
         return id == null ? OrderName.of(name) : OrderName.of(id);
@@ -75,12 +75,12 @@ final class OrderSession {
         return given == null ? order.clientOrderId() : given;
     }
 
-    /** Whether this or another session of the account has given an order a name. */
+    /** Whether any session of the account has assigned this ClOrdID to the order. */
     CompletableFuture<Boolean> isGiven(final OrderRecord order, final String name) {
         return client.isNoted(ORDER + order.orderId(), name);
     }
 
-    /** Says how an order stands, by the name that it has here. */
+    /** Builds a status report with the order's ClOrdID in this session. */
     Message statusOf(final OrderRecord order) {
         return ReportWriter.ofStatus(order, nameOf(order));
     }
@@ -93,7 +93,7 @@ final class OrderSession {
         return changes;
     }
 
-    /** Begins; requests wait until the cluster watches the connection, if that is wanted. */
+    /** Starts the session. With cancel on disconnect, requests are queued until the logical connection is open. */
     void start() {
         watch.open(this::proceed);
     }
@@ -105,7 +105,7 @@ final class OrderSession {
         }
     }
 
-    /** Tells what has happened since the client was here last, and what happens from now on. */
+    /** Streams executions from the session's stored position, first missed ones and then live ones. */
     void follow() {
         following = parts.executions()
                 .followAll(
@@ -129,10 +129,10 @@ final class OrderSession {
     }
 
     /**
-     * Has a request carried out behind those before it.
+     * Starts a request after all earlier ones have been started.
      *
-     * @param number of its message, which is open until it is answered.
-     * @param answer given the result or the error, in the client's turn.
+     * @param number the request's MsgSeqNum, which stays pending until it is settled.
+     * @param answer receives the result or the error on the connection's event loop.
      */
     <T> void carryOut(
             final int number, final Supplier<CompletableFuture<T>> request, final BiConsumer<T, ApiError> answer) {
@@ -148,10 +148,10 @@ final class OrderSession {
     }
 
     /**
-     * Looks something up before a request is sent. Those behind it wait, so that none overtakes it. For a request that
-     * is being carried out.
+     * Delays the current request until a lookup completes. Later requests are queued meanwhile to preserve their order.
+     * Call only from a request started by {@link #carryOut}.
      *
-     * @param request given what was found; sends the request.
+     * @param request receives the lookup result and sends the request.
      */
     <T, R> CompletableFuture<R> lookUp(
             final CompletableFuture<T> lookup, final Function<T, CompletableFuture<R>> request) {
@@ -166,22 +166,22 @@ final class OrderSession {
                 .thenCompose(Function.identity());
     }
 
-    /** The origin of a request, the same whenever it is sent. */
+    /** Returns a command origin whose request id is the same for every retry. */
     CommandOrigin origin(final String kind, final String name) {
-        // With a character that no Idempotency-Key has, so that the two never meet.
+        // An Idempotency-Key cannot contain a line feed, so these ids never collide with REST's.
         return new CommandOrigin(
                 client.caller(), RequestId.of(client.caller(), "fix " + kind + '\n' + name), watch.connectionId());
     }
 
-    /** Sends an answer, by which a request is settled. */
+    /** Sends a response and marks its request as settled. */
     void answer(final int number, final Message answer) {
         client.settle(number);
         client.send(answer, 0);
     }
 
     /**
-     * Looks for an earlier order before its turn has come, a few at once: to look for one after the other could take
-     * longer than a repeated order is good for. Not for more, because what is found must not be old when it is used.
+     * Prefetches the lookup for a resent order, with bounded concurrency. Sequential lookups could outlast the validity
+     * of resent orders, whereas unbounded prefetching would leave results stale by the time they are used.
      */
     <T> CompletableFuture<T> findAhead(final Supplier<CompletableFuture<T>> lookup) {
         final CompletableFuture<?> room =
@@ -197,7 +197,7 @@ final class OrderSession {
         return earlier.find(client.caller().account(), placement);
     }
 
-    /** Passes on the orders of an accepted request, in the client's turn. */
+    /** Passes the orders of an accepted request to the consumer, on the connection's event loop. */
     void withOrders(final OrderOnce.Outcome outcome, final Consumer<List<OrderRecord>> consumer) {
         outcome.orders().thenAccept(orders -> client.execute(() -> consumer.accept(orders)));
     }

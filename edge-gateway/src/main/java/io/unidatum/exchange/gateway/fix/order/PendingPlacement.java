@@ -27,7 +27,10 @@ final class PendingPlacement {
 
     private static final Executor NEXT_CLOCK_CHECK = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
 
-    /** An order that was absent longer ago may have been placed since, and the cluster may soon forget its id. */
+    /**
+     * Maximum age of a negative lookup. After that, the order may have been placed meanwhile and be about to leave the
+     * cluster's deduplication window.
+     */
     private static final long MAX_LOOKUP_AGE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final int MAX_LOOKUPS = 4;
@@ -48,7 +51,10 @@ final class PendingPlacement {
     private final Handler handler;
     private final long receivedNs;
 
-    /** What differs between orders and lists. Responses are given in the client's turn, exactly one a message. */
+    /**
+     * The behaviour specific to single orders or lists. Exactly one result callback runs per message, on the
+     * connection's event loop.
+     */
     interface Handler {
         CompletableFuture<OrderOnce.Outcome> send();
 
@@ -134,7 +140,10 @@ final class PendingPlacement {
         }
     }
 
-    /** Goes on only while the client is connected. Its next connection is asked for the message again. */
+    /**
+     * Schedules a lookup of the outcome. If the client disconnects first, the message is requested again at its next
+     * logon.
+     */
     private void resolveLater() {
         resolveAt(session.clusterTimeNs() + DOUBT.toNanos());
     }

@@ -5,7 +5,7 @@ import quickfix.Message;
 import quickfix.field.PossDupFlag;
 import quickfix.field.PossResend;
 
-/** What a message's header says about earlier attempts. */
+/** The retransmission flags in a message header. */
 enum Repetition {
     NONE,
     /** PossDupFlag: the gateway requested the message again, because it has not stored a response. */

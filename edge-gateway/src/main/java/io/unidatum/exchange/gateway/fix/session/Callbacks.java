@@ -13,9 +13,9 @@ import quickfix.UnsupportedMessageType;
 import quickfix.field.MsgType;
 import quickfix.field.Text;
 
-/** What QuickFIX/J tells of one session, passed on to the service of its port. */
+/** Forwards the QuickFIX/J callbacks of one session to the port's service. */
 final class Callbacks implements Application {
-    /** What engines say when they have counted more messages than they were sent. */
+    /** Matches the Logout text of a FIX engine that expects a higher sequence number. */
     private static final Pattern TOO_LOW = Pattern.compile("MsgSeqNum too low, expecting ([0-9]{1,9}) but");
 
     private static final int MISTAKE = -1013;
@@ -50,8 +50,8 @@ final class Callbacks implements Application {
     @Override
     public void toAdmin(final Message message, final SessionID id) {
         final String type = Words.typeOf(message);
-        // Where nothing is stored, nothing can be sent again as FieldSet does it: who lacks the dictionary must see it
-        // here.
+        // Ports without a message store cannot fall back to standard FIX as FieldSet does. They always send this custom
+        // tag, so that a client without the dictionary fails at logon.
         if (type.equals(MsgType.LOGON) && (!isKept || connection.fields().isOwn())) {
             message.setString(Tags.GATEWAY_UUID, gateway);
         } else if (type.equals(MsgType.REJECT) && connection.logon().isSetField(Tags.MESSAGE_HANDLING)) {
@@ -68,7 +68,7 @@ final class Callbacks implements Application {
             final Matcher tooLow =
                     TOO_LOW.matcher(message.getOptionalString(Text.FIELD).orElse(""));
             if (tooLow.find()) {
-                // It was told a LogoutText by another gateway, and has counted it.
+                // The client has counted an unsequenced Logout from another gateway.
                 connection.store().skipTo(Integer.parseInt(tooLow.group(1)));
             }
         }
@@ -76,7 +76,7 @@ final class Callbacks implements Application {
 
     @Override
     public void toApp(final Message message, final SessionID id) {
-        // As the service wrote it.
+        // Application messages are sent unchanged.
     }
 
     @Override
@@ -90,7 +90,7 @@ final class Callbacks implements Application {
         }
     }
 
-    /** Answers repeat what the client said, and are stored: PostgreSQL takes every character but NUL. */
+    /** Rejects NUL characters. Responses echo client fields and are stored, and PostgreSQL text cannot contain NUL. */
     private static void requireStorable(final String text) throws IncorrectTagValue {
         final int position = text.indexOf('\0');
         if (position >= 0) {

@@ -11,9 +11,9 @@ import quickfix.field.RefSeqNum;
 import quickfix.field.SessionRejectReason;
 
 /**
- * Which fields a client gets: the exchange's own dictionary has more than FIX 4.4, and requires fewer. Who has only the
- * standard one says so by rejecting the first report; it is sent again, and from then on the session keeps to the
- * standard. On the connection's event loop.
+ * Detects which dictionary a client uses. The exchange's dictionary defines more fields than FIX 4.4 and requires
+ * fewer, so a client with the standard dictionary rejects its first report. That report is then sent again in standard
+ * form, and the session stays in that mode. Confined to the connection's event loop.
  */
 final class FieldSet {
     private static final String STANDARD = "standard";
@@ -37,12 +37,12 @@ final class FieldSet {
         }
     }
 
-    /** Whether the client has shown that it knows fields of the exchange's own. */
+    /** Whether the client's Logon contained custom fields. */
     boolean isOwn() {
         return isOwn;
     }
 
-    /** Changes a message about orders to what the client knows. */
+    /** Adapts an outbound message to the client's dictionary. */
     void fit(final Message message) {
         if (isStandard) {
             StandardMessages.reduce(message);
@@ -51,7 +51,7 @@ final class FieldSet {
 
     void onReject(final Message reject) {
         final String type = reject.getOptionalString(RefMsgType.FIELD).orElse("");
-        // Of a field that is missing, or not known to it.
+        // Reasons 0 to 3 indicate a missing or unknown tag.
         final boolean isAboutFields =
                 reject.getOptionalString(SessionRejectReason.FIELD).orElse("").matches("[0-3]");
         final String number = reject.getOptionalString(RefSeqNum.FIELD).orElse("");

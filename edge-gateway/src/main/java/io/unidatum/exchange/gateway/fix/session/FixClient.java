@@ -6,74 +6,81 @@ import java.util.concurrent.CompletableFuture;
 import quickfix.Message;
 import quickfix.SessionID;
 
-/** A counterparty that is logged on. Thread safe but where it says otherwise; nothing here blocks. */
+/** A logged-on FIX counterparty. No method blocks. Thread safe unless a method states otherwise. */
 public interface FixClient {
-    /** The account that the client acts for, and what its API key may do, as REST knows them. */
+    /** Returns the authenticated account and its API key. */
     Caller caller();
 
-    /** The session's id, seen from here: the sender is the exchange. */
+    /** Returns the session id, with the exchange as the sender. */
     SessionID id();
 
-    /** The log-on message with the choices that the client made; not to be changed. */
+    /** Returns the client's Logon message, which must not be modified. */
     Message logon();
 
     /**
-     * Sends a message. At a port that keeps its sessions it is stored before it leaves, so that the client can ask for
-     * it again, at any gateway.
+     * Sends a message. On a port with persistent sessions it is stored first, so that any gateway can resend it.
      *
-     * @param message to send; the header is filled in here. Not to be used afterwards.
-     * @param position up to which the client then knows everything, stored together with the message; 0 if the message
-     *     says nothing about that.
+     * @param message the message, whose header is filled in here; the caller must not reuse it.
+     * @param position the event position that the message brings the client to, stored atomically with it; 0 leaves the
+     *     position unchanged.
      */
     void send(Message message, long position);
 
     /**
-     * Where the client stands, also if another gateway told it, or days ago. A session that never was begins at the
-     * present.
+     * Returns the client's event position, which survives reconnects to any gateway. A new session starts at the end of
+     * the journal. Call only on the connection's event loop.
      *
-     * @return the last position that was sent; 0 at a port that keeps no sessions. For calls in turn only.
+     * @return the last position sent, or 0 on a port without persistent sessions.
      */
     long position();
 
-    /** Whether the client reads as fast as it is sent messages; if not, what waits for it should not grow. */
+    /** Whether the client is keeping up. Senders should pause while this is false. */
     boolean hasRoom();
 
-    /** Runs a short task in turn with the calls of {@link FixService} for this client; not at all once it is gone. */
+    /**
+     * Runs a short task on the connection's event loop, serialised with the {@link FixService} callbacks. The task is
+     * dropped if the client has disconnected.
+     */
     void execute(Runnable task);
 
     /**
-     * Remembers that a request is still to be settled: until it is, a client that comes back, at whichever gateway, is
-     * asked for it again. For calls in turn only.
+     * Marks a request as pending. If the client reconnects to any gateway before it is settled, a resend is requested.
+     * Call only on the connection's event loop.
      */
     void owe(int request);
 
     /**
-     * Forgets a request. If a message is sent in the same turn, the two are stored together: so a request is settled if
-     * and only if its answer cannot be lost. For calls in turn only.
+     * Marks a request as settled. This is stored atomically with a message sent in the same task, so a request is
+     * settled if and only if its response is durable. Call only on the connection's event loop.
      */
     void settle(int request);
 
-    /** What the service has noted with the session, by name. For calls in turn only. */
+    /**
+     * Returns the key-value notes that the service has stored with the session. Call only on the connection's event
+     * loop.
+     */
     Map<String, String> notes();
 
-    /** Stores a note with the session's next message; a null value forgets it. For calls in turn only. */
+    /**
+     * Stores a note with the session's next message. A null value deletes it. Call only on the connection's event loop.
+     */
     void note(String name, String value);
 
-    /** Whether any session of the account, at whichever gateway, has noted this. */
+    /** Whether any session of this account and service, on any gateway, has stored this note. */
     CompletableFuture<Boolean> isNoted(String name, String value);
 
     /**
-     * Checks a further API key as if the client had logged on with that one.
+     * Authenticates an additional API key as if the client had logged on with it.
      *
-     * @param apiKey as Username (553) is one.
-     * @param signature of the same text as the log-on's, under this key's secret; null for a test account.
+     * @param apiKey the key, in the format of Username (553).
+     * @param signature this key's signature of the Logon; null for a test account.
      * @throws io.unidatum.exchange.gateway.api.ApiException 401 if it is not valid.
      */
     Caller prove(String apiKey, String signature);
 
-    /** Whether the client has logged out by itself; false if its connection was lost, or the exchange ended it. */
+    /** Whether the client initiated the logout; false if its connection was lost, or the exchange ended it. */
     boolean hasLeft();
 
-    /** Ends the session in good order. */
+    /** Ends the session gracefully. */
     void logout(String reason);
 }

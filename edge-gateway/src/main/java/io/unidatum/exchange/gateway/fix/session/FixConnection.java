@@ -26,17 +26,17 @@ import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 
 /**
- * A client's connection: bytes in and out, and between them the session of QuickFIX/J. On the event loop of its port,
- * but for what {@link FixClient} allows to all threads.
+ * Connects a client's socket to a QuickFIX/J session. Confined to the port's event loop, except for the thread-safe
+ * methods of {@link FixClient}.
  */
 final class FixConnection implements FixClient, Responder {
     private static final Logger LOGGER = LoggerFactory.getLogger(FixConnection.class);
     private static final int MESSAGES_PER_SECOND = 10_000;
 
-    /** Messages that may come ahead of one that is missing. */
+    /** Maximum size of a gap in inbound sequence numbers. */
     private static final int MAX_AHEAD = 10_000;
 
-    /** How long what the client has to send again is waited for. */
+    /** Maximum time to wait for the client's resent messages after it connects. */
     private static final long MISSING_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final FixVerticle port;
@@ -94,7 +94,7 @@ final class FixConnection implements FixClient, Responder {
         return key;
     }
 
-    /** Null until the session is there. */
+    /** Returns the session store, or null before logon. */
     SessionStore store() {
         return store;
     }
@@ -115,7 +115,7 @@ final class FixConnection implements FixClient, Responder {
         return isEnded;
     }
 
-    /** Lets no message in until something has been fetched. */
+    /** Suspends inbound processing until {@link #proceed} is called. */
     void pause() {
         isBusy = true;
         socket.pause();
@@ -137,14 +137,14 @@ final class FixConnection implements FixClient, Responder {
         outbox.release();
     }
 
-    /** It is known whom the connection acts for. */
+    /** Records the result of authentication. */
     void accepted(final SessionState.Key whose, final Caller who, final Message how) {
         key = whose;
         caller = who;
         logon = how;
     }
 
-    /** The session is here: it begins with the log-on. */
+    /** Attaches the loaded session and passes it the Logon. */
     void begin(final Session begun, final SessionStore kept) {
         session = begun;
         store = kept;
@@ -181,8 +181,8 @@ final class FixConnection implements FixClient, Responder {
             onFault(ex);
         }
         if (MsgType.LOGOUT.equals(Words.typeOf(message))) {
-            // QuickFIX/J answers before it counts the client's last message. Who comes back at once must not be asked
-            // for that one.
+            // QuickFIX/J responds to a Logout before counting it. Hold the response until the count is stored, or an
+            // immediate reconnect would trigger a resend request.
             store.storeNumbers();
             outbox.holdFor(store.last());
         }
@@ -200,7 +200,7 @@ final class FixConnection implements FixClient, Responder {
         port.service().onCaughtUp(this);
     }
 
-    /** Whether the client has sent this before, and it needs nothing more. */
+    /** Whether the message is a resend of a request that is already settled. */
     boolean isSettled(final Message message) {
         return store.requests().isSettled(numberOf(message));
     }
@@ -220,7 +220,7 @@ final class FixConnection implements FixClient, Responder {
         try {
             message = MessageUtils.parse(session, text);
         } catch (final InvalidMessage | RuntimeException ex) {
-            // Garbled: the gap that it leaves has it sent again.
+            // Ignore the garbled message. The resulting sequence gap triggers a resend.
             LOGGER.debug("event=fix_garbled session={} reason={}", key, ex.toString());
             return;
         }
@@ -289,8 +289,8 @@ final class FixConnection implements FixClient, Responder {
     @Override
     public void execute(final Runnable task) {
         loop.runOnContext(turn -> {
-            // QuickFIX/J logs a client out that has been silent a moment before the connection ends. An answer given in
-            // between would not be sent, but the request would count as settled.
+            // QuickFIX/J logs a silent client out shortly before the connection ends. A response in that interval would
+            // be dropped, yet its request would count as settled.
             if (!isEnded && session.isLoggedOn()) {
                 task.run();
                 outbox.release();
@@ -343,7 +343,7 @@ final class FixConnection implements FixClient, Responder {
         });
     }
 
-    /** Logs the client out, and waits for its answer for a moment. */
+    /** Sends a Logout and allows the client a short time to confirm it. */
     void leave(final String reason) {
         if (session == null || !session.isLoggedOn()) {
             end(reason);
@@ -356,12 +356,12 @@ final class FixConnection implements FixClient, Responder {
         onTick();
     }
 
-    /** What was sent is stored; any thread. */
+    /** Called from any thread when outbound messages have been stored. */
     void onStored() {
         loop.runOnContext(turn -> outbox.release());
     }
 
-    /** Another connection has this session now; any thread. */
+    /** Called from any thread when another connection has taken over the session. */
     void onTakenOver() {
         loop.runOnContext(turn -> {
             outbox.clear();
@@ -369,12 +369,12 @@ final class FixConnection implements FixClient, Responder {
         });
     }
 
-    /** Whether a message of it was given up; any thread. */
+    /** Whether a message of this connection could not be stored. May be called from any thread. */
     boolean isStoreLost() {
         return isStoreLost;
     }
 
-    /** What was sent cannot be stored; any thread. */
+    /** Called from any thread when outbound messages cannot be stored. */
     void onStoreLost() {
         isStoreLost = true;
         loop.runOnContext(turn -> {
@@ -383,7 +383,7 @@ final class FixConnection implements FixClient, Responder {
         });
     }
 
-    /** Closes the connection; the reason, if there is one, is told without taking a number. */
+    /** Closes the connection. A non-null reason is sent in a Logout that consumes no sequence number. */
     void end(final String reason) {
         if (isEnded) {
             return;
@@ -400,12 +400,12 @@ final class FixConnection implements FixClient, Responder {
         port.closeLater(socket);
     }
 
-    /** A reason may repeat what the client said: in the log it must stay on its line. */
+    /** Replaces unprintable characters to prevent log injection, since a reason may contain client input. */
     private static String printable(final String reason) {
         return reason.replaceAll("[^ -~]", "?");
     }
 
-    /** The socket is closed, by whomever. */
+    /** Called when either side has closed the socket. */
     void onClosed() {
         finish();
         port.forget(this);
@@ -437,7 +437,7 @@ final class FixConnection implements FixClient, Responder {
 
     @Override
     public void disconnect() {
-        // By the session, behind its last word.
+        // QuickFIX/J calls this after its final message, which must be sent before the socket closes.
         if (!isEnded) {
             loop.runOnContext(turn -> {
                 finish();

@@ -6,9 +6,9 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.SettingField;
 import java.nio.file.Path;
 
-/** How the FIX ports are served. Not thread safe; not to be changed after the launch. */
+/** Configuration of the FIX ports. Not thread safe; do not modify it after launch. */
 public final class FixContext {
-    /** The value of {@link #port} for which there are no FIX ports; 0 is any free ones. */
+    /** The value of {@link #port} that disables FIX. 0 selects ephemeral ports. */
     public static final int OFF = -1;
 
     private static final int HIGHEST_PORT = 65_535;
@@ -21,7 +21,7 @@ public final class FixContext {
                     + "they open only in development on a loopback address")
     public int port = 8_200;
 
-    /** For {@link #tls}, as the next; read by whoever sets it. */
+    /** The caller must copy this and {@link #keyFile} into {@link #tls}. */
     @Setting(name = "FIX_TLS_CERT_FILE", text = "PEM file with the certificate chain for FIX")
     public Path certFile;
 
@@ -33,7 +33,7 @@ public final class FixContext {
             text = "Whether a proxy terminates TLS for FIX, so that the ports open without a certificate")
     public boolean tlsByProxy;
 
-    /** As many more connections may be about to log on. */
+    /** The same limit applies separately to connections that have not logged on yet. */
     @Setting(
             name = "FIX_MAX_SESSIONS",
             max = 10_000,
@@ -44,9 +44,9 @@ public final class FixContext {
     public TlsFiles tls = TlsFiles.NONE;
 
     /**
-     * Validates.
+     * Validates the configuration.
      *
-     * @throws IllegalArgumentException if a setting is wrong; the message says which and what to set.
+     * @throws IllegalArgumentException if a setting is missing or invalid; the message names it.
      */
     public void conclude() {
         if (port == OFF) {
@@ -59,12 +59,12 @@ public final class FixContext {
         tls.checkFiles("FIX_");
     }
 
-    /** Whether the ports may be opened: they may be off, or have to stay closed. */
+    /** Whether the ports are enabled and safe to open. */
     public boolean isServed(final boolean developmentMode, final String bindHost) {
         return port != OFF && tls.isSafe(bindHost, developmentMode, tlsByProxy);
     }
 
-    /** Whether clients reach the ports over TLS: then somebody has set the ports up, and counts on them. */
+    /** Whether TLS is configured, which implies that the operator intends FIX to be available. */
     public boolean isSecured() {
         return tls.isPresent() || tlsByProxy;
     }

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What a FIX port is for. Their numbers follow each other in this order. */
+/** The service offered by a FIX port. Port numbers are consecutive, in declaration order. */
 public enum FixPurpose {
-    /** Orders, and what happens to them. */
+    /** Order entry and execution reports. */
     ORDERS("orders", "fix/orders.xml", true, caller -> caller.mayTrade() && caller.mayRead()),
     /** Order books, trades, the list of symbols. */
     MARKET_DATA("market-data", "fix/market-data.xml", false, caller -> true),
-    /** What happens to orders and funds of several accounts. */
+    /** Order and funding events of several accounts. */
     DROP_COPY("drop-copy", "fix/orders.xml", true, Caller::mayRead);
 
     private final String text;
@@ -26,27 +26,27 @@ public enum FixPurpose {
         this.permission = permission;
     }
 
-    /** The ports of a gateway, in the order of their purposes. */
+    /** Returns the port numbers of all services, in declaration order. */
     public static List<Integer> ports(final int first) {
         return Stream.of(values()).map(purpose -> first + purpose.ordinal()).toList();
     }
 
-    /** Its name in logs, and in PostgreSQL. */
+    /** Returns the name used in logs and in PostgreSQL. */
     String text() {
         return text;
     }
 
-    /** The resource with the QuickFIX dictionary of the messages that the port knows. */
+    /** Returns the resource path of the port's QuickFIX dictionary. */
     public String dictionary() {
         return dictionary;
     }
 
-    /** Whether its sessions outlive their connections; else each log-on begins anew. */
+    /** Whether sessions persist across connections. Otherwise each logon starts a new session. */
     boolean isKept() {
         return isKept;
     }
 
-    /** Whether an API key is good for it. */
+    /** Whether the caller has the permissions that this service requires. */
     boolean permits(final Caller caller) {
         return permission.test(caller);
     }

@@ -6,25 +6,25 @@ import quickfix.Message;
 import quickfix.UnsupportedMessageType;
 
 /**
- * What a port is for: orders, market data, drop copy. Calls for one client come one after the other, on a thread that
- * serves other clients as well and must not be held up.
+ * The application behind a FIX port: order entry, market data or drop copy. Callbacks for a client are serialised on a
+ * shared event loop and must not block.
  */
 public interface FixService {
-    /** A client has logged on and can be sent messages; its own follow. */
+    /** Called after logon, before the client's first application message. Messages can now be sent. */
     void onLogon(FixClient client);
 
-    /** Everything that the client had sent before it logged on is in, also what had to be asked for again. */
+    /** Called once the client has resent all messages from before its logon, or the wait for them has timed out. */
     default void onCaughtUp(final FixClient client) {}
 
     /**
-     * A message that is not the session's own business. What it throws is answered with a reject that names the field.
+     * Handles an application message. An exception produces a reject that names the field.
      *
      * @throws FieldNotFound if a field is missing.
-     * @throws IncorrectTagValue if a field has a value that cannot be taken.
-     * @throws UnsupportedMessageType if this port has no use for it.
+     * @throws IncorrectTagValue if a field has an invalid value.
+     * @throws UnsupportedMessageType if this port does not support the message type.
      */
     void onMessage(FixClient client, Message message) throws FieldNotFound, IncorrectTagValue, UnsupportedMessageType;
 
-    /** The client is gone, whether it said so or not. Nothing can be sent to it any more. */
+    /** Called when the client has logged out or disconnected. No more messages can be sent. */
     void onLogout(FixClient client);
 }

@@ -15,17 +15,20 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A FIX port: accepts clients up to the limits, and keeps time for them. */
+/** Serves one FIX port: accepts connections up to the limits and drives their timers. */
 public final class FixVerticle extends VerticleBase {
     private static final Logger LOGGER = LoggerFactory.getLogger(FixVerticle.class);
     private static final int MAX_SESSIONS_OF_ACCOUNT = 20;
     private static final long TICK_MS = 250;
     private static final long LOGON_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** How long a client may take to read why its session ended. */
+    /** Time allowed for a client to read the Logout message before its socket is closed. */
     private static final long FAREWELL_MS = 2_000;
 
-    /** Less than the life of a request: by then a client may have had its orders answered by another gateway. */
+    /**
+     * Shorter than the deduplication window, because another gateway may have processed the client's orders during the
+     * stall.
+     */
     private static final long STANDSTILL_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final String host;
@@ -40,7 +43,7 @@ public final class FixVerticle extends VerticleBase {
     private volatile int port;
     private int sessions;
 
-    /** What all connections share. */
+    /** Dependencies shared by all sessions. */
     public record Parts(Sessions sessions, KeyCheck keys, TestAccounts testAccounts) {}
 
     /** Constructs a port; it is opened when the verticle is deployed. */
@@ -63,7 +66,7 @@ public final class FixVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        // Reads a dictionary: the event loop has other ports to serve meanwhile.
+        // Load the dictionary on a worker thread, so that the event loop can serve other ports.
         return vertx.executeBlocking(() -> new SessionMaker(purpose)).compose(this::open);
     }
 
@@ -86,7 +89,7 @@ public final class FixVerticle extends VerticleBase {
                 .compose(waited -> server == null ? Future.succeededFuture() : server.close());
     }
 
-    /** Whether this process has just stood still, so that what it reads now may be old. */
+    /** Whether the process has just resumed from a long pause, so that buffered input may be stale. */
     boolean hasStoodStill() {
         return System.nanoTime() - tickNs > STANDSTILL_NS;
     }
@@ -103,7 +106,7 @@ public final class FixVerticle extends VerticleBase {
         return logons;
     }
 
-    /** Whether one more session may begin; one that takes the place of another always may. */
+    /** Whether the limits allow another session. Taking over an existing session is always allowed. */
     boolean hasRoomFor(final FixConnection connection) {
         int all = 0;
         int own = 0;
@@ -128,7 +131,7 @@ public final class FixVerticle extends VerticleBase {
                                 MAX_SESSIONS_OF_ACCOUNT);
     }
 
-    /** Other connections that have the session of this one. */
+    /** Returns the other connections that are logged on to the same session. */
     List<FixConnection> othersOf(final FixConnection connection) {
         return connections.stream()
                 .filter(other -> other != connection && connection.key().equals(other.key()) && other.session() != null)
@@ -152,7 +155,7 @@ public final class FixVerticle extends VerticleBase {
         count();
     }
 
-    /** Closes a socket for good, whether or not the client has read everything by then. */
+    /** Closes a socket after a delay, even if the client has not read everything. */
     void closeLater(final NetSocket socket) {
         Sockets.closeAfter(vertx, socket, FAREWELL_MS);
     }
@@ -164,7 +167,7 @@ public final class FixVerticle extends VerticleBase {
     }
 
     private void onConnected(final NetSocket socket) {
-        // As many again as may be logged on may be about to log on, so that they do not keep each other out.
+        // Pending logons are limited separately, so that they do not compete with established sessions.
         if (connections.size() - sessions >= settings.maxSessions) {
             socket.close();
             return;

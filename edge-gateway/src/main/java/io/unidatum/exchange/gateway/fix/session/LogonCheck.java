@@ -28,12 +28,11 @@ import quickfix.field.TargetCompID;
 import quickfix.field.Username;
 
 /**
- * Decides whom a session acts for. Username is the API key, RawData its signature: HMAC-SHA256, under the key's secret,
- * of MsgType, SenderCompID, TargetCompID, MsgSeqNum and SendingTime as they were sent, with the byte 1 between them.
- * Thread safe.
+ * Authenticates and validates Logon messages. Username holds the API key, and RawData the HMAC-SHA256, under the key's
+ * secret, of MsgType, SenderCompID, TargetCompID, MsgSeqNum and SendingTime as sent, separated by SOH. Thread safe.
  */
 record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
-    /** What the exchange is called in every session. */
+    /** The exchange's CompID in every session. */
     static final String COMP_ID = "SPOT";
 
     private static final Pattern CLIENT = Pattern.compile("[A-Za-z0-9_-]{1,32}");
@@ -42,7 +41,7 @@ record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
     private static final long MAX_WINDOW_MS = 60_000;
     private static final int HEX_LENGTH = 64;
 
-    /** A log-on that is not accepted; the message says why. */
+    /** Thrown when a logon is rejected. The message gives the reason. */
     static final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -52,13 +51,13 @@ record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
             super(message, null, false, false);
         }
 
-        /** Who it was; null if that was not proven. */
+        /** Returns the caller, or null if authentication failed. */
         Caller caller() {
             return caller;
         }
     }
 
-    /** Decides whom a log-on is for. */
+    /** Validates a Logon and returns its caller. */
     Caller check(final Message logon, final FixPurpose purpose, final String address) throws Refused {
         try {
             final Caller caller = callerOf(logon, address);
@@ -105,12 +104,15 @@ record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
         return CLIENT.matcher(client).matches();
     }
 
-    /** Whether both sides begin at 1. */
+    /** Whether the Logon resets both sequence numbers to 1. */
     static boolean isReset(final Message logon) {
         return Words.isYes(logon, ResetSeqNumFlag.FIELD);
     }
 
-    /** RawData, or a Password that can be a signature: some programs have no other place for it. Null for none. */
+    /**
+     * Returns the signature, or null. Some clients cannot set RawData, so a Password in signature format is also
+     * accepted.
+     */
     private static String given(final Message logon) {
         final String password = logon.getOptionalString(Password.FIELD).orElse("");
         return logon.getOptionalString(RawData.FIELD)
@@ -162,7 +164,7 @@ record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
         return Math.min(MAX_WINDOW_MS, (long) Double.parseDouble(text));
     }
 
-    /** Owners have the secret as text. Some programs take it as it stands, others turn it into its 32 bytes. */
+    /** Accepts either form of HMAC key: some clients use the secret's hex text, others its 32 decoded bytes. */
     private static boolean isSigned(final byte[] signature, final byte[] signed, final byte[] secret) {
         return MessageDigest.isEqual(Hmac.of(secret, signed), signature)
                 | MessageDigest.isEqual(Hmac.of(ApiSecrets.asText(secret), signed), signature);

@@ -15,13 +15,15 @@ import quickfix.field.RawData;
 import quickfix.field.SenderCompID;
 import quickfix.field.Username;
 
-/** Lets clients in: credentials, limits, and their session from wherever it was. On the port's event loop. */
+/**
+ * Handles logons: checks credentials and limits, then takes over the stored session. Confined to the port's event loop.
+ */
 final class LogonHandler {
     private static final String BEGINNING = "8=FIX.4.4\u0001";
 
     private static final int MAX_CLIENTS = 10_000;
 
-    /** How many times each client was told {@link LogoutText} since it was logged on. */
+    /** The number of unsequenced Logouts ({@link LogoutText}) sent to each client since its last logon. */
     private final Map<SessionState.Key, Integer> farewells = new HashMap<>();
 
     private final FixVerticle port;
@@ -45,7 +47,7 @@ final class LogonHandler {
         this.maker = maker;
     }
 
-    /** The first message of a connection: without an answer unless it is a log-on. */
+    /** Handles a connection's first message. Anything but a Logon closes the connection without a response. */
     void onFirst(final FixConnection connection, final String text) {
         final Message logon;
         try {
@@ -77,14 +79,15 @@ final class LogonHandler {
             connection.end("too many sessions: log one out first");
         } else {
             connection.pause();
-            // Who lost its connection may be back before this gateway has heard of that.
+            // A client may reconnect before the loss of its old connection is noticed, so store that one's sequence
+            // numbers first.
             port.othersOf(connection).forEach(other -> other.store().storeNumbers());
             sessions.open(key)
                     .whenComplete((state, failure) -> loop.runOnContext(turn -> onOpened(connection, state, failure)));
         }
     }
 
-    /** Does what {@link FixClient#prove} promises. */
+    /** Implements {@link FixClient#prove}. */
     Caller check(final FixConnection connection, final String apiKey, final String signature) {
         final Message logon = (Message) connection.logon().clone();
         logon.setString(Username.FIELD, apiKey);
@@ -101,8 +104,8 @@ final class LogonHandler {
     }
 
     /**
-     * QuickFIX for C++ and Python counts a farewell as a message: the session's next number must be behind it. Only for
-     * a client that has proven who it is, or strangers could shift its numbers.
+     * Records an unsequenced Logout. QuickFIX for C++ and Python counts it as a message, so the next logon must skip a
+     * number. Call only for authenticated clients, or a third party could shift their sequence numbers.
      */
     void onFarewell(final SessionState.Key client) {
         if (farewells.size() < MAX_CLIENTS && LogonCheck.isName(client.compId())) {

@@ -14,13 +14,13 @@ import quickfix.field.TargetCompID;
 import quickfix.field.Text;
 
 /**
- * The last word to a client whose session this gateway does not have. It takes no sequence number, because the next one
- * is for whoever has the session: its own number is 0. Stateless.
+ * Builds a Logout for a client whose session this gateway does not own. Its MsgSeqNum is 0, because only the session's
+ * owner may assign the next number. Stateless.
  */
 final class LogoutText {
     private LogoutText() {}
 
-    /** The whole message; the log-on is null if the client did not get that far. */
+    /** Returns the encoded message. {@code logon} is null if none was received. */
     static String text(final Message logon, final String reason) {
         final Message logout = Words.message(MsgType.LOGOUT);
         final Message.Header header = logout.getHeader();

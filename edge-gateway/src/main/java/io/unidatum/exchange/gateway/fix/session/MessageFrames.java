@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Cuts a stream into FIX messages. What is garbled is left out, as the standard has it: the gap in the sequence numbers
- * has it sent again. Not thread safe.
+ * Splits a byte stream into FIX messages. Garbled messages are skipped as the standard requires; the sequence gap then
+ * triggers a resend. Not thread safe.
  */
 final class MessageFrames {
     private static final Pattern BEGINNING = Pattern.compile("8=FIX\\.[^\\x01]{0,6}\\x019=([0-9]{1,6})\\x01");
@@ -22,7 +22,7 @@ final class MessageFrames {
     private final StringBuilder held = new StringBuilder();
     private int garbage;
 
-    /** Takes bytes as they come, and hands on each message that is whole; returns false if this is not FIX. */
+    /** Consumes received bytes and emits each complete message. Returns false after too much input that is not FIX. */
     boolean onBytes(final Buffer more, final Consumer<String> messages) {
         held.append(more.toString(StandardCharsets.ISO_8859_1));
         int start = 0;
@@ -43,7 +43,7 @@ final class MessageFrames {
         return garbage <= MAX_GARBAGE;
     }
 
-    /** Length of the message that begins at a position. */
+    /** Returns the length of the message at an offset, or INCOMPLETE or GARBLED. */
     private int length(final int start) {
         final Matcher beginning = BEGINNING.matcher(held).region(start, held.length());
         if (!beginning.lookingAt()) {

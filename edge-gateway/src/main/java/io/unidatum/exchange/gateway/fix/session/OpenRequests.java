@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which requests of a session still need an answer. When the session goes on at another gateway, the client is asked
- * for everything from the first of them on, and those that are settled are passed over. Not thread safe.
+ * Tracks the requests of a session that still await a response. When the session resumes on any gateway, the client
+ * must resend everything from the oldest pending request, and settled requests are skipped. Not thread safe.
  */
 final class OpenRequests {
     private final NavigableSet<Integer> open;
@@ -17,7 +17,9 @@ final class OpenRequests {
     private int known;
     private String text;
 
-    /** Takes them as {@link #toString} wrote them; {@code nextIn} is the first message that had not come. */
+    /**
+     * Restores the state written by {@link #toString}. {@code nextIn} is the first sequence number not yet received.
+     */
     OpenRequests(final String text, final int nextIn) {
         this.text = text;
         this.known = nextIn;
@@ -28,27 +30,27 @@ final class OpenRequests {
         this.asked = new HashSet<>(open);
     }
 
-    /** From which on the client is to be asked. */
+    /** Returns the first sequence number that the client must resend. */
     int first() {
         return open.isEmpty() ? known : Math.min(known, open.first());
     }
 
-    /** The first message that has never come. */
+    /** Returns the first sequence number that has never been received. */
     int known() {
         return known;
     }
 
-    /** Whether a message that comes once more needs no second treatment. */
+    /** Whether a resent message has already been handled. */
     boolean isSettled(final int request) {
         return request < known && !open.contains(request);
     }
 
-    /** All messages before this one have come. */
+    /** Records that all messages before this sequence number have been received. */
     void known(final int nextIn) {
         known = Math.max(known, nextIn);
     }
 
-    /** The client has sent again what it was asked for, but what it would rather not: that stays as it is. */
+    /** Ends recovery by settling the pending requests that the client gap-filled instead of resending. */
     void caughtUp() {
         asked.forEach(this::settle);
         asked.clear();
@@ -74,7 +76,7 @@ final class OpenRequests {
         text = "";
     }
 
-    /** Their numbers, separated by commas. */
+    /** Returns the pending sequence numbers, separated by commas. */
     @Override
     public String toString() {
         if (text == null) {

@@ -5,9 +5,12 @@ import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Messages on their way to a client: each leaves once it and those before it are stored. On the connection's loop. */
+/**
+ * Queues outbound messages, and releases each once it and all earlier ones are stored. Confined to the connection's
+ * event loop.
+ */
 final class Outbox {
-    /** What may wait for a client; who reads more slowly is disconnected. */
+    /** Maximum backlog before a slow client is disconnected. */
     static final long MAX_BYTES = 8 * 1024 * 1024;
 
     private final Deque<Letter> waiting = new ArrayDeque<>();
@@ -27,19 +30,19 @@ final class Outbox {
         this.socket = socket;
     }
 
-    /** Takes a message; the write is null if nothing of it has to be stored. */
+    /** Queues a message. {@code write} is null if it need not be stored. */
     void add(final String text, final SessionWrite write) {
         waiting.add(new Letter(text, write));
         waitingBytes += text.length();
     }
 
-    /** Lets the last message, or the end of the connection if none waits, leave only once a later write is stored. */
+    /** Holds back the last queued message, or the close if the queue is empty, until the given write is stored. */
     void holdFor(final SessionWrite write) {
         final Letter last = waiting.pollLast();
         waiting.add(new Letter(last == null ? "" : last.text(), write));
     }
 
-    /** Sends what may leave. */
+    /** Sends the messages that are no longer waiting to be stored. */
     void release() {
         Letter letter = waiting.peek();
         if (letter == null || !letter.isFree()) {
@@ -63,13 +66,13 @@ final class Outbox {
         });
     }
 
-    /** Forgets what has not been stored, and never will be by this gateway. */
+    /** Discards the queued messages, which this gateway can no longer store. */
     void clear() {
         waiting.clear();
         waitingBytes = 0;
     }
 
-    /** Closes the socket behind the last message. */
+    /** Closes the socket after the last message has been sent. */
     void close() {
         isClosing = true;
         if (waiting.isEmpty()) {
@@ -77,7 +80,7 @@ final class Outbox {
         }
     }
 
-    /** Bytes that the client has not been given. */
+    /** Returns the number of bytes that are queued or still being written. */
     long size() {
         return waitingBytes + written - drained;
     }

@@ -23,8 +23,8 @@ import quickfix.field.SendingTime;
 import quickfix.field.TargetCompID;
 
 /**
- * Sends again what a client asks for. The messages come from PostgreSQL a few at a time, so that a long list holds up
- * nobody else; the end of it, and the request's own number, are the session's business. On the connection's event loop.
+ * Serves a ResendRequest. Messages are read from PostgreSQL in chunks, so that a large range does not delay other
+ * sessions. QuickFIX/J handles the last chunk and counts the request itself. Confined to the connection's event loop.
  */
 final class Resend {
     private static final int CHUNK = 200;
@@ -47,7 +47,7 @@ final class Resend {
             next = Math.max(1, request.getInt(BeginSeqNo.FIELD));
             last = request.getInt(EndSeqNo.FIELD);
         } catch (final FieldNotFound | RuntimeException ex) {
-            // The session refuses it.
+            // Leave the malformed request for QuickFIX/J to reject.
             last = -1;
         }
         if (last == 0 || last > sent) {
@@ -113,7 +113,7 @@ final class Resend {
         connection.outbox().release();
     }
 
-    /** Messages of the session itself are not sent again: the client is told to pass over their numbers. */
+    /** Sends a gap fill in place of session-level messages, which are never resent. */
     private void fillTo(final int number) {
         if (next == number) {
             return;

@@ -17,7 +17,11 @@ import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 
-/** The schema {@code fix} in PostgreSQL, where all gateways find the sessions. Blocks. Thread safe. */
+/**
+ * Accesses the PostgreSQL schema {@code fix}, through which all gateways share sessions. Each takeover increments the
+ * session's term, and writes apply only if their term matches, which fences off the previous owner. Methods block.
+ * Thread safe.
+ */
 final class SessionDatabase implements AutoCloseable {
     private static final String SCHEMA = "fix";
     private static final int CONNECTIONS = 3;
@@ -34,7 +38,7 @@ final class SessionDatabase implements AutoCloseable {
             ON CONFLICT (service, account_id, comp_id) DO UPDATE SET term = session.term + 1
             RETURNING session_id, term, epoch, next_out, next_in, open_requests, journal_position""";
 
-    /** Who has lost a session updates no row, and then stores no message and no note either. */
+    /** A writer with a stale term updates no session row, and therefore stores no messages or notes. */
     private static final String WRITE = """
             WITH kept AS (
               UPDATE fix.session s SET epoch = n.epoch, next_out = n.next_out, next_in = n.next_in,
@@ -84,14 +88,14 @@ final class SessionDatabase implements AutoCloseable {
     SessionDatabase(final DataSource direct) {
         this.direct = direct;
         final HikariConfig config = GatewayPostgres.pool("fix", direct, CONNECTIONS);
-        // The statements are few and find rows by their keys: to plan them anew would cost more than they do.
+        // The statements are key lookups, so planning each execution would cost more than running it.
         config.setConnectionInitSql("SET plan_cache_mode = force_generic_plan");
         config.setConnectionTimeout(TIMEOUT_MS);
         config.setValidationTimeout(VALIDATION_MS);
         pool = new HikariDataSource(config);
     }
 
-    /** Makes or changes the tables; fails if the database is away. */
+    /** Creates or migrates the tables. Fails if the database is unavailable. */
     void migrate() {
         Flyway.configure()
                 .dataSource(direct)
@@ -101,30 +105,30 @@ final class SessionDatabase implements AutoCloseable {
                 .migrate();
     }
 
-    /** Takes a session over from whoever has it; null if there is none yet. */
+    /** Takes a session over from its current owner, or returns null if it does not exist. */
     SessionState takeOver(final SessionState.Key key) throws SQLException {
         return state(TAKE_OVER, key.purpose().text(), key.account(), key.compId());
     }
 
-    /** Makes a session that begins at a position. */
+    /** Creates a session that starts at the given event position. */
     SessionState begin(final SessionState.Key key, final long position) throws SQLException {
         return state(BEGIN, key.purpose().text(), key.account(), key.compId(), position);
     }
 
-    /** Whether a session, or another of its account at the same port, has noted something. */
+    /** Whether any session of the same account and service has the given note. */
     boolean isNoted(final SessionState.Key one, final String name, final String value) throws SQLException {
         return !ask(IS_NOTED, row -> true, one.purpose().text(), one.account(), name, value)
                 .isEmpty();
     }
 
-    /** What a client was sent, without messages of the session itself. */
+    /** Returns the stored application messages in a range of sequence numbers. */
     List<String> messages(final long sessionId, final int epoch, final int first, final int last) throws SQLException {
         return ask(MESSAGES, row -> row.getString(1), sessionId, epoch, first, last);
     }
 
     /**
-     * Stores messages of many sessions at once, and marks those that are stored. Of a session that another gateway, or
-     * another connection, has taken over, nothing is.
+     * Stores the writes of many sessions in one statement, and marks those that succeeded. Writes for a session that
+     * has since been taken over are discarded.
      */
     void write(final List<SessionWrite> writes) throws SQLException {
         final Map<Long, SessionState> latest = new HashMap<>();
@@ -138,7 +142,7 @@ final class SessionDatabase implements AutoCloseable {
                 .toList();
         final List<SessionWrite> messages =
                 present.stream().filter(write -> write.content() != null).toList();
-        // The last word on each note counts.
+        // The last write of each note wins.
         final Map<Map.Entry<Long, String>, String> notes = new HashMap<>();
         for (final SessionWrite write : present) {
             final SessionState state = write.state();
@@ -166,7 +170,7 @@ final class SessionDatabase implements AutoCloseable {
                 .forEach(write -> write.isStored().set(true));
     }
 
-    /** Deletes messages that are too old, or too many for one session, and returns how many it deleted. */
+    /** Deletes messages beyond the age limit or the per-session limit, and returns their number. */
     int forget(final int maxMessages, final int maxDays) throws SQLException {
         try (Connection connection = pool.getConnection()) {
             return Sql.change(connection, FORGET, maxMessages, maxDays);
@@ -194,7 +198,7 @@ final class SessionDatabase implements AutoCloseable {
         if (found.isEmpty()) {
             return null;
         }
-        // Behind the taking over: until then whoever had the session may have written more.
+        // Read the notes after the takeover: the previous owner can write until then.
         final SessionState state = found.get(0);
         ask(NOTES, row -> state.notes().put(row.getString(1), row.getString(2)), state.sessionId());
         return state;
@@ -206,7 +210,7 @@ final class SessionDatabase implements AutoCloseable {
         }
     }
 
-    // A statement takes rows as one array a column: the driver knows the types of these.
+    // Rows are bound as one array per column. The JDBC driver maps these array types natively.
 
     private static <T> long[] longs(final Collection<T> rows, final ToLongFunction<T> column) {
         return rows.stream().mapToLong(column).toArray();

@@ -19,7 +19,7 @@ import quickfix.SessionID;
 import quickfix.SessionSettings;
 import quickfix.field.BeginString;
 
-/** Makes sessions of QuickFIX/J for clients that no configuration names. Thread safe. */
+/** Creates QuickFIX/J sessions on demand, without per-client configuration. Thread safe. */
 final class SessionMaker {
     private static final int MAX_LATENCY_S = 120;
 
@@ -30,8 +30,8 @@ final class SessionMaker {
     private final DataDictionary dictionary;
 
     /**
-     * Makes messages without a class for each type: nothing here asks for one, and to load all of them would add
-     * seconds to the start of a gateway on a busy machine.
+     * Creates generic messages. The typed message classes are not needed, and loading them all would add seconds to
+     * start-up on a busy machine.
      */
     private static final class PlainMessages implements MessageFactory {
         @Override
@@ -56,12 +56,12 @@ final class SessionMaker {
         }
     }
 
-    /** Names this gateway, until it is started again. */
+    /** Returns this gateway's random id, which changes on restart. */
     String gateway() {
         return gateway;
     }
 
-    /** Reads a message before there is a session. */
+    /** Parses a message received before a session exists. */
     Message parse(final String text) throws InvalidMessage {
         return MessageUtils.parse(messages, dictionary, text);
     }
@@ -71,14 +71,14 @@ final class SessionMaker {
         settings.setString(SessionFactory.SETTING_CONNECTION_TYPE, SessionFactory.ACCEPTOR_CONNECTION_TYPE);
         settings.setString(Session.SETTING_NON_STOP_SESSION, "Y");
         settings.setString(Session.SETTING_DATA_DICTIONARY, purpose.dictionary());
-        // A program that fills in the orders of a list by itself hardly knows in which order the dictionary names
-        // fields.
+        // Clients that build order lists by hand rarely follow the dictionary's field order.
         settings.setString(Session.SETTING_VALIDATE_UNORDERED_GROUP_FIELDS, "N");
         settings.setString(Session.SETTING_TIMESTAMP_PRECISION, "MICROS");
         settings.setString(Session.SETTING_MAX_LATENCY, Integer.toString(MAX_LATENCY_S));
         settings.setString(Session.SETTING_REJECT_MESSAGE_ON_UNHANDLED_EXCEPTION, "Y");
         settings.setString(Session.SETTING_PERSIST_MESSAGES, purpose.isKept() ? "Y" : "N");
-        // QuickFIX/J knows all sessions of a process by their id: a client may come back before it has left.
+        // QuickFIX/J registers sessions by id across the process. A unique qualifier lets a client reconnect before its
+        // old session has closed.
         final SessionID id = new SessionID(
                 FixVersions.BEGINSTRING_FIX44,
                 LogonCheck.COMP_ID,

@@ -3,11 +3,11 @@ package io.unidatum.exchange.gateway.fix.session;
 import java.util.Map;
 
 /**
- * Where a session stands. Immutable.
+ * The persistent state of a session. Immutable.
  *
- * @param term of the taking over: an older one must not write any more.
- * @param nextIn number of the first message of the client that has not come.
- * @param openRequests as {@link OpenRequests} writes them.
+ * @param term a fencing token, incremented by each takeover.
+ * @param nextIn the first inbound sequence number not yet received.
+ * @param openRequests the serialised {@link OpenRequests}.
  */
 record SessionState(
         long sessionId,
@@ -18,9 +18,9 @@ record SessionState(
         String openRequests,
         long position,
         Map<String, String> notes) {
-    /** Where a session stands that begins anew with each log-on. */
+    /** The initial state of a non-persistent session. */
     static final SessionState NEW = new SessionState(0, 0, 1, 1, 1, "", 0, Map.of());
 
-    /** Which session is meant: a client's own name, at one port, for one account. */
+    /** Identifies a session by service, account and the client's CompID. */
     record Key(FixPurpose purpose, long account, String compId) {}
 }

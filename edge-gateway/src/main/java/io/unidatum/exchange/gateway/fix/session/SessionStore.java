@@ -11,8 +11,8 @@ import quickfix.MessageStore;
 import quickfix.MessageUtils;
 
 /**
- * The numbers of a session that this gateway has taken over. Nothing here waits for PostgreSQL: each message is handed
- * to the writer, and the connection holds it back until it is stored. On the connection's event loop.
+ * The QuickFIX/J message store of a session that this gateway owns. It never waits for PostgreSQL: each message is
+ * passed to the writer, and the connection holds it back until it is stored. Confined to the connection's event loop.
  */
 final class SessionStore implements MessageStore {
     private static final int MESSAGE_TYPE = 35;
@@ -55,7 +55,7 @@ final class SessionStore implements MessageStore {
         return position;
     }
 
-    /** The next message says everything up to here. */
+    /** Advances the event position that is stored with the next message. */
     void position(final long value) {
         position = Math.max(position, value);
     }
@@ -76,12 +76,12 @@ final class SessionStore implements MessageStore {
         }
     }
 
-    /** What was handed to the writer last; null if nothing was. */
+    /** Returns the most recent write, or null if there is none. */
     SessionWrite last() {
         return last;
     }
 
-    /** Messages that the client asks for next. */
+    /** Preloads the messages for the next resend. */
     void load(final List<String> messages) {
         loaded = messages;
     }
@@ -94,7 +94,7 @@ final class SessionStore implements MessageStore {
         return sessionId;
     }
 
-    /** Stores the numbers without a message, if there is anything new about them. */
+    /** Stores the sequence numbers and notes without a message, if they have changed. */
     void storeNumbers() {
         if (isChanged || !newNotes.isEmpty()) {
             write(0, null);
@@ -137,7 +137,7 @@ final class SessionStore implements MessageStore {
         isChanged = true;
     }
 
-    /** Leaves numbers out, if the client expects a later one. */
+    /** Advances the outbound sequence number if the client expects a higher one. */
     void skipTo(final int next) {
         if (next > nextOut) {
             setNextSenderMsgSeqNum(next);
@@ -172,7 +172,7 @@ final class SessionStore implements MessageStore {
 
     @Override
     public void refresh() {
-        // Nobody else writes as long as this gateway has the session.
+        // There is no other writer while this gateway owns the session.
     }
 
     private void write(final int sequence, final String message) {

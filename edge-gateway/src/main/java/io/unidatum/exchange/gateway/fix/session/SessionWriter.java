@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the messages of all sessions on one thread: while one transaction is under way, those that come meanwhile make
- * up the next, so that a busy gateway pays for few commits. Thread safe.
+ * Stores the messages of all sessions on one thread, using group commit: writes that arrive during one transaction form
+ * the next. Thread safe.
  */
 final class SessionWriter implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(SessionWriter.class);
@@ -29,12 +29,12 @@ final class SessionWriter implements AutoCloseable {
     private static final long LONGEST_PAUSE_MS = 2_000;
 
     /**
-     * A commit costs more than the messages in it. So if some have come during one, the next waits for others to join
-     * for as long as that one took, but not longer than this.
+     * Maximum delay for collecting a batch. Commits dominate the cost, so if writes arrived during a commit, the next
+     * one waits for as long as that commit took, up to this limit.
      */
     private static final long LONGEST_GATHERING_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** How long an idle writer takes to notice that it is closed. */
+    /** The interval at which an idle writer checks for shutdown. */
     private static final long IDLE_MS = 100;
 
     private static final long CLEANING_NS = TimeUnit.MINUTES.toNanos(10);
@@ -46,7 +46,7 @@ final class SessionWriter implements AutoCloseable {
     private final Runnable cleaning;
     private final AtomicLong added = new AtomicLong();
     private final Thread thread;
-    /** How many of those added are stored or given up; -1 until the tables are there. Changed by the thread alone. */
+    /** The number of writes stored or abandoned; -1 until the migration has run. Updated only by the writer thread. */
     private long settled = -1;
 
     private volatile boolean isClosing;
@@ -55,7 +55,7 @@ final class SessionWriter implements AutoCloseable {
     private long pauseMs;
     private long cleanedNs = System.nanoTime();
 
-    /** Starts; {@code cleaning} is called from time to time and must not block. */
+    /** Starts the writer thread. {@code cleaning} is called periodically and must not block. */
     SessionWriter(final SessionDatabase database, final NanoClock clock, final Runnable cleaning) {
         this.database = database;
         this.clock = clock;
@@ -63,7 +63,7 @@ final class SessionWriter implements AutoCloseable {
         thread = Daemons.start("fix-sessions", this::run);
     }
 
-    /** Waits until the tables are there and have what was added before; false if that takes too long. */
+    /** Waits until the tables exist and all earlier writes are stored or abandoned. Returns false on timeout. */
     synchronized boolean awaitSettled(final long atMostMs) throws InterruptedException {
         final long until = added.get();
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(atMostMs);
@@ -78,7 +78,7 @@ final class SessionWriter implements AutoCloseable {
         notifyAll();
     }
 
-    /** Takes a write; its connection is told what became of it. */
+    /** Queues a write. Its connection is notified of the result. */
     void add(final SessionWrite write) {
         added.incrementAndGet();
         if (!queue.offer(write)) {
@@ -87,7 +87,7 @@ final class SessionWriter implements AutoCloseable {
         }
     }
 
-    /** Stores what was added before, for a limited time. */
+    /** Flushes the queued writes, waiting for a bounded time. */
     @Override
     public void close() {
         isClosing = true;
@@ -113,7 +113,7 @@ final class SessionWriter implements AutoCloseable {
                     batch.add(first);
                     queue.drainTo(batch, MAX_BATCH - 1);
                     final int count = batch.size();
-                    // What comes behind a message that was not stored must not be either: it would hide the gap.
+                    // After a lost write, drop the connection's later writes too. Storing them would hide the gap.
                     batch.removeIf(write -> write.connection().isStoreLost());
                     final long startNs = System.nanoTime();
                     store(batch);
@@ -170,13 +170,13 @@ final class SessionWriter implements AutoCloseable {
         });
     }
 
-    /** Whether PostgreSQL is there, but does not take what it was given, and never will. */
+    /** Whether PostgreSQL rejected the data itself, so that a retry cannot succeed. */
     private static boolean isRefused(final Exception failure) {
         final String state = failure instanceof SQLException refusal ? refusal.getSQLState() : null;
         return state != null && state.matches("(22|23|54).*");
     }
 
-    /** Finds the connection whose messages are refused: all others must not wait for it. */
+    /** Retries a rejected batch per connection, so that one bad message does not block other sessions. */
     private void storeApart(final List<SessionWrite> batch, final Exception refusal) throws InterruptedException {
         final Map<FixConnection, List<SessionWrite>> parts = batch.stream()
                 .collect(Collectors.groupingBy(SessionWrite::connection, LinkedHashMap::new, Collectors.toList()));

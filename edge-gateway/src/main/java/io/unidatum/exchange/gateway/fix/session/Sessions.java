@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sessions of clients, in PostgreSQL. Starts and goes on without it: then log-ons fail after a bounded time. Thread
- * safe; never blocks.
+ * Asynchronous access to the FIX sessions in PostgreSQL. While the database is unavailable, the gateway keeps running
+ * and logons fail after a bounded time. Thread safe; never blocks.
  */
 public final class Sessions implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Sessions.class);
@@ -26,7 +26,7 @@ public final class Sessions implements AutoCloseable {
     private static final int MAX_WAITING = 256;
     private static final long PRESENT_SECONDS = 3;
 
-    /** A gateway that has just started makes the tables meanwhile. */
+    /** Maximum wait for the writer at logon. A newly started gateway may still be creating the tables. */
     private static final long START_MS = 3_000;
 
     private static final int MAX_MESSAGES = 100_000;
@@ -37,7 +37,7 @@ public final class Sessions implements AutoCloseable {
     private final Supplier<CompletableFuture<Long>> present;
     private final ThreadPoolExecutor executor;
 
-    /** Constructs with a database, which need not be there yet, and the clock that times its outages. */
+    /** Creates the store. The database need not be available yet; the clock times its outages. */
     public Sessions(final DataSource source, final NanoClock clock, final Supplier<CompletableFuture<Long>> present) {
         this.database = new SessionDatabase(source);
         this.present = present;
@@ -45,13 +45,13 @@ public final class Sessions implements AutoCloseable {
         this.writer = new SessionWriter(database, clock, () -> run(() -> database.forget(MAX_MESSAGES, MAX_DAYS)));
     }
 
-    /** Takes a session over, from another gateway if one has it. At some ports each begins anew. */
+    /** Creates a session or takes it over from any gateway. Non-persistent services always get a new one. */
     CompletableFuture<SessionState> open(final SessionState.Key key) {
         if (!key.purpose().isKept()) {
             return CompletableFuture.completedFuture(SessionState.NEW);
         }
         return run(() -> {
-            // The client may come from a connection whose last numbers are still on their way.
+            // The final sequence numbers of the client's previous connection may not be stored yet.
             if (!writer.awaitSettled(START_MS)) {
                 throw new SQLException("the tables are not there yet, or lack what was sent before");
             }
@@ -60,7 +60,7 @@ public final class Sessions implements AutoCloseable {
         });
     }
 
-    /** What a client was sent, and asks for again. */
+    /** Loads stored messages for a resend. */
     CompletableFuture<List<String>> messages(final SessionStore store, final int first, final int last) {
         final int epoch = store.epoch();
         return run(() -> database.messages(store.sessionId(), epoch, first, last));

@@ -3,14 +3,14 @@ package io.unidatum.exchange.gateway.fix.session;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Writes messages as bytes. FIX counts one byte a character, in the length and in the checksum. Stateless. */
+/** Encodes messages as bytes. BodyLength and CheckSum assume one byte per character. Stateless. */
 final class WireText {
     private static final int CHECKSUM_LENGTH = "10=000|".length();
     private static final int HIGHEST = 0xff;
 
     private WireText() {}
 
-    /** The bytes of a whole message: characters that have none of their own become question marks. */
+    /** Encodes a message as ISO 8859-1, replacing other characters with question marks and correcting the checksum. */
     static byte[] bytes(final String message) {
         if (message.chars().allMatch(character -> character <= HIGHEST)) {
             return message.getBytes(StandardCharsets.ISO_8859_1);

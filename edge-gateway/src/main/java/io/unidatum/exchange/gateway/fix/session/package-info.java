@@ -1,5 +1,5 @@
 /**
- * FIX sessions: TLS, log-on by API key, sequence numbers and sent messages in PostgreSQL, where every gateway finds
- * them. Knows nothing of what the messages are about.
+ * The FIX session layer: TLS, logon by API key, and persistence of sequence numbers and sent messages in PostgreSQL,
+ * shared by all gateways. It does not interpret application messages.
  */
 package io.unidatum.exchange.gateway.fix.session;
