@@ -1,26 +1,26 @@
 package io.unidatum.exchange.gateway.account;
 
-/** Something that happened to an account. Immutable. */
+/** An order or funding event of an account. Immutable. */
 public sealed interface AccountChange permits Execution, Funding {
     /** The global sequence of the change's event in the journal. */
     long sequence();
 
     /**
-     * Its place among all changes of all accounts, from which {@link Executions} go on. No other change has the same
-     * one: both sides of a trade are one event of the journal, and two changes.
+     * Returns this change's unique position among the changes of all accounts, from which {@link Executions} can
+     * resume. A sequence would not be unique, because a trade is one journal event but two changes.
      *
-     * @return above 0, growing with the journal; not a sequence.
+     * @return a positive value that increases with the journal.
      */
     default long position() {
         return positionBehind(sequence());
     }
 
-    /** The position behind all changes that an event caused. */
+    /** Returns the highest position that a change caused by the given event can have. */
     static long positionBehind(final long sequence) {
         return 2 * sequence + 1;
     }
 
-    /** The global sequence of the last event of which nothing lies behind a position. */
+    /** Returns the sequence of the last event whose changes are all at or before the given position. */
     static long sequenceBefore(final long position) {
         return (position - 1) >> 1;
     }

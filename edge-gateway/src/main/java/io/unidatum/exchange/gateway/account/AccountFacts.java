@@ -36,7 +36,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** How an account stands now. On the view's thread, for as long as that does nothing else. */
+/**
+ * A view of an account's current state. Valid only on the read model's thread, until that thread applies another event.
+ */
 public final class AccountFacts {
     private static final long NS_PER_MS = 1_000_000;
 
@@ -49,11 +51,11 @@ public final class AccountFacts {
     }
 
     /**
-     * Asks something of an account.
+     * Queries an account once the read model has reached a sequence.
      *
-     * @param question run on the view's thread.
-     * @return the answer; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 503 if the view does not
-     *     get there in time, 404 if there is no such account.
+     * @param question runs on the read model's thread.
+     * @return the result; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 503 on timeout, or 404 if
+     *     the account does not exist.
      */
     public static <T> CompletableFuture<T> ask(
             final ReadModel readModel,
@@ -64,7 +66,7 @@ public final class AccountFacts {
         return readModel.ask(account, minSequence, wait, view -> question.apply(new AccountFacts(view, account)));
     }
 
-    /** Whether there is such an account; every other question about one that there is not fails with 404. */
+    /** Whether the account exists. Other queries about an unknown account fail with 404. */
     public boolean exists() {
         return view.account(id) != null;
     }
@@ -87,7 +89,7 @@ public final class AccountFacts {
         return account().isSubAccount();
     }
 
-    /** What it has to do with its firm. */
+    /** Returns a view of the account's firm. */
     public FirmFacts firm() {
         return new FirmFacts(view, account());
     }
@@ -100,12 +102,12 @@ public final class AccountFacts {
         return id;
     }
 
-    /** The global sequence of the last event that is in all this. */
+    /** Returns the global sequence of the last event applied. */
     public long sequence() {
         return view.sequence();
     }
 
-    /** The cluster time of that event, ns. */
+    /** Returns the cluster time of the last event applied, in ns. */
     public long timeNs() {
         return view.time();
     }
@@ -119,24 +121,24 @@ public final class AccountFacts {
         return account().feeTier();
     }
 
-    /** What its new orders pay in an instrument; with id 0, wherever a market has no rates of its own. */
+    /** Returns the fee rates for new orders in an instrument, or the default rates for instrument id 0. */
     public FeeSchedule.Rates rates(final int instrumentId) {
         return view.rates(account(), instrumentId);
     }
 
-    /** Its rates everywhere, and its way to the next tier at a time, in ns. */
+    /** Returns the fee rates in all markets and the progress towards the next tier; {@code now} is in ns. */
     public ObjectNode fees(final long now) {
         return FeeFacts.of(view, account(), now);
     }
 
-    /** The market-maker protections that are on, at a time in ns. */
+    /** Returns the enabled market-maker protections; {@code now} is in ns. */
     public ArrayNode protections(final long now) {
         return Json.array(
                 account().protections().values(),
                 protection -> protection(protection, symbol(protection.instrumentId()), now));
     }
 
-    /** A market-maker protection as clients see it at a time, in ns. */
+    /** Renders a market-maker protection as JSON; {@code now} is in ns. */
     public static ObjectNode protection(final ProtectionView protection, final String symbol, final long now) {
         final boolean isTimed = protection.isFrozenAt(now) && protection.frozenUntil() != Long.MAX_VALUE;
         return Json.object()
@@ -148,29 +150,29 @@ public final class AccountFacts {
                 .put("frozen_until", isTimed ? Times.text(protection.frozenUntil()) : null);
     }
 
-    /** The most orders that may be open, 0 for the exchange's own limit. */
+    /** Returns the maximum number of open orders, or 0 if the exchange's default applies. */
     public long maxOpenOrders() {
         return tighter(account().maxOpenOrders(), account().master().maxOpenOrders());
     }
 
-    /** The most orders a second, 0 for no limit. */
+    /** Returns the maximum orders per second, or 0 if unlimited. */
     public long maxOrdersPerSecond() {
         return tighter(account().maxOrdersPerSecond(), account().master().maxOrdersPerSecond());
     }
 
-    /** A master's limit counts for its whole firm; 0 is none. */
+    /** Returns the stricter of an account's and its firm's limit, where 0 means no limit. */
     private static long tighter(final long own, final long firms) {
         return own == 0 || firms != 0 && firms < own ? firms : own;
     }
 
-    /** In order of asset id. */
+    /** Returns the balances, ordered by asset id. */
     public List<Balance> balances() {
         return account().balances().stream()
                 .map(balance -> Balance.of(view, balance))
                 .toList();
     }
 
-    /** Oldest first; each is written down only when it is asked for. */
+    /** Returns the open orders, oldest first. Records are created lazily. */
     public Stream<OrderRecord> openOrders() {
         return account().openOrders().stream()
                 .map(order -> OrderRecord.of(
@@ -186,25 +188,25 @@ public final class AccountFacts {
         return account().fundsSequence();
     }
 
-    /** Whether an asset is there, by its name in upper case; fails with 404 if not. */
+    /** Fails with 404 unless the asset exists. The name must be in upper case. */
     public void requireAsset(final String name) {
         account();
         ReadModel.requireAsset(view, name);
     }
 
-    /** The withdrawals that are held, as clients see them. */
+    /** Renders the pending withdrawals as JSON. */
     public ArrayNode openWithdrawals(final AssetNetworks networks) {
         final ArrayNode list = Json.array();
         account().openWithdrawals().forEach(withdrawal -> list.add(FundFacts.withdrawal(view, withdrawal, networks)));
         return list;
     }
 
-    /** A withdrawal as clients see it; null if it is not known any more, or not yet. */
+    /** Renders a withdrawal as JSON, or returns null if it is not in the read model. */
     public ObjectNode withdrawal(final long withdrawalId, final AssetNetworks networks) {
         return FundFacts.withdrawal(view, account().withdrawal(withdrawalId), networks);
     }
 
-    /** The limits that the cluster holds the account to; null is none of its own. */
+    /** Renders the account's risk limits as JSON. Limits that are not set are null. */
     public ObjectNode limits() {
         final ObjectNode json = Json.object();
         putNumber(json, "max_open_orders", maxOpenOrders());
@@ -218,7 +220,7 @@ public final class AccountFacts {
         return json;
     }
 
-    /** What a key of the account may spend at a time, in ns. Key 0, of a test account's request, has no limit. */
+    /** Renders an API key's spending limits at {@code now}, in ns. Key 0, used by test accounts, is unlimited. */
     public ObjectNode spendingLimits(final long apiKeyId, final long now) {
         final ApiKeyView key = view.apiKey(apiKeyId);
         if (apiKeyId != 0 && (key == null || key.account() != id)) {
@@ -269,7 +271,7 @@ public final class AccountFacts {
                 .put("deadline", connection.deadline() == 0 ? null : Times.text(connection.deadline()));
     }
 
-    /** What the account has of each asset that is traded, and what that is worth. */
+    /** Renders the account's holdings and their value at the last price. */
     public ArrayNode positions() {
         final Set<Integer> money = new HashSet<>();
         final Map<Integer, InstrumentView> priced = new TreeMap<>();
@@ -277,7 +279,7 @@ public final class AccountFacts {
             money.add(instrument.quoteAsset());
             priced.putIfAbsent(instrument.baseAsset(), instrument);
         }
-        // What is only ever paid with is money, not a position.
+        // Assets used only as quote currency count as cash, not as positions.
         money.removeAll(priced.keySet());
         final ArrayNode list = Json.array();
         for (final BalanceView balance : account().balances()) {
@@ -306,7 +308,7 @@ public final class AccountFacts {
         return json;
     }
 
-    /** What was bought less what was sold in each instrument, and what that has gained, fees apart. */
+    /** Renders the net position and the profit and loss in each instrument, excluding fees. */
     public ArrayNode positionsBySymbol() {
         final ArrayNode list = Json.array();
         account().positions().stream()
@@ -325,7 +327,7 @@ public final class AccountFacts {
         return list;
     }
 
-    /** What may still be bought and sold in each instrument in which there is an open order or a position. */
+    /** Renders the open buy and sell quantities of each instrument with an open order or a position. */
     public ArrayNode openQuantities() {
         final Map<Integer, long[]> open = new TreeMap<>();
         account().positions().stream()
@@ -333,7 +335,7 @@ public final class AccountFacts {
                 .forEach(held -> open.put(held.instrumentId(), new long[2]));
         for (final OrderView order : account().openOrders()) {
             final long[] sums = open.computeIfAbsent(order.instrumentId(), instrument -> new long[2]);
-            // Of two orders that cancel each other only one can trade: the first counts, as for the position limit.
+            // Only one leg of an OCO pair can trade. Count the first, as the position limit does.
             if (!order.isWaiting() || !order.specialTerms().isSecondLeg(order.orderId())) {
                 sums[order.side() == Side.BUY ? 0 : 1] += order.leaves();
             }
@@ -360,7 +362,10 @@ public final class AccountFacts {
         return view.instrument(instrumentId).symbol();
     }
 
-    /** Adds average entry price, cost, realised and unrealised profit and loss; the last price is 0 if it has none. */
+    /**
+     * Adds the average entry price, cost, and realised and unrealised profit and loss. A last price of 0 means no
+     * trades yet.
+     */
     private static void putGains(final ObjectNode json, final Position position, final long lastPrice) {
         json.put("average_entry_price", Amounts.averagePrice(position.cost(), Math.abs(position.quantity())));
         json.put("cost", Amounts.text(position.cost()));

@@ -31,16 +31,16 @@ import org.agrona.collections.ArrayUtil;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Tells listeners what happens to the accounts that they follow, in the journal's order. For accounts that nobody
- * follows it does no work. Lives on the view's thread; {@link #follow} and {@link #leave} are for any thread.
+ * Dispatches account events to subscribed listeners in journal order. No records are built for accounts without a
+ * listener. Confined to the read model's thread, except that any thread may call {@link #follow} and {@link #leave}.
  */
 public class AccountFeed implements ExchangeViewListener {
     private static final AccountListener[] NOBODY = {};
 
     private final Set<AccountListener> told = new LinkedHashSet<>();
     /**
-     * Guarded by this object: a lock that is nearly always free costs less than boxing an account's number. The arrays
-     * do not change; they are gone through at each event.
+     * Guarded by {@code this}: a mostly uncontended lock is cheaper than boxing account ids for a concurrent map. The
+     * arrays are copied on write, because every event iterates over them.
      */
     private final Long2ObjectHashMap<AccountListener[]> followers = new Long2ObjectHashMap<>();
 
@@ -51,20 +51,20 @@ public class AccountFeed implements ExchangeViewListener {
     private Execution acceptance;
 
     /**
-     * Is told of all accounts, followed or not, before those who follow one. It takes what the view tells as it is:
-     * copies that hardly anybody looks at would cost the view's thread too much.
+     * Receives the events of all accounts, ahead of the per-account listeners. It is passed the live view objects,
+     * because copying every event would slow down the read model's thread.
      */
     public interface Recorder extends ExchangeViewListener {
-        /** The view was filled anew from an image; the end of a frame follows. */
+        /** Called when the view has been loaded from a state image. An end-of-frame callback follows. */
         void onLoaded(ExchangeView loaded);
     }
 
-    /** Sets who is told of all accounts. Before there is a view. */
+    /** Sets the recorder. Must be called before the first view is loaded. */
     public void recorder(final Recorder listener) {
         recorder = listener;
     }
 
-    /** Begins to tell a listener of an account, unless it is told already. */
+    /** Subscribes a listener to an account, unless it is already subscribed. */
     public synchronized void follow(final long account, final AccountListener listener) {
         final AccountListener[] present = find(account);
         if (!List.of(present).contains(listener)) {
@@ -72,7 +72,7 @@ public class AccountFeed implements ExchangeViewListener {
         }
     }
 
-    /** Ends it: what is being told right now may still arrive. */
+    /** Ends the subscription. Events that are already being dispatched may still arrive. */
     public synchronized void leave(final long account, final AccountListener listener) {
         final AccountListener[] others = ArrayUtil.remove(find(account), listener);
         if (others.length == 0) {
@@ -87,43 +87,43 @@ public class AccountFeed implements ExchangeViewListener {
         return own == null ? NOBODY : own;
     }
 
-    /** Whether there is anything to ask here. */
+    /** Whether a view has been loaded. */
     boolean hasView() {
         return view != null;
     }
 
-    /** The view that is told of; null while there is none. */
+    /** Returns the current view, or null before the first is loaded. */
     protected ExchangeView view() {
         return view;
     }
 
-    /** How an account stands now. On the view's thread, as all questions here. */
+    /** Returns an account's current state. Like all queries here, it must be called on the read model's thread. */
     public AccountFacts account(final long account) {
         return new AccountFacts(view, account);
     }
 
-    /** An order as it is now; null if it is not known any more. */
+    /** Returns an order's current state, or null if it is no longer in the view. */
     public OrderRecord order(final long orderId) {
         final OrderView order = view.order(orderId);
         return order == null ? null : record(order);
     }
 
-    /** The global sequence of the last event that was told of. */
+    /** Returns the global sequence of the last event dispatched. */
     public long sequence() {
         return view.sequence();
     }
 
-    /** The global sequence of the event that is being told of. */
+    /** Returns the global sequence of the event being dispatched. */
     public long eventSequence() {
         return view.eventSequence();
     }
 
-    /** The cluster time of the command that is being told of, ns. */
+    /** Returns the cluster time of the current command, in ns. */
     public long timeNs() {
         return view.time();
     }
 
-    /** Takes in a view that was filled from an image. */
+    /** Switches to a view loaded from a state image, and notifies all listeners. */
     public void onLoaded(final ExchangeView loaded) {
         final long toldUntil = acceptance != null ? acceptance.sequence() - 1 : view == null ? 0 : view.sequence();
         view = loaded;
@@ -164,7 +164,7 @@ public class AccountFeed implements ExchangeViewListener {
         }
         switch (event) {
             case OrderAcceptedDecoder.TEMPLATE_ID -> {
-                // Its stop price and the like are told next.
+                // Defer the report: an OrderTerms event with the stop price and other terms may follow.
                 accepted = order;
                 acceptance = execution(Kind.NEW, order, null);
             }
@@ -180,7 +180,7 @@ public class AccountFeed implements ExchangeViewListener {
             case OrderReducedDecoder.TEMPLATE_ID -> tell(own, Kind.RESTATED, order, null);
             case OrderTriggeredDecoder.TEMPLATE_ID -> tell(own, Kind.TRIGGERED, order, null);
             case TradeDecoder.TEMPLATE_ID -> {
-                // Told by onFill.
+                // Dispatched by onFill.
             }
             default -> tell(own, order.status() == OrderStatus.EXPIRED ? Kind.EXPIRED : Kind.CANCELLED, order, null);
         }
@@ -344,7 +344,7 @@ public class AccountFeed implements ExchangeViewListener {
         return new Execution(kind, record(order), fill, view.eventSequence(), order.updatedTime());
     }
 
-    /** An order as it is now; the last one is kept, since an event tells of an order more than once. */
+    /** Returns an order's current state. The last record is cached, because one event needs it several times. */
     private OrderRecord record(final OrderView order) {
         if (latest == null || latest.orderId() != order.orderId() || latest.sequence() != order.lastSequence()) {
             latest = OrderRecord.of(order, view.instrument(order.instrumentId()).symbol());

@@ -5,15 +5,14 @@ import io.unidatum.exchange.gateway.view.Fill;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 
 /**
- * Follows accounts: an {@link AccountFeed} tells it what happens to them, in the journal's order, and of nothing else.
- * The end of a frame comes only if the command had something to do with one of them. On the view's thread; must not
- * block.
+ * Receives the events of subscribed accounts from an {@link AccountFeed}, in journal order. Frame ends are reported
+ * only for commands that affected one of these accounts. Callbacks run on the read model's thread and must not block.
  */
 public interface AccountListener {
     /**
-     * The view was filled anew from an image.
+     * Called when the view has been loaded from a state image.
      *
-     * @param toldUntil sequence up to which everything was told; what happened from there to the image was not.
+     * @param toldUntil the last sequence delivered; events between it and the image were skipped.
      */
     void onLoaded(long account, long toldUntil);
 
@@ -23,20 +22,20 @@ public interface AccountListener {
     /** An order was filled; {@link #onOrder} follows. */
     default void onFill(final OrderRecord order, final Fill fill) {}
 
-    /** The exchange took a quantity off an order; {@link #onOrder} follows. */
+    /** The exchange reduced an order's quantity; {@link #onOrder} follows. */
     default void onReduced(final OrderRecord order, final long quantity) {}
 
     /**
-     * Something happened to an order: each thing once and whole, while {@link #onOrder} may have told it in parts.
+     * Reports each change of an order once and in full, whereas {@link #onOrder} may report it in several steps.
      *
-     * @param execution with the order as that left it.
-     * @param latest the order as it is now: one that is new may have traded already.
+     * @param execution the change, with the order's state directly after it.
+     * @param latest the order's current state; a new order may already have traded.
      */
     default void onExecution(final Execution execution, final OrderRecord latest) {}
 
     default void onBalance(final Balance balance) {}
 
-    /** Funds came or left, or a withdrawal was asked for or has failed; {@link #onBalance} came before. */
+    /** Reports a deposit, a transfer or a change of a withdrawal's state. Called after {@link #onBalance}. */
     default void onFunding(final Funding funding) {}
 
     /** The account was created, or its status, tier or limits changed. */
@@ -45,15 +44,15 @@ public interface AccountListener {
     /** A master account has a new sub-account, or has renamed one. */
     default void onSubAccount(final long subAccount) {}
 
-    /** A market-maker protection, given as clients see it, was set or has fired. */
+    /** A market-maker protection was set or triggered. It is passed in its API JSON form. */
     default void onProtection(final long account, final ObjectNode protection) {}
 
-    /** The account's dead-man timer was set or switched off, or has run out. */
+    /** The account's dead-man timer was set, was disabled or expired. */
     default void onDeadManTimer(final AccountFacts account) {}
 
-    /** A logical connection, given as clients see it, was opened, taken over, lost or closed. */
+    /** A logical connection was opened, taken over, lost or closed. It is passed in its API JSON form. */
     default void onConnection(final long account, final ObjectNode connection) {}
 
-    /** The end of a journal frame; the command may go on in the next one. */
+    /** Marks the end of a journal frame. A command's events may span several frames. */
     default void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {}
 }

@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
 
 /**
- * What an account has of an asset. Immutable.
+ * An account's balance in one asset. Immutable.
  *
  * @param available units of 10<sup>-8</sup>.
  * @param held by open orders and withdrawals, units of 10<sup>-8</sup>.
@@ -28,7 +28,6 @@ public record Balance(long account, int assetId, String asset, long available, l
         return available + held;
     }
 
-    /** The balance as clients see it. */
     public ObjectNode toJson() {
         return Json.object()
                 .put("asset", asset)

@@ -4,28 +4,29 @@ import io.unidatum.exchange.gateway.view.Fill;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 
 /**
- * Something that happened to an order. Immutable. Its position is a good id: it is the same whoever asks, and whenever.
+ * A change of an order. Its position can serve as an execution id, because it is the same on every gateway and in every
+ * replay. Immutable.
  *
- * @param order as that left it; one that was read from the tables has no list of fills.
+ * @param order the order's state after the change; fills are omitted if it was read from PostgreSQL.
  * @param fill of a {@link Kind#TRADE}, else null.
  * @param timeNs cluster time, ns.
  */
 public record Execution(Kind kind, OrderRecord order, Fill fill, long sequence, long timeNs) implements AccountChange {
-    /** What can happen to an order. */
+    /** The kinds of execution. */
     public enum Kind {
-        /** It was accepted. */
+        /** The order was accepted. */
         NEW,
-        /** It was filled, in part or to the end. */
+        /** The order was partially or fully filled. */
         TRADE,
-        /** Its owner changed price, quantity or trigger price; or it is an exit, and has followed its entry. */
+        /** The owner amended the price, quantity or trigger price, or an exit was resized to match its entry. */
         REPLACED,
-        /** The exchange took quantity off it, and it stays open: self-trade prevention, or reduce-only. */
+        /** Self-trade prevention or the reduce-only rule reduced the order, which stays open. */
         RESTATED,
-        /** Its trigger fired, or its entry woke it up. */
+        /** The order was triggered, or was activated by its entry order. */
         TRIGGERED,
-        /** It was cancelled; its cancel reason says why. */
+        /** The order was cancelled. */
         CANCELLED,
-        /** Its time was over. */
+        /** The order expired. */
         EXPIRED
     }
 

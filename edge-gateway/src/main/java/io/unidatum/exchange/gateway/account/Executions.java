@@ -7,20 +7,20 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * What happened to the orders and funds of some accounts, each thing exactly once and in the journal's order, from any
- * position on: first from PostgreSQL, then live. While PostgreSQL does not answer, what is stored there waits for it,
- * and what comes after waits too. Thread safe.
+ * Streams the order and funding events of a set of accounts from any position, exactly once and in journal order. Past
+ * events are replayed from PostgreSQL before live ones are delivered, so a stream that is catching up stalls while
+ * PostgreSQL is unavailable. Thread safe.
  */
 public interface Executions {
     /**
-     * Tells of orders and funds, and how far that is all there is.
+     * Subscribes to order and funding events.
      *
-     * @param withSubAccounts whether the accounts' sub-accounts are followed too, those to come included.
-     * @param afterPosition the {@link AccountChange#position} of the last change that the listener knows; 0 for all
-     *     there ever was.
+     * @param withSubAccounts whether to include current and future sub-accounts.
+     * @param afterPosition the {@link AccountChange#position} of the last change that the listener has, or 0 to replay
+     *     everything.
      * @param listener called by one thread at a time; must not block.
-     * @param hasRoom whether the listener can take more: while it cannot, nothing more is read of what is stored.
-     * @return to be closed when nobody listens any more.
+     * @param hasRoom signals back pressure: the replay pauses while it returns false.
+     * @return the subscription, which the caller must close.
      */
     Following followAll(
             Set<Long> accounts,
@@ -29,7 +29,7 @@ public interface Executions {
             Consumer<AccountChange> listener,
             BooleanSupplier hasRoom);
 
-    /** Those of an account feed, whose thread the executor runs tasks on. */
+    /** Creates an implementation backed by an account feed; {@code viewThread} runs tasks on the feed's thread. */
     static Executions of(
             final AccountFeed feed,
             final History history,

@@ -11,13 +11,13 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.TradingVolume;
 
-/** Fees as clients see them. On the view's thread; stateless. */
+/** Renders fees as JSON. Must be called on the read model's thread. Stateless. */
 public final class FeeFacts {
     private static final long UNITS_PER_PPM = 100;
 
     private FeeFacts() {}
 
-    /** The tiers that anybody can have. Those that only an operator gives are between the operator and a customer. */
+    /** Renders the public fee tiers. Tiers that only an operator can assign are confidential and are omitted. */
     public static ObjectNode schedule(final ExchangeView view) {
         final FeeSchedule fees = view.fees();
         final ObjectNode json = Json.object().put("volume_asset", volumeAsset(view));
@@ -47,7 +47,9 @@ public final class FeeFacts {
                 .put("taker_rate", Amounts.text(rates.taker() * UNITS_PER_PPM));
     }
 
-    /** A sub-account is not told the volume: that would show what the rest of its firm trades. */
+    /**
+     * Renders an account's fees. Sub-accounts do not see the volume, which would reveal the rest of the firm's trading.
+     */
     static ObjectNode of(final ExchangeView view, final AccountView account, final long now) {
         final ObjectNode json =
                 Json.object().put("fee_tier", account.feeTier()).put("earned_tier", tier(account.earnedTier()));

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
-/** An account's place in its firm, and a master's sub-accounts. On the view's thread, as {@link AccountFacts}. */
+/** A view of an account's firm and sub-accounts. The threading rules of {@link AccountFacts} apply. */
 public final class FirmFacts {
     private final ExchangeView view;
     private final AccountView account;
@@ -18,19 +18,19 @@ public final class FirmFacts {
         this.account = account;
     }
 
-    /** Null unless it is a sub-account. */
+    /** Returns the sub-account's name, or null for a master account. */
     public String name() {
         return account.isSubAccount() ? account.name() : null;
     }
 
-    /** In order of id. */
+    /** Returns the sub-accounts, ordered by id. */
     public List<AccountFacts> subAccounts() {
         return account.subAccounts().stream()
                 .map(sub -> new AccountFacts(view, sub.account()))
                 .toList();
     }
 
-    /** One of its sub-accounts. Fails with 404 for any other id, so that nobody learns whether that exists. */
+    /** Returns a sub-account of this account. Any other id fails with 404, so as not to reveal whether it exists. */
     public AccountFacts subAccount(final long id) {
         final AccountView sub = view.account(id);
         if (sub == null || sub == account || sub.master() != account) {
@@ -44,7 +44,7 @@ public final class FirmFacts {
         return !view.spendingLimits(apiKeyId).isEmpty();
     }
 
-    /** The first of some accounts that belongs to this firm and is blocked. */
+    /** Returns the first of the given accounts that belongs to this firm and is blocked. */
     public OptionalLong firstBlocked(final long... ids) {
         return LongStream.of(ids)
                 .filter(id -> account.firm().anyMatch(member -> member.account() == id && !member.isActive()))

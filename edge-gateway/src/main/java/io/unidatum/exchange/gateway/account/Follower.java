@@ -11,9 +11,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * One listener, on its way from what is stored to what happens now. While it reads what is stored, what happens waits;
- * if that becomes too much it is dropped, since by then it is stored, too. What waits and whether it is live is guarded
- * by this object; telling is always one thread's at a time.
+ * Replays stored changes to one listener, then switches to the live feed.
+ *
+ * <p>Live changes are buffered during the replay. If the buffer overflows, it is discarded and the replay is extended
+ * to cover it, because the ledger stores the same changes. Positions only increase, so skipping everything up to the
+ * last delivered position removes any overlap between the two sources.
+ *
+ * <p>The buffer and the live flag are guarded by {@code this}. Only one thread at a time calls the listener.
  */
 final class Follower implements AccountListener {
     private static final int MAX_WAITING = 50_000;
@@ -33,7 +37,7 @@ final class Follower implements AccountListener {
     private long told;
     private volatile boolean isClosed;
 
-    /** Constructs one that knows everything up to a position. */
+    /** Creates a follower that delivers the changes after a position. */
     Follower(
             final AccountFeed feed,
             final Set<Long> accounts,
@@ -51,7 +55,7 @@ final class Follower implements AccountListener {
         this.hasRoom = hasRoom;
     }
 
-    /** Begins; without a view, what there is to tell begins with the first. On the view's thread. */
+    /** Subscribes to the feed. Delivery starts once a view is loaded. Runs on the read model's thread. */
     void begin() {
         accounts.forEach(account -> feed.follow(account, this));
         if (feed.hasView()) {
@@ -64,7 +68,7 @@ final class Follower implements AccountListener {
         isClosed = true;
     }
 
-    /** Ends it; on the view's thread, so that it cannot come before the beginning. */
+    /** Unsubscribes. Runs on the read model's thread, so that it cannot overtake {@link #begin}. */
     void end() {
         accounts.forEach(account -> feed.leave(account, this));
     }
@@ -82,7 +86,10 @@ final class Follower implements AccountListener {
         }
     }
 
-    /** Those of all accounts at once: reading what is stored begins with the first account that is loaded. */
+    /**
+     * Adds the sub-accounts of all accounts at once, because the first {@link #onLoaded} call already starts the
+     * replay.
+     */
     private void followSubAccounts() {
         if (withSubAccounts) {
             List.copyOf(accounts).stream()
@@ -93,7 +100,7 @@ final class Follower implements AccountListener {
         }
     }
 
-    /** Notes that the view has jumped, and that what lies between is stored. */
+    /** Handles a jump in the view's sequence by reading the skipped changes from PostgreSQL. */
     private void jump(final long fromSequence, final long toSequence) {
         frame.clear();
         synchronized (this) {
@@ -174,7 +181,7 @@ final class Follower implements AccountListener {
         });
     }
 
-    /** Tells what has waited, until nothing does any more. */
+    /** Drains the buffered changes, then switches to live delivery. */
     private void goLive() {
         while (true) {
             final List<AccountChange> next;
@@ -192,7 +199,7 @@ final class Follower implements AccountListener {
             }
             tellAll(next);
         }
-        // Too much has waited, or the view has jumped: what was dropped is stored.
+        // The buffer overflowed or the view jumped. Read the dropped changes from PostgreSQL.
         read(new StoredChanges.Cursor(AccountChange.sequenceBefore(told)));
     }
 

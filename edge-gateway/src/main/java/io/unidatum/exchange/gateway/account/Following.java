@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.account;
 
-/** Somebody is being told of executions. Thread safe. */
+/** A subscription to {@link Executions}. Thread safe. */
 public interface Following extends AutoCloseable {
-    /** Ends it: what is being told right now may still arrive. */
+    /** Ends the subscription. Events that are already being dispatched may still arrive. */
     @Override
     void close();
 }

@@ -15,11 +15,11 @@ import io.unidatum.exchange.sbe.common.WithdrawalState;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Assets, deposits and withdrawals as clients see them. Stateless. */
+/** Renders assets, deposits and withdrawals as JSON. Stateless. */
 public final class FundFacts {
     private FundFacts() {}
 
-    /** All assets and what holds for their withdrawals, once the view has reached a sequence. */
+    /** Returns all assets and their withdrawal rules, once the read model has reached a sequence. */
     public static CompletableFuture<ArrayNode> assets(
             final ReadModel readModel, final long minSequence, final Duration wait, final AssetNetworks networks) {
         return readModel.ask(0, minSequence, wait, view -> {
@@ -44,7 +44,7 @@ public final class FundFacts {
         return json;
     }
 
-    /** A withdrawal as clients see it; null if there is none. */
+    /** Renders a withdrawal as JSON; returns null for null. */
     static ObjectNode withdrawal(
             final ExchangeView view, final WithdrawalView withdrawal, final AssetNetworks networks) {
         return withdrawal == null
@@ -52,7 +52,7 @@ public final class FundFacts {
                 : withdrawal(view.asset(withdrawal.assetId()).name(), withdrawal, networks);
     }
 
-    /** A withdrawal of the named asset as clients see it. */
+    /** Renders a withdrawal of the named asset as JSON. */
     public static ObjectNode withdrawal(
             final String asset, final WithdrawalView withdrawal, final AssetNetworks networks) {
         final AssetNetworks.Target target = networks.target(asset, withdrawal.address());
@@ -72,7 +72,7 @@ public final class FundFacts {
                 .put("sequence", withdrawal.sequence());
     }
 
-    /** A deposit that was credited. */
+    /** Renders a credited deposit as JSON. */
     public static ObjectNode deposit(final Funding deposit) {
         return Json.object()
                 .put("deposit_id", deposit.id())

@@ -6,12 +6,12 @@ import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 
 /**
- * A deposit that was credited, a withdrawal that was asked for or has ended, or one side of a transfer. Immutable.
+ * A credited deposit, a requested or finished withdrawal, or one side of a transfer. Immutable.
  *
- * @param id of the deposit, 64 hex digits, or of the withdrawal or transfer.
+ * @param id the deposit id (64 hex digits), withdrawal id or transfer id.
  * @param amount units of 10<sup>-8</sup>.
  * @param fee of a withdrawal, units of 10<sup>-8</sup>.
- * @param transactionId on the chain, of a withdrawal that was paid; else empty.
+ * @param transactionId the on-chain transaction of a paid withdrawal; otherwise empty.
  * @param reason why a withdrawal failed; else empty.
  * @param timeNs cluster time, ns.
  */
@@ -70,7 +70,7 @@ public record Funding(
                 transfer.time());
     }
 
-    /** By how much it changed the account's total; negative if funds left. */
+    /** Returns the signed change in the account's total balance. */
     public long change() {
         return switch (kind) {
             case DEPOSIT, TRANSFER_IN -> amount;
@@ -83,11 +83,11 @@ public record Funding(
         return kind == Kind.TRANSFER_OUT || kind == Kind.TRANSFER_IN;
     }
 
-    /** What can happen to funds without a trade. */
+    /** The kinds of funding event. */
     public enum Kind {
         /** A deposit was credited. */
         DEPOSIT,
-        /** A withdrawal was asked for: its amount and fee are held. */
+        /** A withdrawal was requested: its amount and fee are held. */
         WITHDRAWAL_HELD,
         /** A withdrawal was paid. */
         WITHDRAWAL_COMPLETED,

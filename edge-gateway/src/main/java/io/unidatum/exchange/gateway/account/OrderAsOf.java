@@ -12,7 +12,7 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** An order on its way from how it once stood to its latest state. Not thread safe. */
+/** Reconstructs the past states of an order by applying stored steps to its initial state. Not thread safe. */
 final class OrderAsOf {
     private final OrderRecord latest;
     private long price;
@@ -20,12 +20,14 @@ final class OrderAsOf {
     private long filled;
     private long notional;
     private long fee;
-    /** Whether what waits for a trigger may still be waiting: an order can be triggered in the moment it comes. */
+    /**
+     * True from acceptance until the trigger step. Timestamps cannot separate the two if an order triggers on arrival.
+     */
     private boolean isNew;
 
     private boolean isPending;
 
-    /** Begins with the row that says how the order stood before. */
+    /** Starts from a row that holds the order's state before the first step. */
     OrderAsOf(final OrderRecord latest, final ResultSet row) throws SQLException {
         this.latest = latest;
         price = row.getLong("begin_price");
@@ -37,7 +39,7 @@ final class OrderAsOf {
                 latest.details().pending() || latest.list().isExit(latest.orderId()) && !row.getBoolean("was_woken");
     }
 
-    /** Applies the next step, and returns what happened, with the order as the step left it. */
+    /** Applies the next step and returns the resulting execution. */
     Execution apply(final Step step) {
         Fill fill = null;
         final Kind kind;

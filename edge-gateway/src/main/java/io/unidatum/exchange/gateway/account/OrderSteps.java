@@ -12,9 +12,9 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 
-/** What happened to orders of some accounts between two sequences, in no order. */
+/** The stored order events of a set of accounts between two sequences, unsorted. */
 record OrderSteps(List<Step> steps, long until) {
-    /** Rows are found by index, kind by kind; what they mean is said where a {@link Step} is. */
+    /** Selects each kind of step separately, so that each uses an index. {@link Step} documents the columns. */
     private static final String STEPS = """
             SELECT a.account_id, s.* FROM unnest(?) AS a (account_id) CROSS JOIN LATERAL (
               (SELECT 1 AS kind, accepted_sequence AS sequence, order_id, created_at AS time, 0::bigint AS trade_id,
@@ -44,14 +44,14 @@ record OrderSteps(List<Step> steps, long until) {
     private static final int KINDS = 6;
 
     /**
-     * One of them.
+     * One stored order event.
      *
      * @param kind 1 accepted, 2 filled as maker, 3 as taker, 4 amended, 5 reduced, 6 triggered or ended.
      * @param timeNs cluster time, ns.
-     * @param price of a fill, or the new one.
-     * @param quantity filled, the new total, or taken off.
-     * @param notional of a fill; the new trigger price of an amendment, 0 if it has none.
-     * @param flag of a fill: in an auction; of an amendment: priority kept; of the last kind: triggered.
+     * @param price the fill price or amended price.
+     * @param quantity the filled quantity, amended total or reduction.
+     * @param notional a fill's value, or an amendment's new trigger price (0 if none).
+     * @param flag true for an auction fill, an amendment that kept its priority, or a trigger (kind 6).
      */
     record Step(
             int kind,
@@ -111,7 +111,7 @@ record OrderSteps(List<Step> steps, long until) {
         return new OrderSteps(found, end);
     }
 
-    /** Where to go on behind these. */
+    /** Returns the cursor of the next page. */
     StoredChanges.Cursor next(final StoredChanges.Cursor from) {
         long firstOrder = from.firstOrder();
         long firstTrade = from.firstTrade();

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads from PostgreSQL what happened to accounts, page by page, oldest first. Thread safe. */
+/** Reads account changes from PostgreSQL in pages, oldest first. Thread safe. */
 public final class StoredChanges {
     private static final int STEPS_OF_EACH_KIND = 1_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** An index finds each row, and ids grow with the sequence, so halving finds where a sequence begins. */
+    /** The probe of a binary search that maps a sequence to an id. Ids are indexed and increase with the sequence. */
     private static final String PROBE = "SELECT $id, $sequence FROM $table WHERE $id >= ? ORDER BY $id LIMIT 1";
 
     private final History history;
@@ -30,9 +30,9 @@ public final class StoredChanges {
     }
 
     /**
-     * Where to go on.
+     * The start of a page.
      *
-     * @param firstOrder the first order that may have been accepted behind it, 0 if that is not known yet.
+     * @param firstOrder the lowest order id that may follow {@code after}, or 0 if not yet determined.
      */
     record Cursor(long after, long firstOrder, long firstTrade) {
         Cursor(final long after) {
@@ -43,9 +43,9 @@ public final class StoredChanges {
     record Page(List<AccountChange> changes, Cursor next) {}
 
     /**
-     * Reads the next page, however long it takes until PostgreSQL has everything and answers.
+     * Reads the next page, retrying until PostgreSQL is available and has caught up.
      *
-     * @return some of it, and whatever else there is up to where the next page begins.
+     * @return all changes between the cursor and the start of the following page.
      */
     CompletableFuture<Page> read(final Set<Long> accounts, final Cursor cursor, final long until) {
         return history.untilAnswered(() ->
@@ -67,7 +67,7 @@ public final class StoredChanges {
         return new Page(changes, steps.next(from));
     }
 
-    /** The lowest id from which on the rows of a table lie after a sequence. */
+    /** Returns the lowest id such that all rows from that id upwards are after the given sequence. */
     public static long firstBehind(
             final Connection connection, final String table, final String id, final String sequence, final long after)
             throws SQLException {
@@ -75,7 +75,7 @@ public final class StoredChanges {
         long low = 1;
         long high = 1;
         try (PreparedStatement probe = History.prepare(connection, sql)) {
-            // Twice as far each time until it is behind, then halving: short if little happened, and never long.
+            // Exponential search: double the upper bound until it is past the sequence, then bisect.
             while (!isBehind(probe, high, after)) {
                 low = high;
                 high *= 2;

@@ -8,7 +8,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 
-/** Reads deposits, withdrawals at their beginning and end, and transfers: the credit follows the debit. Stateless. */
+/**
+ * Reads deposits, withdrawal requests and outcomes, and transfers. A transfer's credit has the sequence after its
+ * debit. Stateless.
+ */
 final class StoredFunds {
     private static final String FUNDS = """
             SELECT f.*, a.name AS asset FROM (

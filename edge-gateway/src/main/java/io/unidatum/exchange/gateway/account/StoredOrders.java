@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Says how orders stood after each thing that happened to them. The tables have the latest state of an order, and what
- * amendments and reductions changed: from both follows how it stood at any sequence. Thread safe.
+ * Reconstructs the state of orders after each stored event. The tables hold only an order's latest state plus its
+ * amendments, reductions and trades, from which its state at any sequence can be derived. Thread safe.
  */
 final class StoredOrders {
-    /** How orders stood at a sequence, or when they were accepted if that was later. */
+    /** Selects the state of orders at a sequence, or at their acceptance if that is later. */
     private static final String BEGINNINGS = """
             SELECT o.*,
               CASE WHEN before.sequence IS NOT NULL THEN before.quantity - reduced.since_amended
@@ -60,11 +60,11 @@ final class StoredOrders {
     }
 
     /**
-     * Tells what happened, with how that left each order.
+     * Converts stored steps to executions.
      *
-     * @param steps all that happened behind a sequence, for some while, in any order.
-     * @return in the journal's order.
-     * @throws SQLException if PostgreSQL does not answer.
+     * @param steps all steps in a contiguous range of sequences following {@code after}, in any order.
+     * @return the executions in journal order.
+     * @throws SQLException if the query fails.
      */
     List<Execution> replay(final Connection connection, final List<OrderSteps.Step> steps, final long after)
             throws SQLException {

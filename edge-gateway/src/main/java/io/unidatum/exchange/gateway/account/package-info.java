@@ -1,7 +1,6 @@
 /**
- * Accounts: how they stand, and what happened to their orders and funds, in the journal's order and from any sequence
- * on. {@link io.unidatum.exchange.gateway.account.AccountFacts} says the first, {@link
- * io.unidatum.exchange.gateway.account.AccountFeed} tells the second live, and
- * {@link io.unidatum.exchange.gateway.account.Executions} from PostgreSQL, too.
+ * Account state and account events. {@link io.unidatum.exchange.gateway.account.AccountFacts} exposes the current
+ * state, {@link io.unidatum.exchange.gateway.account.AccountFeed} dispatches live events in journal order, and
+ * {@link io.unidatum.exchange.gateway.account.Executions} adds replay from PostgreSQL.
  */
 package io.unidatum.exchange.gateway.account;

@@ -9,16 +9,16 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What the ledger has of accounts, never less than their owners know. Thread safe.
+ * Queries the ledger for account data, with read-your-writes consistency. Thread safe.
  *
- * @param readWait how long the read model and the ledger may take to get there.
+ * @param readWait the maximum time for the read model and the ledger to catch up.
  */
 public record AccountLedger(LedgerClient client, ReadModel readModel, Duration readWait) {
     /**
-     * Asks once the ledger has written all that has happened to the account's funds.
+     * Queries the ledger once it has stored all funding events of the account.
      *
-     * @param path with a query.
-     * @param minSequence that it must have reached besides.
+     * @param path must include a query string.
+     * @param minSequence an additional sequence that the ledger must have reached.
      */
     public CompletableFuture<ObjectNode> get(final long account, final long minSequence, final String path) {
         final long wanted = Math.max(minSequence, readModel.promised(account));
@@ -26,10 +26,7 @@ public record AccountLedger(LedgerClient client, ReadModel readModel, Duration r
                 .thenCompose(needed -> client.get(path + "&min_sequence=" + needed, needed, readWait));
     }
 
-    /**
-     * How a trade was settled. That there is no such trade is certain only once the ledger has all that the read model
-     * knows.
-     */
+    /** Returns the settlement of a trade. A 404 is returned only after the ledger has caught up with the read model. */
     public CompletableFuture<ObjectNode> settlement(final long account, final long tradeId) {
         final String path = "/internal/settlement/trades/" + tradeId;
         return client.get(path).exceptionallyCompose(failure -> {
@@ -47,7 +44,7 @@ public record AccountLedger(LedgerClient client, ReadModel readModel, Duration r
         });
     }
 
-    /** Where an account's owner pays an asset in; the network is null for the asset's only one. */
+    /** Returns an account's deposit address. The network may be null if the asset has only one. */
     public CompletableFuture<ObjectNode> depositAddress(final long account, final String asset, final String network) {
         return client.get("/internal/deposit-address?account=" + Long.toUnsignedString(account) + "&asset=" + asset
                 + (network == null ? "" : "&network=" + network));

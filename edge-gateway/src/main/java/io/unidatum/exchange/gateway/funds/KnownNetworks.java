@@ -5,8 +5,8 @@ import io.vertx.core.Vertx;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The assets' networks, as the ledger adapter said last. They are asked for in the background, so that an adapter that
- * is away holds up no withdrawal. Thread safe.
+ * Caches the networks of each asset. The ledger adapter is polled in the background, so that its outage does not delay
+ * withdrawals. Thread safe.
  */
 public final class KnownNetworks {
     private static final long ASK_EVERY_MS = 2_000;
@@ -19,7 +19,7 @@ public final class KnownNetworks {
         this.ledger = ledger;
     }
 
-    /** Begins to ask, until Vert.x is closed. */
+    /** Starts polling, which continues until Vert.x is closed. */
     public static KnownNetworks follow(final Vertx vertx, final LedgerClient ledger) {
         final KnownNetworks networks = new KnownNetworks(ledger);
         networks.ask();
@@ -27,17 +27,17 @@ public final class KnownNetworks {
         return networks;
     }
 
-    /** For those who cannot wait. */
+    /** Returns the cached networks without waiting. */
     public AssetNetworks now() {
         return known;
     }
 
-    /** Waits for the adapter only if it has never answered; never fails. */
+    /** Returns the networks, waiting for the adapter only if it has never responded. Never fails. */
     public CompletableFuture<AssetNetworks> get() {
         return known == AssetNetworks.UNHEARD ? ask() : CompletableFuture.completedFuture(known);
     }
 
-    /** Whoever comes while a question is under way shares its answer. */
+    /** Refreshes the cache. Concurrent callers share one request. */
     private synchronized CompletableFuture<AssetNetworks> ask() {
         if (question.isDone()) {
             question = ledger.get("/internal/networks").handle((answer, failure) -> {

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the ledger adapters' internal endpoints, for a bounded time and with bounded connections: the copy that answered
- * last, and the next one when it is away or stands by. Thread safe.
+ * HTTP client for the ledger adapters' internal endpoints, with bounded time and connections. It prefers the instance
+ * that responded last, and fails over if that one is down or on standby. Thread safe.
  */
 public final class LedgerClient {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerClient.class);
@@ -27,7 +27,7 @@ public final class LedgerClient {
     private static final String UNAVAILABLE = "LEDGER_UNAVAILABLE";
     private static final String NOT_REACHED = "SEQUENCE_NOT_REACHED";
 
-    /** The adapter's own word for it. */
+    /** The adapter's error code for a sequence that it has not reached. */
     private static final String NOT_YET = "NOT_YET";
 
     private static final int CONNECT_TIMEOUT_MS = 1_000;
@@ -44,10 +44,10 @@ public final class LedgerClient {
     private volatile int preferred;
 
     /**
-     * Constructs a client; nothing is connected yet.
+     * Creates a client without connecting.
      *
-     * @param statusUrls where the adapter's copies answer {@code /health}; empty if there is none.
-     * @param timeout after which an answer is no longer waited for.
+     * @param statusUrls the {@code /health} URL of each adapter instance; may be empty.
+     * @param timeout the request timeout.
      */
     public LedgerClient(final Vertx vertx, final List<String> statusUrls, final Duration timeout) {
         this.vertx = vertx;
@@ -63,11 +63,11 @@ public final class LedgerClient {
     }
 
     /**
-     * Asks.
+     * Sends a GET request.
      *
      * @param path with query, such as {@code /internal/deposits?account=1001}.
-     * @return the adapter's object; fails with an {@link ApiException}: 400 and 404 as the adapter says, 503
-     *     LEDGER_UNAVAILABLE if it is not there or cannot answer.
+     * @return the response body; fails with an {@link ApiException}: the adapter's own 400, 404 or 409, or 503
+     *     LEDGER_UNAVAILABLE if no instance can respond.
      */
     public CompletableFuture<ObjectNode> get(final String path) {
         if (baseUrls.isEmpty()) {
@@ -102,12 +102,12 @@ public final class LedgerClient {
     }
 
     /**
-     * Asks until the adapter's tables hold what the caller has been told of.
+     * Repeats a GET request until the ledger has reached a sequence.
      *
      * @param path with query, {@code min_sequence} included.
-     * @param minSequence that the answer's {@code sequence}, if it has one, must have reached; 0 for any.
-     * @param wait how long it may take to get there.
-     * @return the adapter's object; fails as {@link #get} does, and with 503 if the adapter does not get there in time.
+     * @param minSequence the minimum {@code sequence} in the response, if it has one; 0 for any.
+     * @param wait the maximum time to keep polling.
+     * @return the response body; fails as {@link #get} does, or with 503 on timeout.
      */
     public CompletableFuture<ObjectNode> get(final String path, final long minSequence, final Duration wait) {
         final CompletableFuture<ObjectNode> answer = new CompletableFuture<>();

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads aggregates whole, however many trades and pages of them that takes. Thread safe. */
+/** Reads complete aggregate trades, paging through as many trades as necessary. Thread safe. */
 public final class AggregateReader {
     private final TradingHistory history;
     private final Markets markets;
@@ -19,7 +19,7 @@ public final class AggregateReader {
         this.markets = markets;
     }
 
-    /** {@return the last aggregates, oldest first: the feed has told them, or the tables have them} */
+    /** Returns the latest aggregates, oldest first, from the feed if it has enough and otherwise from the database. */
     public CompletableFuture<List<AggregateTrade>> latest(final Instrument instrument, final int limit) {
         return markets.ask(instrument, market -> market.latestTrades(TradingHistory.MAX_ROWS))
                 .thenCompose(told -> {
@@ -33,7 +33,7 @@ public final class AggregateReader {
 
     /** {@return a span's aggregates, oldest first; one that began before the span's first id is left out} */
     public CompletableFuture<List<AggregateTrade>> read(final Instrument instrument, final Span span) {
-        // One row more than wanted shows whether the last aggregate is whole.
+        // Read one extra row to see whether the last aggregate is complete.
         final Span page = page(span, span.fromId(), span.beforeId(), span.limit() + 1);
         if (span.fromId() == 0) {
             return read(instrument, page, span.limit(), new ArrayList<>());

@@ -4,10 +4,10 @@ import io.unidatum.exchange.gateway.market.FeedMessage;
 import io.unidatum.exchange.sbe.common.Side;
 
 /**
- * What one order took at one price, as one trade. It is known by its first trade's id.
+ * The fills of one taker order at one price, combined and identified by the first trade id.
  *
- * @param price of them all, units of 10<sup>-8</sup>.
- * @param quantity together, units of 10<sup>-8</sup>.
+ * @param price in units of 10<sup>-8</sup>.
+ * @param quantity the total, in units of 10<sup>-8</sup>.
  * @param timeNs cluster time, ns.
  */
 public record AggregateTrade(long firstId, long lastId, long price, long quantity, Side takerSide, long timeNs) {
@@ -16,7 +16,7 @@ public record AggregateTrade(long firstId, long lastId, long price, long quantit
                 trade.tradeId(), trade.tradeId(), trade.price(), trade.quantity(), trade.takerSide(), trade.timeNs());
     }
 
-    /** Adds the next trade, or the one before; null if it is at another price, or another command's by its time. */
+    /** Merges an adjacent trade. Returns null if its price, side or timestamp differs. */
     public AggregateTrade with(final FeedMessage.Trade trade) {
         return trade.price() == price && trade.timeNs() == timeNs && trade.takerSide() == takerSide
                 ? new AggregateTrade(

@@ -15,13 +15,13 @@ import java.util.function.Function;
  * Prices and volume of a market during an interval. Units are 10<sup>-8</sup> of the asset; sums may exceed 64 bits.
  *
  * @param startNs cluster time at which it begins, ns.
- * @param endNs cluster time behind it, ns.
- * @param open price of the first trade; without any, like high and low, the close before.
+ * @param endNs exclusive end in cluster time, ns.
+ * @param open price of the first trade; without trades, all prices equal the previous close.
  * @param close price of the last trade.
  * @param volume base asset traded.
  * @param takerBuyVolume base asset that takers bought, null if that was not recorded.
  * @param takerBuyQuoteVolume quote asset that they paid, null if that was not recorded.
- * @param lastTradeId of the last trade, 0 without any.
+ * @param lastTradeId of the last trade, 0 if there is none.
  */
 public record Candle(
         long startNs,
@@ -56,7 +56,7 @@ public record Candle(
         return new BigDecimal(candles.stream().map(value).reduce(BigInteger.ZERO, BigInteger::add));
     }
 
-    /** As REST and WebSocket answer it; until it is closed more trades may come into it. */
+    /** Renders the candle for REST and WebSocket. A candle that is not closed can still change. */
     public ObjectNode toJson(final boolean isClosed) {
         return Json.object()
                 .put("start", Times.text(startNs))

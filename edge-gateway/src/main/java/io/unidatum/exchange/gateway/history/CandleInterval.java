@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How long a candle lasts. All begin at round times of UTC, weeks on Monday, months on their first day. */
+/** The duration of a candle. Intervals are aligned to UTC; weeks start on Monday and months on their first day. */
 public enum CandleInterval {
     SECOND("1s", 1),
     MINUTE("1m", 60),
@@ -28,13 +28,13 @@ public enum CandleInterval {
     /** Three days, counted from 2000-01-03 as the view {@code candles_of} does. */
     DAYS_3("3d", 259_200),
     WEEK("1w", 604_800),
-    /** One month; the number is the longest. */
+    /** One calendar month. The length given is the maximum, 31 days. */
     MONTH("1M", 2_678_400);
 
     /** Monday, 2000-01-03. */
     private static final long ORIGIN_S = 946_857_600L;
 
-    /** The ledger stores none that are longer. */
+    /** The longest interval that the ledger stores. */
     private static final long LONGEST_STORED_S = DAY.seconds;
 
     private static final String NAMES =
@@ -53,7 +53,10 @@ public enum CandleInterval {
         return text;
     }
 
-    /** By its name, in either case, but {@code 1m} is a minute and {@code 1M} a month; null if there is none. */
+    /**
+     * Looks up an interval by name, or returns null. Case is ignored, except that {@code m} means minutes and {@code M}
+     * months.
+     */
     public static CandleInterval of(final String text) {
         for (final CandleInterval interval : values()) {
             if (interval.text.equals(text) || interval != MONTH && isSameWord(interval.text, text)) {
@@ -64,7 +67,7 @@ public enum CandleInterval {
     }
 
     /**
-     * Finds an interval that a client must have named.
+     * Parses a required interval name.
      *
      * @throws io.unidatum.exchange.gateway.api.ApiException 400 INVALID_INTERVAL if there is none of that name.
      */
@@ -76,7 +79,7 @@ public enum CandleInterval {
         return interval;
     }
 
-    /** When the candle begins that a time is in; both in ns since the epoch. */
+    /** Returns the start of the candle that contains a time. Both are in ns since the epoch. */
     public long startOf(final long timeNs) {
         final long timeS = Math.floorDiv(timeNs, TimeUnit.SECONDS.toNanos(1));
         if (this == MONTH) {
@@ -85,7 +88,7 @@ public enum CandleInterval {
         return TimeUnit.SECONDS.toNanos(timeS - Math.floorMod(timeS - ORIGIN_S, seconds));
     }
 
-    /** When the candle begins that is so many after one, or before it if the count is negative; in ns. */
+    /** Adds {@code count} intervals, which may be negative, to a candle's start time in ns. */
     public long plus(final long startNs, final long count) {
         if (this == MONTH) {
             return ns(dateOf(TimeUnit.NANOSECONDS.toSeconds(startNs)).plus(count, ChronoUnit.MONTHS));
@@ -93,12 +96,12 @@ public enum CandleInterval {
         return startNs + TimeUnit.SECONDS.toNanos(count * seconds);
     }
 
-    /** 1H is an hour, but 5M may mean months. */
+    /** Compares ignoring case, except for a trailing M, which could mean months. */
     private static boolean isSameWord(final String name, final String text) {
         return !text.endsWith("M") && name.equalsIgnoreCase(text);
     }
 
-    /** The length, in minutes, of the longest stored candles that this one may be made of. */
+    /** Returns the length in minutes of the longest stored candles from which this interval can be built. */
     int storedMinutes() {
         return (int) TimeUnit.SECONDS.toMinutes(Math.min(seconds, LONGEST_STORED_S));
     }

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A question for candles. The ledger has one a minute, and long ones of periods that are over; shorter ones are made of
- * trades. Immutable.
+ * A query for candles. The ledger stores one-minute candles, and longer ones for completed periods. One-second candles
+ * are computed from trades. Immutable.
  *
- * @param fromNs the first ones that begin then or later; {@link TradingHistory#LATEST} for the last ones.
- * @param beforeNs only those that begin earlier.
- * @param nowNs the running candle is the last there is.
+ * @param fromNs the earliest start time, or {@link TradingHistory#LATEST} for the most recent candles.
+ * @param beforeNs the exclusive upper bound on start times.
+ * @param nowNs the current time, which determines the last candle.
  */
 record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long beforeNs, int limit, long nowNs) {
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
@@ -42,13 +42,13 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
     private static final String LAST_BEFORE =
             "SELECT close FROM candles WHERE instrument_id = ? AND minute < ?" + " ORDER BY minute DESC LIMIT 1";
 
-    /** Reads what is written and adds the trades that are not. */
+    /** Reads the stored candles and adds the recent trades that are not stored yet. */
     List<Candle> read(final Connection connection, final List<FeedMessage.Trade> recent) throws SQLException {
         final long firstTradeNs = firstTradeNs(connection, recent);
         if (firstTradeNs == Long.MAX_VALUE) {
             return List.of();
         }
-        // The clocks of machines differ a little: a trade that was told has happened.
+        // Allow for clock skew: a received trade may be ahead of the local clock.
         final long lastNs = recent.isEmpty() ? 0 : recent.get(recent.size() - 1).timeNs();
         final CandleWindow window =
                 CandleWindow.of(interval, fromNs, beforeNs, limit, firstTradeNs, Math.max(nowNs, lastNs));
@@ -68,7 +68,7 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
     private long firstTradeNs(final Connection connection, final List<FeedMessage.Trade> recent) throws SQLException {
         final long told = recent.isEmpty() ? Long.MAX_VALUE : recent.get(0).timeNs();
         if (interval == CandleInterval.SECOND) {
-            // Its minute began before.
+            // The first one-minute candle starts before the first trade, so read the trade itself.
             final List<FeedMessage.Trade> first =
                     TradeRows.read(connection, instrumentId, Span.newest(1).fromTheOldest());
             return first.isEmpty() ? told : Math.min(first.get(0).timeNs(), told);
@@ -89,7 +89,7 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
 
     private void addCandles(final Connection connection, final CandleWindow window, final CandleSeries series)
             throws SQLException {
-        // First how far they go: what follows has all of them.
+        // Read the roll-up watermark first, so that the next query sees every candle before it.
         final Period period = period(connection);
         final long summedUntilNs = Math.max(window.firstNs(), period.summedUntilNs());
         if (summedUntilNs > window.firstNs()) {
@@ -105,7 +105,7 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
         }
     }
 
-    /** Stored candles that the wanted ones are made of, and the time from which on there are only minutes. */
+    /** The length of the stored roll-ups to use, and the time after which only one-minute candles exist. */
     private record Period(int minutes, long summedUntilNs) {}
 
     private Period period(final Connection connection) throws SQLException {

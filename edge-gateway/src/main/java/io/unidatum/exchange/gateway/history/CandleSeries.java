@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Puts candles of one window together: out of smaller ones, then of newer trades, then without gaps. */
+/** Builds the candles of a window: merges stored candles, adds newer trades, then fills the gaps. */
 final class CandleSeries {
     private final CandleWindow window;
     private final Map<Long, CandleSum> sums = new HashMap<>();
@@ -16,13 +16,13 @@ final class CandleSeries {
         this.window = window;
     }
 
-    /** Adds a smaller candle, or one as long, behind all that were added before. */
+    /** Adds a candle of the same or a shorter interval. Candles must be added in time order. */
     void add(final Candle part) {
         sum(part.startNs(), part.open()).add(part);
         lastTradeId = Math.max(lastTradeId, part.lastTradeId());
     }
 
-    /** Adds those that are not in the candles yet. */
+    /** Adds the trades that the candles do not include yet. */
     void add(final List<FeedMessage.Trade> trades) {
         for (final FeedMessage.Trade trade : trades) {
             if (trade.tradeId() > lastTradeId && window.contains(trade.timeNs())) {
@@ -33,9 +33,9 @@ final class CandleSeries {
     }
 
     /**
-     * Fills the gaps.
+     * Returns the candles, with flat ones for intervals without trades.
      *
-     * @param closeBefore last price before the window, 0 if there was no trade yet: then it begins with the first one.
+     * @param closeBefore the last price before the window, or 0 to start at the market's first trade.
      * @return oldest first.
      */
     List<Candle> toList(final long closeBefore) {

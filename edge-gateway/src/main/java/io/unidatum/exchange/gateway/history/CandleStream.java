@@ -13,7 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A market's candles of one interval, for all who listen to them. Lives on the hub's event loop. */
+/** The live candles of one market and interval, shared by all subscribers. Confined to the hub's event loop. */
 final class CandleStream {
     static final int KEPT = 100;
 
@@ -47,7 +47,7 @@ final class CandleStream {
         return tail != null;
     }
 
-    /** Trades from now on are kept until {@link #onRead}. */
+    /** Starts buffering trades until {@link #onRead} is called. */
     void beginReading() {
         tail = null;
         early.clear();
@@ -58,7 +58,7 @@ final class CandleStream {
         tradesMissing = true;
     }
 
-    /** Takes in the last candles and goes on with the trades since; returns false if not all of those are here. */
+    /** Initialises the stream from stored candles and buffered trades. Returns false if trades were lost meanwhile. */
     boolean onRead(final List<Candle> candles) {
         if (tradesMissing || early.size() > MAX_EARLY) {
             return false;
@@ -80,7 +80,7 @@ final class CandleStream {
         }
     }
 
-    /** Tells everybody what has changed up to a time. */
+    /** Advances to the given time and publishes the changed candles. */
     void publish(final long timeNs) {
         if (tail == null) {
             return;

@@ -20,11 +20,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Candles as they grow. A stream begins with what the history has and goes on with the feed's trades. Lives on the
- * hub's event loop.
+ * Manages live candle streams. Each is initialised from history and then updated from the feed's trades. Confined to
+ * the hub's event loop.
  */
 public final class CandleStreams implements FeedListener {
-    /** So long after its end a candle without newer trades is closed: its last ones may be on their way. */
+    /** Delay before the clock closes a candle, to allow for trades that are still in transit. */
     private static final long GRACE_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -45,7 +45,7 @@ public final class CandleStreams implements FeedListener {
     /**
      * Subscribes. The last candles and the confirmation are sent as soon as they have been read.
      *
-     * @param id the listener's own, which the confirmation gives back; null if there is none.
+     * @param id the client's request id, echoed in the confirmation; null if there is none.
      */
     public Subscription subscribe(
             final MarketListener listener,
@@ -72,7 +72,7 @@ public final class CandleStreams implements FeedListener {
         }
     }
 
-    /** Sends what has changed; to be called several times a second. */
+    /** Publishes changed candles. Must be called several times a second. */
     public void onTimer() {
         if (System.nanoTime() - retryNs >= 0) {
             retryNs = System.nanoTime() + RETRY_NS;

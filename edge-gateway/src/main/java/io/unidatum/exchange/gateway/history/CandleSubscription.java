@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.market.MarketListener;
 import io.unidatum.exchange.gateway.market.MarketMessage;
 import io.unidatum.exchange.gateway.market.Subscription;
 
-/** An interest in a market's candles of one interval. */
+/** A subscription to a market's candles of one interval. */
 final class CandleSubscription extends Subscription {
     private final CandleStreams streams;
     private final CandleStream stream;

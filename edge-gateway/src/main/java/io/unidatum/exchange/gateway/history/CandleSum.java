@@ -4,7 +4,7 @@ import io.unidatum.exchange.gateway.market.FeedMessage;
 import io.unidatum.exchange.sbe.common.Side;
 import java.math.BigInteger;
 
-/** A candle that grows by smaller ones and by trades, in their order; at first without any. Not thread safe. */
+/** Accumulates shorter candles and trades, in time order, into one candle. Not thread safe. */
 final class CandleSum {
     private static final BigInteger UNITS = BigInteger.valueOf(100_000_000L);
 
@@ -19,7 +19,7 @@ final class CandleSum {
     private long trades;
     private long lastTradeId;
 
-    /** Begins at the close before. */
+    /** Creates an empty candle at the previous close. */
     CandleSum(final long price) {
         begin(price);
     }
@@ -35,7 +35,7 @@ final class CandleSum {
         quoteVolume = quoteVolume.add(part.quoteVolume());
         trades += part.trades();
         lastTradeId = Math.max(lastTradeId, part.lastTradeId());
-        // Unknown of one part is unknown of the whole.
+        // If a value is unknown for any part, the total is unknown too.
         takerBuyVolume = sum(takerBuyVolume, part.takerBuyVolume());
         takerBuyQuoteVolume = sum(takerBuyQuoteVolume, part.takerBuyQuoteVolume());
     }

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A market's last candles, which trades and the clock carry on. Not thread safe. */
+/** The most recent candles of a market, advanced by trades and by the clock. Not thread safe. */
 final class CandleTail {
     private final CandleInterval interval;
     private final int limit;
@@ -15,7 +15,10 @@ final class CandleTail {
     private long lastTradeId;
     private long changedFromNs = Long.MAX_VALUE;
 
-    /** Keeps up to a limit of candles, given oldest first and without gaps; none if there was no trade yet. */
+    /**
+     * Retains at most {@code limit} candles. The initial ones must be contiguous and oldest first, or empty if the
+     * market has never traded.
+     */
     CandleTail(final CandleInterval interval, final int limit, final List<Candle> candles) {
         this.interval = interval;
         this.limit = limit;
@@ -40,14 +43,15 @@ final class CandleTail {
         }
         moveTo(trade.timeNs());
         while (trade.timeNs() < runningNs && !past.isEmpty()) {
-            // The clock was ahead of this trade. What it began has no trades: those have come in order.
+            // The clock closed this trade's candle too early. Trades arrive in order, so the later candles are empty
+            // and can be dropped.
             reopen();
         }
         running.add(trade);
         changedFromNs = Math.min(changedFromNs, runningNs);
     }
 
-    /** Ends the running candle if its time is over, and begins the next. */
+    /** Closes every candle that has ended by the given time, and opens the next. */
     void moveTo(final long timeNs) {
         if (running == null) {
             return;
@@ -64,7 +68,7 @@ final class CandleTail {
         }
     }
 
-    /** All candles, oldest first; the last one is still running. */
+    /** Returns all candles, oldest first. The last one is still open. */
     List<Candle> all() {
         return since(Long.MIN_VALUE);
     }
@@ -76,7 +80,7 @@ final class CandleTail {
         return changed;
     }
 
-    /** Whether it is the one that goes on. */
+    /** Whether this is the current, open candle. */
     boolean isRunning(final Candle candle) {
         return candle.startNs() == runningNs;
     }

@@ -1,19 +1,19 @@
 package io.unidatum.exchange.gateway.history;
 
 /**
- * The candles that a question is about: an unbroken row of them.
+ * The contiguous range of candles that a query covers.
  *
- * @param firstNs when the first begins, ns.
- * @param lastNs when the last begins, ns; before the first if there is none.
+ * @param firstNs the start of the first candle.
+ * @param lastNs the start of the last candle; less than {@code firstNs} if the range is empty.
  */
 record CandleWindow(CandleInterval interval, long firstNs, long lastNs) {
     /**
-     * Finds the window.
+     * Computes the window of a query.
      *
-     * @param fromNs the first ones that begin then or later; {@link TradingHistory#LATEST} for the last ones.
-     * @param beforeNs only those that begin earlier.
-     * @param firstTradeNs no candle ends before it.
-     * @param nowNs the running candle is the last there is.
+     * @param fromNs the earliest start time, or {@link TradingHistory#LATEST} for the most recent candles.
+     * @param beforeNs the exclusive upper bound on start times.
+     * @param firstTradeNs the time of the market's first trade, which determines the first candle.
+     * @param nowNs the current time, which determines the last candle.
      */
     static CandleWindow of(
             final CandleInterval interval,
@@ -40,7 +40,7 @@ record CandleWindow(CandleInterval interval, long firstNs, long lastNs) {
         return lastNs < firstNs;
     }
 
-    /** When the last candle ends, ns. */
+    /** Returns the exclusive end of the last candle. */
     long endNs() {
         return interval.plus(lastNs, 1);
     }

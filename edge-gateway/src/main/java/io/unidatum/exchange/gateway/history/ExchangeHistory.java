@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** The history of this exchange: the ledger's tables, behind them the feed's latest trades and the read model. */
+/** Serves historical queries from the ledger's tables, supplemented by the feed's latest trades and the read model. */
 public final class ExchangeHistory implements TradingHistory, LedgerHistory {
     private final History history;
     private final ReadModel readModel;
@@ -33,10 +33,10 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
     private final PastTrades past;
 
     /**
-     * Constructs a history.
+     * Creates the service.
      *
-     * @param history in PostgreSQL, null if there is none.
-     * @param wait how long the tables may take to get to what is asked for.
+     * @param history null if PostgreSQL is not configured.
+     * @param wait the maximum time for the ledger to catch up.
      */
     public ExchangeHistory(
             final History history,
@@ -166,10 +166,10 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
                 .thenApply(answer -> Page.of(answer.value(), span.limit(), readModel.warning(), answer.sequence()));
     }
 
-    /** What the tables say of an account, as of a sequence. */
+    /** A query result and the sequence that it reflects. */
     private record Answer<T>(T value, long sequence) {}
 
-    /** A market's trades that the feed has told: with them the tables have to go only as far as those begin. */
+    /** The trades received from the feed, and the sequence that the ledger must reach to cover all earlier ones. */
     private record Told(List<FeedMessage.Trade> trades, History.Need need) {}
 
     private CompletableFuture<Told> told(final Instrument instrument) {
@@ -181,14 +181,16 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
                         .thenApply(sequence -> new Told(recent.trades(), new History.Need(sequence, wait))));
     }
 
-    /** The view itself is asked: its status is some milliseconds old, and may be from before it caught up. */
+    /**
+     * Falls back to the view's own sequence. The published status is a few milliseconds old and may predate catch-up.
+     */
     private CompletableFuture<Long> completeFrom(final RecentTrades recent) {
         return recent.completeFrom() == RecentTrades.UNKNOWN
                 ? readModel.ask(0, 0, wait, ExchangeView::sequence)
                 : CompletableFuture.completedFuture(recent.completeFrom());
     }
 
-    /** Waits until the last event that matters, as the read model knows it, is written. */
+    /** Runs a query once the ledger has stored the accounts' last relevant event, as determined from the read model. */
     private <T> CompletableFuture<Answer<T>> askAccounts(
             final long account,
             final boolean withSubAccounts,
@@ -214,7 +216,10 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
                         .thenApply(value -> new Answer<>(value, reached.viewSequence())));
     }
 
-    /** Those from before the view's state image are older than the image. */
+    /**
+     * Returns an upper bound on the sequence of the last fill. The funds sequence covers fills that predate the state
+     * image.
+     */
     private static long lastFill(final AccountView owner) {
         return owner.fills().isEmpty()
                 ? owner.fundsSequence()

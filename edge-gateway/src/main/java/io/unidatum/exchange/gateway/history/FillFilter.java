@@ -2,5 +2,5 @@ package io.unidatum.exchange.gateway.history;
 
 import io.unidatum.exchange.gateway.view.Span;
 
-/** Which of an account's fills are asked for; an instrument or order of 0 stands for any. */
+/** Selects fills of an account. An instrument or order id of 0 matches any. */
 public record FillFilter(long account, boolean withSubAccounts, int instrumentId, long orderId, Span span) {}

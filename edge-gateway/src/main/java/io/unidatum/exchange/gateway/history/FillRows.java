@@ -12,18 +12,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads one side of trades, as its account sees it. Stateless. */
+/** Reads trades as the fills of an account. Stateless. */
 public final class FillRows {
-    /** What {@link #fill} reads. */
+    /** The columns required by {@link #fill}. */
     public static final String COLUMNS = "trade_id, maker_order_id, taker_order_id, maker_account, taker_account,"
             + " instrument_id, taker_side, kind, price, quantity, notional, maker_fee, taker_fee, traded_at, sequence";
 
-    /** The other side of the last trade, if both are the account's, and one row more. */
+    /** Extra rows to read: one for the other side of a self-trade, and one to detect a further page. */
     private static final int SPARE = 2;
 
     private FillRows() {}
 
-    /** Asks for the fills of some accounts in a span, in its order; more than its limit if there are more. */
+    /** Creates a query for the accounts' fills in a span. Rows beyond the limit indicate a further page. */
     static History.Question<List<Fill>> of(final List<Long> accounts, final FillFilter filter) {
         return new GrowingRows<>(filter.span(), SPARE, connection -> read(connection, accounts, filter));
     }
@@ -46,7 +46,7 @@ public final class FillRows {
         return query.with(span.limit() + SPARE).list(rows -> Fill.of(fill(rows, rows.getBoolean("maker"))));
     }
 
-    /** One side of a trade that the row has with {@link #COLUMNS}. */
+    /** Reads the maker or taker side of a trade from a row with {@link #COLUMNS}. */
     public static FillView fill(final ResultSet rows, final boolean maker) throws SQLException {
         final boolean takerBuys = rows.getShort("taker_side") == Side.BUY.value();
         return new FillView(
@@ -65,7 +65,7 @@ public final class FillRows {
                 rows.getLong("sequence"));
     }
 
-    /** By the account's index and no other, as {@link TradeRows} says. */
+    /** Builds the query for one side, in a form that forces use of the account index; see {@link TradeRows}. */
     private static String side(final FillFilter filter, final boolean maker, final String direction) {
         final String role = maker ? "maker" : "taker";
         return "SELECT " + COLUMNS + ", " + maker + " AS maker FROM trades WHERE " + role + "_account = ANY (?)"

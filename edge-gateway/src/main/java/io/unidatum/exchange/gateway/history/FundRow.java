@@ -1,12 +1,12 @@
 package io.unidatum.exchange.gateway.history;
 
 /**
- * A deposit that was credited, or a withdrawal. What a deposit does not have is null or 0.
+ * A deposit that was credited, or a withdrawal. Fields that do not apply to deposits are null or 0.
  *
  * @param amount units of 10<sup>-8</sup>.
  * @param fee units of 10<sup>-8</sup>.
  * @param status {@code held}, {@code completed} or {@code failed}.
- * @param timeNs when it was credited or asked for, cluster time, ns.
+ * @param timeNs when it was credited or requested, cluster time, ns.
  * @param endedNs when the withdrawal ended, 0 if it has not.
  */
 public record FundRow(

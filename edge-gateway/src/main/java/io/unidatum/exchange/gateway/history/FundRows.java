@@ -5,7 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Reads what came to an account from outside and what left it, oldest first. Stateless. */
+/** Reads deposits and withdrawals, oldest first. Stateless. */
 final class FundRows {
     static final String DEPOSITS = """
             SELECT d.sequence AS cursor, encode(d.deposit_id, 'hex') AS id, a.name AS asset, d.amount, 0::bigint AS fee,

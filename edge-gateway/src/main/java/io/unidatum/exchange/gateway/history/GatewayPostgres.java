@@ -5,11 +5,11 @@ import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import java.util.Properties;
 import javax.sql.DataSource;
 
-/** How the gateway connects to PostgreSQL: it would rather do without than wait long. Stateless. */
+/** The gateway's PostgreSQL connection settings, with short timeouts so that requests fail fast. Stateless. */
 public final class GatewayPostgres {
     private GatewayPostgres() {}
 
-    /** A source of connections without a pool. */
+    /** Creates an unpooled data source. */
     public static DataSource connectTo(final String url, final String user, final String password, final String name) {
         final Properties connection = new Properties();
         connection.setProperty("user", user);
@@ -22,8 +22,8 @@ public final class GatewayPostgres {
     }
 
     /**
-     * For a pool that starts without PostgreSQL, and keeps no connection idle: to keep one, it would look for
-     * PostgreSQL on its own, in the end every 5 s, and each question would wait for that after its return.
+     * Configures a pool that can start without PostgreSQL. It has no minimum of idle connections: otherwise it would
+     * reconnect in the background with a backoff of up to 5 s, and queries would wait for that after an outage.
      */
     public static HikariConfig pool(final String name, final DataSource direct, final int size) {
         final HikariConfig config = new HikariConfig();

@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * A question for rows that never change and come in the order of their ids. If as many as it reads are there, oldest
- * first, what is still to be written comes behind them.
+ * A query on immutable rows that are appended in id order. A full oldest-first page is final even while the ledger
+ * lags, because new rows can only follow it.
  */
 record GrowingRows<T>(Span span, int spare, History.Question<List<T>> rows) implements History.Question<List<T>> {
     @Override

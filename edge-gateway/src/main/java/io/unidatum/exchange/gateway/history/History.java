@@ -31,9 +31,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the past from PostgreSQL on a few threads of its own. Each question says which event the tables must have. It
- * waits for a bounded time until the ledger adapter has written it, unless its answer is final before, and fails with
- * 503 HISTORY_UNAVAILABLE rather than answer from before. Starts and goes on without the database. Thread safe.
+ * Runs historical queries against PostgreSQL on a small thread pool.
+ *
+ * <p>Each query names a journal sequence that the ledger must have stored. It waits a bounded time for that, unless its
+ * result is already final, and fails with 503 HISTORY_UNAVAILABLE rather than return stale data. The gateway can start
+ * and run while the database is down. Thread safe.
  */
 public final class History implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(History.class);
@@ -58,9 +60,9 @@ public final class History implements AutoCloseable {
         final HikariConfig config = GatewayPostgres.pool(
                 "gateway-history", GatewayPostgres.connectTo(url, user, password, "edge-gateway"), THREADS);
         config.setReadOnly(true);
-        // A plan for any market and time is right for none: it reads a whole table for who traded little.
+        // A generic plan ignores selectivity, and can scan a whole table for an account or market with few trades.
         config.setConnectionInitSql("SET plan_cache_mode = force_custom_plan");
-        // Shorter than a health probe waits, so that the probe learns why there is no connection, and at once.
+        // Time out before the health probe does, so that it reports the actual connection error.
         config.setConnectionTimeout(1_000);
         config.setValidationTimeout(750);
         this.dataSource = new HikariDataSource(config);
@@ -68,10 +70,10 @@ public final class History implements AutoCloseable {
     }
 
     /**
-     * What the tables must have before they are asked.
+     * The freshness requirement of a query.
      *
-     * @param sequence of an event; it and all before it are written.
-     * @param timeout how long that may take.
+     * @param sequence the ledger must have stored all events up to and including this one.
+     * @param timeout the maximum time to wait for that.
      */
     public record Need(long sequence, Duration timeout) {}
 
@@ -80,7 +82,7 @@ public final class History implements AutoCloseable {
         isHistoryLost = condition;
     }
 
-    /** Whether the database answers. Fails if it cannot be asked. */
+    /** Checks whether the database responds. Fails if no connection can be obtained. */
     public CompletableFuture<Boolean> probe() {
         return run(connection -> connection.isValid(1));
     }
@@ -96,15 +98,15 @@ public final class History implements AutoCloseable {
     }
 
     /**
-     * An account's closed orders.
+     * Returns an account's closed orders.
      *
-     * @param filter which; open orders are left out, because the read model knows them all.
-     * @param asOf sequence of the answer: what closed later is left out, because the read model has it as open.
-     * @return in the order that the filter asks for, one more than the limit if there are more.
+     * @param filter the selection; open orders are excluded, because the read model has them all.
+     * @param asOf orders closed after this sequence are excluded, because the read model reported them as open.
+     * @return the orders in the filter's sort order, with one extra if there is a further page.
      */
     public CompletableFuture<List<OrderRecord>> closedOrders(
             final OrderFilter filter, final Need need, final long asOf) {
-        // A full page has to wait, too: what is open in the tables yet may belong between its orders.
+        // Even a full page must wait: an order that the tables still show as open may belong within it.
         return ask(need, connection -> {
             final Span span = TimedTable.ORDERS.bounded(connection, filter.span());
             final String sql = OrderRows.ORDERS + " WHERE account_id = ? AND order_id >= ? AND order_id < ?"
@@ -128,7 +130,7 @@ public final class History implements AutoCloseable {
         });
     }
 
-    /** An order's fills as far as they are written, oldest first; of very many the oldest. */
+    /** Returns an order's stored fills, oldest first. A very long list is truncated. */
     public CompletableFuture<List<Fill>> fills(final long orderId) {
         return run(connection -> {
             final List<Fill> fills = new ArrayList<>();
@@ -143,7 +145,9 @@ public final class History implements AutoCloseable {
         return ask(need, connection -> TradeRows.read(connection, instrumentId, lastSequence, limit));
     }
 
-    /** What a state image does not tell of each open order, once the tables have all events up to the image. */
+    /**
+     * Returns the fills and timestamps that a state image omits for open orders, once the ledger has reached the image.
+     */
     public CompletableFuture<List<OrderPast>> pasts(final List<Long> orderIds, final Need need) {
         return ask(need, connection -> PastRows.read(connection, orderIds));
     }
@@ -155,10 +159,10 @@ public final class History implements AutoCloseable {
     }
 
     /**
-     * Prepares a question that is given up after a few seconds.
+     * Prepares a statement with a timeout of a few seconds.
      *
      * @return the statement, to be closed by the caller.
-     * @throws SQLException if PostgreSQL does not answer.
+     * @throws SQLException if the query fails.
      */
     public static PreparedStatement prepare(final Connection connection, final String sql) throws SQLException {
         final PreparedStatement statement = connection.prepareStatement(sql);
@@ -166,7 +170,7 @@ public final class History implements AutoCloseable {
         return statement;
     }
 
-    /** Asks again, after longer and longer pauses, until there is an answer that is no failure, or this is closed. */
+    /** Retries a query with exponential backoff until it succeeds or this instance is closed. */
     public <T> CompletableFuture<T> untilAnswered(final Supplier<CompletableFuture<T>> question) {
         final CompletableFuture<T> answer = new CompletableFuture<>();
         attempt(question, MIN_RETRY_MS, answer);
@@ -185,12 +189,12 @@ public final class History implements AutoCloseable {
         });
     }
 
-    /** Asks anything of the tables; fails with an {@link ApiException} 503 if there is no answer. */
+    /** Runs a query once the ledger has caught up. Fails with an {@link ApiException} 503 on error or timeout. */
     public <T> CompletableFuture<T> ask(final Need need, final Question<T> question) {
         if (isHistoryLost.getAsBoolean()) {
             return CompletableFuture.failedFuture(ApiError.historyLost());
         }
-        // How far the tables are is read first: the rows that follow are as new at least.
+        // Read the ledger's progress first, so that the rows read next are at least as recent.
         final Question<Found<T>> onceWritten =
                 connection -> LedgerProgress.request(connection, need.sequence()) >= need.sequence()
                         ? new Found<>(question.ask(connection))
@@ -206,10 +210,10 @@ public final class History implements AutoCloseable {
         return answer;
     }
 
-    /** An answer, which may be null itself. */
+    /** Wraps a result, to distinguish a null result from a ledger that has not caught up. */
     private record Found<T>(T value) {}
 
-    /** Asks now, and again later until something is found. While it waits, others have the connection. */
+    /** Polls until there is a result, releasing the connection between attempts. */
     private <T> void attempt(
             final Question<Found<T>> now,
             final Question<Found<T>> later,
@@ -256,33 +260,33 @@ public final class History implements AutoCloseable {
         return answer;
     }
 
-    /** Clients learn only that there is no answer: the cause is for the operator, and must not fill the log. */
+    /** Logs the cause of a failure at a limited rate. Clients only receive a generic error. */
     private void warn(final Throwable failure) {
         final long nowNs = System.nanoTime();
         if (!(failure instanceof ApiException) && !executor.isShutdown() && nowNs - nextWarningNs >= 0) {
             nextWarningNs = nowNs + WARNING_INTERVAL_NS;
-            // The pool only says that it has no connection; its cause says why.
+            // The pool's exception is generic; the actual reason is in its cause.
             final String reason = failure + (failure.getCause() == null ? "" : ": " + failure.getCause());
             LOGGER.warn("event=history_failed reason=\"{}\"", reason.replaceAll("[\\p{Cntrl}\"]", " "));
         }
     }
 
-    /** What is asked of the tables, on a thread of this history's. */
+    /** A database query that runs on the history thread pool. */
     public interface Question<T> {
         /**
-         * Asks.
+         * Runs the query.
          *
-         * @param connection that only reads.
-         * @throws SQLException if PostgreSQL does not answer.
+         * @param connection a read-only connection.
+         * @throws SQLException if the query fails.
          */
         T ask(Connection connection) throws SQLException;
 
         /**
-         * Asks tables that do not have yet what they must have.
+         * Attempts the query before the ledger has caught up.
          *
-         * @param connection that only reads.
-         * @return an answer that nothing still to be written can change; null if there is none.
-         * @throws SQLException if PostgreSQL does not answer.
+         * @param connection a read-only connection.
+         * @return the result if no later write can change it, otherwise null.
+         * @throws SQLException if the query fails.
          */
         default T askEarly(final Connection connection) throws SQLException {
             return null;

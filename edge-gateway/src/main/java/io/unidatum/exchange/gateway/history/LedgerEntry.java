@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.api.Times;
 import java.util.Locale;
 
 /**
- * A change of an account's total, with its cause.
+ * A change of an account's total balance, with its cause.
  *
  * @param amount signed units of 10<sup>-8</sup>.
  * @param counterAccount the other account of a transfer; 0 for other kinds.
@@ -24,39 +24,38 @@ public record LedgerEntry(
         long counterAccount,
         long timeNs) {
     /**
-     * Why a balance changed.
+     * The cause of a balance change.
      *
      * @param idField {@code trade_id}, {@code deposit_id}, {@code withdrawal_id} or {@code transfer_id}; null for none.
-     * @param symbol of the trade's market, null if it was none.
+     * @param symbol the market of a trade; otherwise null.
      * @param reason that the operator gave, null if there is none.
      */
     public record Cause(String idField, String id, String symbol, String reason) {
-        /** Of accounts that have no part in it, as the one of fees. */
+        /** Used for accounts that are not a party to the event, such as the fee account. */
         static final Cause UNKNOWN = new Cause(null, null, null, null);
     }
 
-    /** What changes a balance, by the numbers of the ledger's table. */
+    /** The kinds of ledger entry, declared in the order of their codes in the database. */
     public enum Kind {
-        /** Bought or sold. */
+        /** A purchase or sale. */
         TRADE,
-        /** Of a trade or a withdrawal; a rebate is above 0. */
+        /** A trading or withdrawal fee. Rebates are positive. */
         FEE,
-        /** Came from outside. */
+        /** A credited deposit. */
         DEPOSIT,
-        /** Made by the operator. */
+        /** An adjustment by an operator. */
         ADJUSTMENT,
-        /** Left the exchange. */
+        /** A completed withdrawal. */
         WITHDRAWAL,
-        /** Within a firm. */
+        /** A transfer within a firm. */
         TRANSFER;
 
-        /** The name in public texts, in lower case. */
+        /** Returns the lower-case name used in the API. */
         public String text() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** The entry as REST answers it. */
     public ObjectNode toJson() {
         final ObjectNode json = Json.object()
                 .put("sequence", sequence)

@@ -3,12 +3,12 @@ package io.unidatum.exchange.gateway.history;
 import io.unidatum.exchange.gateway.view.Span;
 import java.util.concurrent.CompletableFuture;
 
-/** What has changed accounts' balances; in all else as {@link TradingHistory}. */
+/** Queries the history of account balances. The guarantees of {@link TradingHistory} apply. */
 public interface LedgerHistory {
     /**
-     * Changes of an account's balances. Those of one event are on one page.
+     * Returns an account's ledger entries. The entries of one event are never split across pages.
      *
-     * @param withSubAccounts whether those of its sub-accounts are among them.
+     * @param withSubAccounts whether to include sub-accounts.
      * @param asset null for all.
      */
     CompletableFuture<Page<LedgerEntry>> ledger(
@@ -17,9 +17,9 @@ public interface LedgerHistory {
     /** Transfers within a master's firm. */
     CompletableFuture<Page<TransferRow>> transfers(long master, Span span, long minSequence);
 
-    /** What was credited to an account from outside, oldest first, in a span of {@link FundRow#cursor}s and times. */
+    /** Returns an account's deposits, oldest first. The span bounds {@link FundRow#cursor} and the credit time. */
     CompletableFuture<Page<FundRow>> deposits(long account, boolean withSubAccounts, Span span);
 
-    /** An account's withdrawals, oldest first, in a span of {@link FundRow#cursor}s and times of request. */
+    /** Returns an account's withdrawals, oldest first. The span bounds {@link FundRow#cursor} and the request time. */
     CompletableFuture<Page<FundRow>> withdrawals(long account, Span span);
 }

@@ -8,14 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the entries of an account, and what caused them. Stateless. */
+/** Reads ledger entries and their causes. Stateless. */
 final class LedgerRows {
-    /** A trade of an account with itself has two amounts and a fee for either side. */
+    /** The largest case is a self-trade, with two amounts and a fee on each side. */
     static final int MAX_OF_ONE_EVENT = 6;
 
     private static final LedgerEntry.Kind[] KINDS = LedgerEntry.Kind.values();
 
-    /** By asset, as the index is. */
+    /** Queries each asset separately, to match the index. */
     private static final String ENTRIES = """
             SELECT e.account_id, e.sequence, e.entry, a.name, e.amount, e.kind, e.booked_at,
           CASE WHEN e.kind = $transfer THEN (
@@ -65,7 +65,7 @@ final class LedgerRows {
             long counterAccount,
             long timeNs) {}
 
-    /** Asks for the entries of some accounts in a span, in its order; more than its limit if there are more. */
+    /** Creates a query for the accounts' entries in a span. Rows beyond the limit indicate a further page. */
     static History.Question<List<LedgerEntry>> of(final List<Long> accounts, final String asset, final Span span) {
         return new GrowingRows<>(
                 span,

@@ -18,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 
 /**
- * Finds an account's orders wherever they are: in the read model, or, once that has forgotten them, in PostgreSQL. It
- * says that there is none only if it is sure, and fails with 503 HISTORY_UNAVAILABLE otherwise. Thread safe.
+ * Finds an account's orders in the read model or, if they have been evicted, in PostgreSQL. It reports an order as
+ * absent only if that is certain, and otherwise fails with 503 HISTORY_UNAVAILABLE. Thread safe.
  */
 public final class OrderFinder {
     private final ReadModel readModel;
@@ -27,18 +27,18 @@ public final class OrderFinder {
     private final Duration wait;
 
     /**
-     * Orders of one page.
+     * A page of orders.
      *
-     * @param orders in the order that was asked for, one more than the limit if there are more.
-     * @param warning what may be missing and why, null if nothing is.
+     * @param orders in the requested sort order, with one extra if there is a further page.
+     * @param warning explains why the page may be incomplete; otherwise null.
      */
     public record Page(List<OrderRecord> orders, String warning, long sequence) {}
 
     /**
-     * Constructs a finder.
+     * Creates a finder.
      *
      * @param history of closed orders, null if there is none.
-     * @param wait how long either may take to get to what is asked for.
+     * @param wait the maximum time for the read model or the ledger to catch up.
      */
     public OrderFinder(final ReadModel readModel, final History history, final Duration wait) {
         this.readModel = readModel;
@@ -46,16 +46,16 @@ public final class OrderFinder {
         this.wait = wait;
     }
 
-    /** An account's order with all fills that can be had, as of a sequence at least; null if there is none. */
+    /** Returns an order with all available fills, as of {@code minSequence} or later; null if it does not exist. */
     public CompletableFuture<OrderRecord> order(final long account, final long orderId, final long minSequence) {
         return find(account, orderId, null, minSequence).thenCompose(this::withAllFills);
     }
 
     /**
-     * An order that the cluster has just said is not open.
+     * Looks up an order that the cluster has just reported as not open.
      *
-     * @param clientOrderId the client's id, looked at only if orderId is 0.
-     * @return the closed order, null if the account never had one of that name.
+     * @param clientOrderId used only if {@code orderId} is 0.
+     * @return the closed order, or null if the account never had it.
      */
     public CompletableFuture<OrderRecord> closedOrder(
             final long account, final long orderId, final String clientOrderId) {
@@ -63,13 +63,13 @@ public final class OrderFinder {
             if (found != null && !found.isOpen()) {
                 return CompletableFuture.completedFuture(found);
             }
-            // The cluster knows more than this view: what closed the order, or the order itself, is still to come.
+            // The read model may lag the cluster. Retry once it has caught up.
             return latest(account, orderId, clientOrderId)
                     .thenApply(later -> later == null || later.isOpen() ? null : later);
         });
     }
 
-    /** The newest order of a name, with all that has happened to it; null if there is certainly none. */
+    /** Returns the newest matching order as of the end of the journal, or null if there is none. */
     public CompletableFuture<OrderRecord> latest(final long account, final long orderId, final String clientOrderId) {
         return readModel.journalEnd().thenCompose(end -> find(account, orderId, clientOrderId, end));
     }
@@ -92,9 +92,9 @@ public final class OrderFinder {
     }
 
     /**
-     * An account's orders.
+     * Returns a page of an account's orders.
      *
-     * @return the page; fails if an order is asked for by the client's id and may be among those that are missing.
+     * @return the page; fails if a lookup by client order id finds nothing while the history is unavailable.
      */
     public CompletableFuture<Page> orders(final OrderFilter filter, final long minSequence) {
         return readModel.orders(filter, minSequence, wait).thenCompose(known -> {
@@ -173,7 +173,7 @@ public final class OrderFinder {
                 : ApiError.unavailable("HISTORY_UNAVAILABLE", "old orders cannot be read now: try again later");
     }
 
-    /** The read model's word on an order counts: it has its latest state. */
+    /** Merges both sources. The read model takes precedence, because it has the latest state. */
     private static List<OrderRecord> merge(
             final Span span, final List<OrderRecord> known, final List<OrderRecord> older) {
         final NavigableMap<Long, OrderRecord> byId = new TreeMap<>();

@@ -30,18 +30,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Turns rows of the tables orders and trades into what clients see. Thread safe. */
+/** Maps rows of the {@code orders} and {@code trades} tables to order records. Thread safe. */
 public final class OrderRows {
     private static final int MAX_FILLS = 20_000;
 
-    /** What {@link #order} reads. */
+    /** The columns required by {@link #order}. */
     public static final String COLUMNS = "order_id, account_id, client_order_id, instrument_id, side, order_type,"
             + " time_in_force, price, quantity, filled_quantity, filled_notional, fee, status, cancel_reason,"
             + " last_sequence, created_at, updated_at, flags, self_trade_prevention, stop_price,"
             + " display_quantity, expire_time, quote_amount, trailing_offset, trailing_rate,"
             + " linked_order_id, triggered_at, list_id, list_type, list_size, client_list_id";
 
-    /** To be followed by a condition. */
+    /** Callers append a WHERE clause. */
     static final String ORDERS = "SELECT " + COLUMNS + " FROM orders";
 
     private static final String FILLS = "SELECT " + FillRows.COLUMNS + " FROM trades WHERE maker_order_id = ANY (?)"
@@ -115,7 +115,7 @@ public final class OrderRows {
                 OrderFlagsDecoder.postOnly(flags),
                 OrderFlagsDecoder.reduceOnly(flags),
                 OrderFlagsDecoder.massQuote(flags),
-                // Null, which reads as 0, is none.
+                // SQL NULL reads as 0, which means that the term is not set.
                 new SpecialTerms(
                         rows.getLong("stop_price"),
                         rows.getLong("display_quantity"),
@@ -143,7 +143,7 @@ public final class OrderRows {
                         clientId == null ? "" : clientId);
     }
 
-    /** Adds fills to the lists of their orders; orders without a list are passed over. */
+    /** Appends fills to the per-order lists in the map. Orders that are not in the map are skipped. */
     static void readFills(final Connection connection, final List<Long> ids, final Map<Long, List<Fill>> fills)
             throws SQLException {
         final Array array = connection.createArrayOf("bigint", ids.toArray());

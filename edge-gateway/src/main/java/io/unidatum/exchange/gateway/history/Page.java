@@ -5,21 +5,21 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * Rows that were asked for, as many as the limit allows.
+ * One page of query results.
  *
- * @param warning what may be missing and why, null if nothing is.
- * @param sequence global sequence that private rows are as of, 0 for public ones.
+ * @param warning explains why the page may be incomplete; otherwise null.
+ * @param sequence the global sequence that private data reflects; 0 for public data.
  */
 public record Page<T>(List<T> rows, boolean hasMore, String warning, long sequence) {
-    /** Cuts what was read one row too far. */
+    /** Creates a page from rows that may include an extra one beyond the limit. */
     static <T> Page<T> of(final List<T> rows, final int limit, final String warning, final long sequence) {
         final boolean hasMore = rows.size() > limit;
         return new Page<>(hasMore ? List.copyOf(rows.subList(0, limit)) : rows, hasMore, warning, sequence);
     }
 
     /**
-     * Cuts what was read too far so that rows with the same id stay together: the next page begins behind an id. A
-     * limit below their number is exceeded.
+     * Creates a page without splitting rows that share an id, because the next page starts after an id. The limit is
+     * exceeded if the first such group is larger.
      */
     static <T> Page<T> ofWhole(
             final List<T> rows,
@@ -44,7 +44,7 @@ public record Page<T>(List<T> rows, boolean hasMore, String warning, long sequen
         return id.applyAsLong(rows.get(index)) == id.applyAsLong(rows.get(index - 1));
     }
 
-    /** The id of the last row, behind which the next page begins; null if there is no next page. */
+    /** The id of the last row, after which the next page begins; null if there is no next page. */
     public Long lastId(final Function<T, Long> id) {
         return hasMore && !rows.isEmpty() ? id.apply(rows.get(rows.size() - 1)) : null;
     }

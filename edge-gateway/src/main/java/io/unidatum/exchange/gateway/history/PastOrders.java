@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Completes the open orders of a view that was filled from a state image: their fills and times from before it are in
- * PostgreSQL. Goes on until all are complete, however long that is away; until then answers say {@code fills_pending}.
+ * Backfills the open orders of a view loaded from a state image with their earlier fills and timestamps from
+ * PostgreSQL. It retries until all are complete; meanwhile, responses carry {@code fills_pending}.
  */
 public final class PastOrders {
     private static final int ORDERS_AT_ONCE = 500;
@@ -24,7 +24,9 @@ public final class PastOrders {
         this.history = history;
     }
 
-    /** Takes in a view that was filled from an image; done when all its orders are complete. On the view's thread. */
+    /**
+     * Starts the backfill of a newly loaded view, and completes when it has finished. Runs on the read model's thread.
+     */
     public CompletableFuture<Void> onLoaded(final ExchangeView loaded) {
         final List<Long> orderIds = loaded.accounts().stream()
                 .flatMap(account -> account.openOrders().stream())

@@ -10,12 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads what a state image does not tell of open orders. Stateless. */
+/** Reads the fills and timestamps that a state image omits for open orders. Stateless. */
 final class PastRows {
     private static final String ORDERS =
             "SELECT order_id, last_sequence, updated_at, triggered_at FROM orders WHERE order_id = ANY (?)";
 
-    /** As many of each order as the read model keeps. */
+    /** The limit matches the number of fills per order that the read model retains. */
     private static final String FILLS = "SELECT o.order_id, t.* FROM unnest(?) AS o (order_id), LATERAL (SELECT "
             + FillRows.COLUMNS + " FROM trades"
             + " WHERE maker_order_id = o.order_id OR taker_order_id = o.order_id"

@@ -8,7 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gives the hub a market's trades from before this gateway started, once somebody asks for more than the feed has told.
+ * Backfills the hub with trades from before the gateway started, when a request needs more than the feed has delivered.
  * Thread safe.
  */
 final class PastTrades {
@@ -20,14 +20,14 @@ final class PastTrades {
     private final History history;
     private volatile long retryNs = System.nanoTime();
 
-    /** With null for the history there is no past. */
+    /** A null history disables the backfill. */
     PastTrades(final MarketHub hub, final Executor hubLoop, final History history) {
         this.hub = hub;
         this.hubLoop = hubLoop;
         this.history = history;
     }
 
-    /** Makes sure that the hub knows this many trades, if there were so many; false if some may be missing. */
+    /** Ensures that the hub has the last {@code count} trades. Completes with false if some may be missing. */
     CompletableFuture<Boolean> complete(final Instrument instrument, final int count) {
         if (history == null) {
             return CompletableFuture.completedFuture(true);
@@ -38,7 +38,7 @@ final class PastTrades {
 
     private CompletableFuture<Boolean> read(final Instrument instrument, final long lastSequence) {
         if (System.nanoTime() - retryNs < 0) {
-            // A database that is away must not make each of these requests slow.
+            // Back off after a failure, so that a database outage does not slow down every request.
             return CompletableFuture.completedFuture(false);
         }
         final History.Need need = new History.Need(hub.status().journalSequence(), TIMEOUT);

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** A query with the time limit of {@link History#prepare}. Its values are given in the order of their places. */
+/**
+ * A SQL query with the timeout of {@link History#prepare}. Parameters are bound in the order in which they are added.
+ */
 public final class Query {
     private final Connection connection;
     private final String sql;
@@ -26,12 +28,12 @@ public final class Query {
         return this;
     }
 
-    /** For a condition that the query has only sometimes. */
+    /** Adds the parameter of an optional condition. */
     Query withIf(final boolean hasCondition, final Object value) {
         return hasCondition ? with(value) : this;
     }
 
-    /** The values that {@link TimeBounds#condition} leaves open. */
+    /** Adds the parameters of {@link TimeBounds#condition}. */
     Query withTimes(final Span span) {
         return withIf(span.fromNs() > 0, TimeBounds.time(span.fromNs()))
                 .withIf(span.beforeNs() < Long.MAX_VALUE, TimeBounds.time(span.beforeNs()));

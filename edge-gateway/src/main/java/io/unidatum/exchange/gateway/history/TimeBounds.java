@@ -7,8 +7,8 @@ import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The times of a span in a query. A bound that was not given is left out, so that PostgreSQL does not weigh it. Times
- * of the tables are rounded down to the microsecond, so bounds are rounded up. Stateless.
+ * Translates a span's time bounds to SQL. Absent bounds are omitted, so that they do not affect the query plan. Stored
+ * times are rounded down to microseconds, so bounds are rounded up. Stateless.
  */
 final class TimeBounds {
     static final long NS_PER_US = TimeUnit.MICROSECONDS.toNanos(1);
@@ -16,7 +16,7 @@ final class TimeBounds {
 
     private TimeBounds() {}
 
-    /** Conditions on a column, each begun by AND. */
+    /** Returns the conditions on a column, each prefixed with AND. */
     static String condition(final String column, final Span span) {
         return (span.fromNs() > 0 ? " AND " + column + " >= ?" : "")
                 + (span.beforeNs() < Long.MAX_VALUE ? " AND " + column + " < ?" : "");

@@ -6,15 +6,15 @@ import java.sql.SQLException;
 import java.time.OffsetDateTime;
 
 /**
- * A table whose ids grow with time. Its indexes are by id, so a time is turned into one first, by halving: without that
- * a question about last year would read all rows since.
+ * A table whose ids increase with time. It is indexed by id, so time bounds are first converted to ids by binary
+ * search. Otherwise a query about last year would scan all newer rows.
  */
 enum TimedTable {
     TRADES("trades", "trade_id", "traded_at"),
     ORDERS("orders", "order_id", "created_at"),
     LEDGER_ENTRIES("ledger_entries", "sequence", "booked_at");
 
-    /** Looks into the one partition that has the time: all before it are older, all behind it younger. */
+    /** Searches only the partition that contains the time, since partitions are ordered by time. */
     private static final String FIRST_SINCE = """
             WITH RECURSIVE part AS MATERIALIZED (
               SELECT from_time, to_time FROM partitions WHERE table_name = '$table' AND from_time <= ? AND to_time > ?),
@@ -41,7 +41,7 @@ enum TimedTable {
                 FIRST_SINCE.replace("$table", table).replace("$id", id).replace("$time", time);
     }
 
-    /** Derives bounds by id from a span's times. The new span has the same rows. */
+    /** Adds id bounds derived from a span's time bounds. The result selects the same rows. */
     Span bounded(final Connection connection, final Span span) throws SQLException {
         final long fromId = span.fromNs() == 0 ? 0 : firstSince(connection, span.fromNs(), 0);
         final long beforeId = span.beforeNs() == Long.MAX_VALUE

@@ -10,9 +10,9 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Reads a market's trades. Asked for the market by {@code =} and in the order of ids, PostgreSQL may walk back through
- * the trades of all markets, which takes seconds if this one has few. Asked for it as one of an array, and in the order
- * of markets first, it has only the index by market to go by. Stateless.
+ * Reads a market's trades. With {@code instrument_id = ?} and ordering by trade id, PostgreSQL may scan the trades of
+ * all markets, which takes seconds for a quiet one. Using {@code = ANY (?)} and ordering by instrument first forces it
+ * to use the per-market index. Stateless.
  */
 final class TradeRows {
     private static final String TRADES = "SELECT trade_id, instrument_sequence, price, quantity, taker_side, traded_at"
@@ -32,12 +32,12 @@ final class TradeRows {
                 .list(rows -> trade(instrumentId, rows));
     }
 
-    /** Asks for the trades in a span, in its order; one more than its limit if there are more. */
+    /** Creates a query for the trades in a span, with one extra row if there is a further page. */
     static History.Question<List<FeedMessage.Trade>> of(final int instrumentId, final Span span) {
         return new GrowingRows<>(span, 1, connection -> read(connection, instrumentId, span));
     }
 
-    /** Reads the trades in a span, in the span's order; one more than its limit if there are more. */
+    /** Reads the trades in a span, with one extra row if there is a further page. */
     static List<FeedMessage.Trade> read(final Connection connection, final int instrumentId, final Span asked)
             throws SQLException {
         final Span span = TimedTable.TRADES.bounded(connection, asked);
@@ -50,7 +50,7 @@ final class TradeRows {
                 .list(rows -> trade(instrumentId, rows));
     }
 
-    /** One id, for a condition that takes several. */
+    /** Wraps one id in an array, for use with {@code = ANY (?)}. */
     static Array only(final Connection connection, final long id) throws SQLException {
         return connection.createArrayOf("bigint", new Long[] {id});
     }

@@ -10,35 +10,36 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What has happened, the same at each gateway: from PostgreSQL, and from the live feeds what is not written there yet.
- * An answer has everything up to the present; if it cannot, it fails with an {@link
- * io.unidatum.exchange.gateway.api.ApiException} 503, or says in {@link Page#warning} what may be missing. Futures may
- * complete on any thread. Thread safe.
+ * Queries the trading history, with the same results on every gateway. Data comes from PostgreSQL, and from the live
+ * feeds if it is not stored yet. A query that cannot be complete up to the present either fails with an
+ * {@link io.unidatum.exchange.gateway.api.ApiException} 503 or sets {@link Page#warning}. Futures may complete on any
+ * thread. Thread safe.
  */
 public interface TradingHistory {
-    /** Most rows that one question gets. */
+    /** Maximum rows per query. */
     int MAX_ROWS = 1_000;
 
-    /** In place of the time from which on candles are wanted: the last ones. */
+    /** A start time that selects the most recent candles. */
     long LATEST = -1;
 
     /**
-     * A market's candles, without gaps from its first trade to the running candle.
+     * Returns a market's candles, which are contiguous from its first trade to the present.
      *
-     * @param fromNs the first ones that begin then or later, ns; {@link #LATEST} for the last ones.
-     * @param beforeNs only those that begin earlier, ns; {@link Long#MAX_VALUE} for all.
+     * @param fromNs the earliest start time, or {@link #LATEST} for the most recent candles.
+     * @param beforeNs the exclusive upper bound on start times, or {@link Long#MAX_VALUE} for none.
      * @return oldest first.
      */
     CompletableFuture<List<Candle>> candles(
             Instrument instrument, CandleInterval interval, long fromNs, long beforeNs, int limit);
 
-    /** How far {@link #averagePrice} looks back. */
+    /** The window of {@link #averagePrice}. */
     int AVERAGED_MINUTES = 5;
 
     /**
-     * What a unit was traded at on average in the last minutes; if there was no trade, the last price.
+     * Returns the volume-weighted average price over {@link #AVERAGED_MINUTES}, or the last price if there were no
+     * trades.
      *
-     * @return units of 10<sup>-8</sup>, 0 if there never was one.
+     * @return the price in units of 10<sup>-8</sup>, or 0 if the market has never traded.
      */
     default CompletableFuture<Long> averagePrice(final Instrument instrument) {
         return candles(instrument, CandleInterval.MINUTE, LATEST, Long.MAX_VALUE, AVERAGED_MINUTES)
@@ -46,7 +47,7 @@ public interface TradingHistory {
     }
 
     /**
-     * Has the feed's market know its latest trades, also those from before this gateway started.
+     * Loads the latest trades into the market hub, including those from before this gateway started.
      *
      * @return false if some may be missing.
      */
@@ -56,9 +57,9 @@ public interface TradingHistory {
 
     CompletableFuture<Page<FeedMessage.Trade>> trades(Instrument instrument, Span span);
 
-    /** An account's fills. Of a trade with itself, as auctions may have, it gets both on one page. */
+    /** Returns an account's fills. Both sides of a self-trade, which auctions allow, are on the same page. */
     CompletableFuture<Page<Fill>> fills(FillFilter filter, long minSequence);
 
-    /** An account's orders, open and closed, as of a sequence at least. */
+    /** Returns an account's open and closed orders, as of {@code minSequence} or later. */
     CompletableFuture<Page<OrderRecord>> orders(OrderFilter filter, long minSequence);
 }

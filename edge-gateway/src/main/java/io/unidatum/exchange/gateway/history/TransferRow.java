@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Funds that were moved within a firm.
+ * A transfer within a firm.
  *
  * @param amount units of 10<sup>-8</sup>.
  * @param timeNs cluster time, ns.
@@ -23,7 +23,7 @@ public record TransferRow(long id, long from, long to, String asset, long amount
             ORDER BY transfer_id $order LIMIT ?
             """;
 
-    /** A firm's transfers in a span, in its order; one more than its limit if there are more. */
+    /** Reads a firm's transfers in a span, with one extra row if there is a further page. */
     static List<TransferRow> read(final Connection connection, final long master, final Span span) throws SQLException {
         final String sql = TRANSFERS
                 .replace("$order", span.oldestFirst() ? "" : "DESC")
@@ -46,7 +46,6 @@ public record TransferRow(long id, long from, long to, String asset, long amount
                 OrderRows.epochNs(row, "transferred_at"));
     }
 
-    /** The transfer as REST answers it. */
     public ObjectNode toJson() {
         return Json.object()
                 .put("transfer_id", Long.toString(id))

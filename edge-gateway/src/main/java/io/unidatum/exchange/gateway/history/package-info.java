@@ -1,6 +1,6 @@
 /**
- * The past, from PostgreSQL, with what the live feeds know beyond it. Begin with {@link
- * io.unidatum.exchange.gateway.history.TradingHistory} for what can be asked, and with {@link
- * io.unidatum.exchange.gateway.history.History} for how the tables are.
+ * Historical data from PostgreSQL, supplemented by the live feeds.
+ * {@link io.unidatum.exchange.gateway.history.TradingHistory} defines the queries, and
+ * {@link io.unidatum.exchange.gateway.history.History} handles database access.
  */
 package io.unidatum.exchange.gateway.history;

@@ -5,11 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32;
 
 /**
- * The sum by which clients verify the book they keep: CRC-32 over the levels as they were sent, {@code price:quantity}
- * with a bar between, bids before asks, each best first. Stateless.
+ * Computes the checksum with which clients verify their local book: CRC-32 over the levels as sent, formatted as
+ * {@code price:quantity} and joined by {@code |}. Bids precede asks, each best first. Stateless.
  */
 final class BookChecksum {
-    /** Levels a side that count: what is deeper costs more than it is worth. */
+    /** Maximum levels per side in the checksum, to bound its cost. */
     static final int MAX_LEVELS = 100;
 
     private BookChecksum() {}

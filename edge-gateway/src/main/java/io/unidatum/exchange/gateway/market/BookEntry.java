@@ -12,7 +12,7 @@ import java.util.List;
  * @param quantity 0 in an update that removes it.
  */
 public record BookEntry(Side side, long price, long id, long quantity) {
-    /** Bids, then asks; each in the order in which they trade. */
+    /** Sorts bids before asks, each in matching priority. */
     static final Comparator<BookEntry> BOOK_ORDER = Comparator.comparing(BookEntry::side)
             .thenComparingLong(entry -> entry.side == Side.BUY ? -entry.price : entry.price)
             .thenComparingLong(BookEntry::id);

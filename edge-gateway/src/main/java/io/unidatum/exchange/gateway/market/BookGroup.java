@@ -4,7 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Everybody who sees the same number of levels of a book, and what they saw last: one message serves them all. */
+/** The subscribers to one depth of a book, and the levels last sent to them. They share each update message. */
 final class BookGroup {
     private final int depth;
     private final Set<ChannelSubscription> members = new LinkedHashSet<>();

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * One side of an aggregated book, best price first. The feed's snapshots are cut; what lies behind the cut is known as
- * far as it has changed since, and is kept out of what is shown until a snapshot reaches it. Not thread safe.
+ * One side of an aggregated book, best price first. Feed snapshots may be truncated. Levels beyond the cut-off are
+ * known only if they have changed since, so they stay hidden until a snapshot covers them. Not thread safe.
  */
 public final class BookSide {
     private final NavigableMap<Long, Long> levels;
@@ -25,7 +25,7 @@ public final class BookSide {
         this.levels = new TreeMap<>(bestFirst);
     }
 
-    /** Takes in a snapshot. {@code changed}, if there is one, is told of each level that is another than before. */
+    /** Applies a snapshot. {@code changed}, if not null, receives each level that differs from before. */
     void reset(final FeedMessage.Levels snapshot, final boolean isTruncated, final BiConsumer<Long, Long> changed) {
         final int count = snapshot.prices().length;
         isCut = isTruncated && count > 0;
@@ -56,7 +56,7 @@ public final class BookSide {
         }
     }
 
-    /** Forgets what may have changed unseen. */
+    /** Discards all levels, which may be stale after a gap. */
     void clear() {
         levels.clear();
     }
@@ -64,7 +64,7 @@ public final class BookSide {
     /** The best levels, best first. */
     public FeedMessage.Levels top(final int depth) {
         final NavigableMap<Long, Long> known = known();
-        // A map's view of a part counts its levels one by one.
+        // Use the size of the full map, because size() of a sub-map takes linear time.
         final int most = Math.min(depth, levels.size());
         final long[] prices = new long[most];
         final long[] quantities = new long[most];

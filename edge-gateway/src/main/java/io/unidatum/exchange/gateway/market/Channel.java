@@ -4,19 +4,19 @@ import io.unidatum.exchange.sbe.publicdata.DataChannel;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** What can be subscribed to. */
+/** The channels to which clients can subscribe. */
 public enum Channel {
     /** Levels of a book. */
     ORDERBOOK,
     /** Trades of a symbol. */
     TRADES,
-    /** The rolling 24 hours of a symbol. */
+    /** Rolling 24-hour statistics of a symbol. */
     TICKER,
     /** Prices and volume of a symbol by interval. */
     CANDLES,
     /** An account's own orders, fills and balances. */
     ACCOUNT,
-    /** The best orders of a book, one by one. */
+    /** The individual orders at the top of a book. */
     LEVEL3;
 
     /** The channel's name on the wire, in lower case. */
@@ -35,7 +35,7 @@ public enum Channel {
         };
     }
 
-    /** By its value in SBE; null if there is none. */
+    /** Returns the channel for an SBE value, or null. */
     public static Channel of(final DataChannel sbe) {
         return Stream.of(values())
                 .filter(channel -> channel.sbe() == sbe)
@@ -43,7 +43,7 @@ public enum Channel {
                 .orElse(null);
     }
 
-    /** By its name; null if there is none. */
+    /** Returns the channel with the given name, or null. */
     public static Channel of(final String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "orderbook" -> ORDERBOOK;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.market;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** An interest in one channel of one market. */
+/** A subscription to one channel of one market. */
 final class ChannelSubscription extends Subscription {
     private final Channel channel;
     private final Market market;
@@ -31,7 +31,7 @@ final class ChannelSubscription extends Subscription {
         return depth;
     }
 
-    /** The listener's own id of the subscription; null if there is none. */
+    /** Returns the client's request id, or null. */
     JsonNode id() {
         return id;
     }

@@ -4,7 +4,7 @@ import io.unidatum.exchange.gateway.market.FeedMessage.Levels;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The levels of a book that have changed since somebody was last told, with what is open at them now. */
+/** Accumulates the book levels that have changed since the last publication, with their current quantities. */
 public final class DepthChanges {
     private final Map<Long, Long> bids = new TreeMap<>();
     private final Map<Long, Long> asks = new TreeMap<>();
@@ -25,7 +25,7 @@ public final class DepthChanges {
         }
     }
 
-    /** Starts over: everybody has been told, or something is not known. */
+    /** Clears the changes after a publication or a gap. */
     public void restart(final long sequence) {
         bids.clear();
         asks.clear();

@@ -14,9 +14,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Reads the messages of one feed, or of several publishers' feeds as they come, and lets through what is new and in
- * order: no trade twice, no update behind a gap until another feed or a snapshot has closed it, nothing that says what
- * is known. All publishers number alike, so whichever is first tells it. Not thread safe.
+ * Decodes and merges the feeds of one or more publishers. All publishers use the same sequence numbers, so the first
+ * copy of a message wins and duplicates are dropped. Updates after a gap are discarded until another feed or a snapshot
+ * closes it. Not thread safe.
  */
 final class FeedDecoder {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -36,17 +36,17 @@ final class FeedDecoder {
         private FeedMessage.Ticker ticker;
     }
 
-    /** The number of gaps met so far. */
+    /** The number of gaps detected so far. */
     long gaps() {
         return gaps;
     }
 
-    /** An image of a feed begins, or begins anew. */
+    /** Resets the state of an Aeron image that has started or restarted. */
     void restart(final int image) {
         progress.values().forEach(state -> state.trades.restart(image));
     }
 
-    /** Reads one message; an image is known by its session id. */
+    /** Decodes one message. {@code image} is the Aeron session id. */
     void decode(
             final int image,
             final long nowNs,
@@ -69,7 +69,7 @@ final class FeedDecoder {
                 progress.values().forEach(state -> state.trades.doWork(nowNs, out));
             }
             default -> {
-                // A message of a later version.
+                // Ignore message types added by later versions.
             }
         }
     }
@@ -195,7 +195,9 @@ final class FeedDecoder {
         }
     }
 
-    /** Without a new event trades only leave the 24 hours: of two publishers, one does it a moment later. */
+    /**
+     * At equal sequence, trades can only age out of the 24-hour window, so a higher trade count marks the older ticker.
+     */
     private boolean isOlder(final FeedMessage.Ticker before) {
         return ticker.instrumentSequence() < before.sequence()
                 || ticker.instrumentSequence() == before.sequence() && ticker.tradeCount() > before.tradeCount();

@@ -10,15 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way to one publisher. Aeron lets a receiver that fell far behind hear nothing more, heartbeats neither, and later
- * gives it a new image of which the publisher knows nothing. So whoever is silent for long, and each image that follows
- * another of the same publisher, is subscribed to anew: a new receiver is sent books and latest trades at once. Used by
- * one thread.
+ * The subscription to one publisher.
+ *
+ * <p>A receiver that falls far behind gets no more data from Aeron, not even heartbeats, and later gets a new image
+ * without the publisher noticing. This class therefore resubscribes after a long silence or a repeated image, because
+ * publishers immediately send books and recent trades to a new receiver. Not thread safe.
  */
 final class FeedLine {
     private static final Logger LOGGER = LoggerFactory.getLogger(FeedLine.class);
     private static final int FRAGMENT_LIMIT = 64;
-    /** Four heartbeats. */
+    /** The silence after which the subscription is renewed. */
     private static final long SILENCE_NS = 4 * FeedLayout.HEARTBEAT_INTERVAL_NS;
 
     private final String channel;
@@ -33,7 +34,7 @@ final class FeedLine {
     private long lastPollNs;
     private long silentSinceNs;
 
-    /** {@code onRestart} is given the session id of each image that begins. */
+    /** {@code onRestart} receives the session id of each new image. */
     FeedLine(final String channel, final int streamId, final FragmentAssembler assembler, final IntConsumer onRestart) {
         this.channel = channel;
         this.assembler = assembler;
@@ -54,11 +55,11 @@ final class FeedLine {
     int poll(final Aeron aeron, final long nowNs) {
         final int fragments = subscription.poll(assembler, FRAGMENT_LIMIT);
         if (fragments > 0 || nowNs - lastPollNs > FeedLayout.HEARTBEAT_INTERVAL_NS) {
-            // Who did not listen for a while cannot tell whether it was silent.
+            // A pause in polling must not be mistaken for silence of the publisher.
             silentSinceNs = nowNs;
         }
         lastPollNs = nowNs;
-        // A publisher that has just been started has nothing to say yet.
+        // Silence counts only after the first message, because a starting publisher has nothing to send.
         hasSpoken |= fragments > 0;
         final boolean isDeaf = hasSpoken && subscription.isConnected() && nowNs - silentSinceNs > SILENCE_NS;
         if (fragments == 0 && (mustRenew || isDeaf)) {

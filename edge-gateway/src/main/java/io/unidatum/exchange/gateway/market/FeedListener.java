@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.market;
 
-/** Hears of each message of the feed that is about a market, in order, on the hub's event loop. */
+/** Receives each market-specific feed message, in order, on the hub's event loop. */
 @FunctionalInterface
 public interface FeedListener {
-    /** A message has changed a market. */
+    /** Called after a message has been applied to its market. */
     void on(Market market, FeedMessage message);
 }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** A message of the feed as an immutable value. Prices and quantities are units of 10<sup>-8</sup>, times are ns. */
 public sealed interface FeedMessage {
-    /** The id of the instrument whose market the message tells of; 0 for a message about the feed itself. */
+    /** Returns the instrument id, or 0 for a message about the feed itself. */
     default int instrumentId() {
         return 0;
     }
@@ -29,7 +29,7 @@ public sealed interface FeedMessage {
     record Update(int instrumentId, long sequence, long timeNs, InstrumentStatus status, Levels bids, Levels asks)
             implements FeedMessage {}
 
-    /** A book's best orders, or those of them that changed. */
+    /** A snapshot or update of a book's best orders. */
     record Orders(
             int instrumentId,
             boolean isSnapshot,
@@ -39,17 +39,17 @@ public sealed interface FeedMessage {
             List<BookEntry> orders)
             implements FeedMessage {}
 
-    /** No more {@link Orders} come until somebody subscribes to them again. */
+    /** Signals that {@link Orders} messages have stopped until the next subscription. */
     record OrdersEnded() implements FeedMessage {}
 
     /** A trade. */
     record Trade(int instrumentId, long sequence, long tradeId, long price, long quantity, Side takerSide, long timeNs)
             implements FeedMessage {}
 
-    /** The feed was interrupted, and of its trades some may be missing for good. */
+    /** Signals that trades may have been permanently lost in a feed interruption. */
     record MissingTrades(int instrumentId, long after, long before) implements FeedMessage {}
 
-    /** Rolling 24 hours, with the volume in the base asset; prices are 0 where there is none. */
+    /** Rolling 24-hour statistics. The volume is in the base asset, and absent prices are 0. */
     record Ticker(
             int instrumentId,
             long sequence,

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the md-publisher's feed. What one poll brings is handed on as one list; if those who take the lists fall
- * behind, polling pauses, the feed loses messages, and snapshots make up for it: nothing is buffered without bound.
+ * Polls the market data feed and passes on the messages of each poll as one batch. If the consumer falls behind,
+ * polling pauses and later snapshots repair the resulting loss, so buffering is bounded.
  */
 public final class FeedSubscriber implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(FeedSubscriber.class);
@@ -25,7 +25,7 @@ public final class FeedSubscriber implements Agent {
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** How long the orders are still received after their last listener, who may be reconnecting. */
+    /** The order feed stays subscribed for this time after its last listener leaves, in case that client reconnects. */
     private static final long ORDERS_LINGER_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final String aeronDirectoryName;
@@ -44,11 +44,11 @@ public final class FeedSubscriber implements Agent {
     private long nextAttemptNs = nowNs;
 
     /**
-     * Makes a subscriber; it subscribes with its first step.
+     * Creates a subscriber, which connects in its first duty cycle.
      *
-     * @param feeds host:port of each copy of the publisher.
-     * @param wantsOrders whether anybody listens to a book order by order; asked on the polling thread.
-     * @param sink takes each list on the polling thread and calls {@link #done} when it has been worked off.
+     * @param feeds host:port of each publisher instance.
+     * @param wantsOrders whether there are level 3 subscribers; called on the polling thread.
+     * @param sink receives each batch on the polling thread, and must call {@link #done} after processing it.
      */
     public FeedSubscriber(
             final String aeronDirectoryName,
@@ -93,7 +93,7 @@ public final class FeedSubscriber implements Agent {
         return work;
     }
 
-    /** A list has been worked off. Any thread. */
+    /** Acknowledges a processed batch. May be called from any thread. */
     public void done() {
         inFlight.decrementAndGet();
     }
@@ -132,7 +132,7 @@ public final class FeedSubscriber implements Agent {
         batch.add(new FeedMessage.OrdersEnded());
     }
 
-    /** Who stood still for long, as a paused machine does, is given up by the driver and must subscribe again. */
+    /** Connects if necessary. The media driver times out a client after a long pause, such as a suspended VM. */
     private boolean isConnected() {
         if (aeron != null && !aeron.isClosed()) {
             return true;

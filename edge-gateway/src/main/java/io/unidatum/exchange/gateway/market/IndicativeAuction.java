@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.market;
 import io.unidatum.exchange.book.AuctionPrice;
 
 /**
- * What a call auction would give if it ended now, as far as displayed quantities tell.
+ * The result that a call auction would have if it ended now, based on displayed quantities.
  *
  * @param price units of 10<sup>-8</sup>, 0 if nothing crosses.
  * @param volume that would be traded, units of 10<sup>-8</sup>.
@@ -13,7 +13,7 @@ record IndicativeAuction(long price, long volume, long surplus) {
     private static final IndicativeAuction NONE = new IndicativeAuction(0, 0, 0);
 
     /**
-     * Works it out in as many steps as there are levels that cross.
+     * Computes the result in time linear in the number of crossed levels.
      *
      * @param bids best first.
      * @param asks best first.
@@ -23,7 +23,7 @@ record IndicativeAuction(long price, long volume, long surplus) {
         if (asks.prices().length == 0) {
             return NONE;
         }
-        // Upwards from the best ask: bids at the price or above it grow fewer, asks at it or below it more.
+        // Scan upwards from the best ask: demand falls and supply rises with the price.
         long demand = 0;
         int bid = 0;
         while (bid < bids.prices().length && bids.prices()[bid] >= asks.prices()[0]) {

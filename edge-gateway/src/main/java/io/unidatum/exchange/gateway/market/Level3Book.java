@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A market's best orders as the feed has told them, and who listens to them. An update has only the net changes, in the
- * book's order: it does not say which removal went with which addition. Lives on the hub's event loop.
+ * A market's best orders and their subscribers. Updates contain only net changes, sorted in book order, so they do not
+ * reveal which removal belongs to which addition. Confined to the hub's event loop.
  */
 final class Level3Book {
     private final Map<BookEntry, BookEntry> orders = new TreeMap<>(BookEntry.BOOK_ORDER);
     private final Map<BookEntry, BookEntry> changes = new TreeMap<>(BookEntry.BOOK_ORDER);
 
-    /** Those of the changes that listeners have not heard of at all. */
+    /** The ids of orders added since the last publication. */
     private final Set<Long> added = new LinkedHashSet<>();
 
     private final Set<ChannelSubscription> members = new LinkedHashSet<>();
@@ -70,7 +70,7 @@ final class Level3Book {
         status = message.status();
     }
 
-    /** Tells the listeners what has changed since the last time. */
+    /** Publishes the changes since the previous call. */
     void publish() {
         if (isKnown && isReplaced) {
             members.forEach(Subscription::restart);
@@ -84,7 +84,7 @@ final class Level3Book {
         added.clear();
     }
 
-    /** Null while the book is not known. */
+    /** Returns a snapshot, or null if the book has not been received yet. */
     MarketMessage snapshot() {
         if (snapshot == null && isKnown) {
             snapshot = message(BookChange.SNAPSHOT, orders.values());

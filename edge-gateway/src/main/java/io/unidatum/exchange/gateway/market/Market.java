@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** What is known of one instrument's market, and who listens to it. Lives on the hub's event loop. */
+/** The market data of one instrument, and its subscribers. Confined to the hub's event loop. */
 public final class Market {
     static final int MAX_TRADES = MarketHub.MAX_TRADES;
 
@@ -38,7 +38,7 @@ public final class Market {
     private boolean tickerChanged;
     private boolean tradesChanged;
     private boolean pastKnown;
-    /** The newest trade that only the database has told of; 0 if none. */
+    /** The id of the newest trade that came only from the database; 0 if none. */
     private long lastPastId;
 
     private long missingAfter = NOTHING;
@@ -49,7 +49,7 @@ public final class Market {
         this.orderListeners = orderListeners;
     }
 
-    /** Sets what clients call it: the feed may tell of a market before the journal has told its name. */
+    /** Sets the symbol. Feed messages for a market can arrive before the journal event that defines it. */
     Market named(final String name) {
         symbol = name;
         return this;
@@ -67,7 +67,7 @@ public final class Market {
         return symbol;
     }
 
-    /** The market's book, which grows with the feed. */
+    /** Returns the live book. */
     public MarketBook book() {
         return book;
     }
@@ -76,7 +76,7 @@ public final class Market {
         return book.isKnown();
     }
 
-    /** The rolling 24 hours; until the publisher first tells of them, what the book tells. */
+    /** Returns the 24-hour ticker. Until the publisher sends one, it is derived from the book. */
     public FeedMessage.Ticker ticker() {
         if (ticker != null) {
             return ticker;
@@ -110,7 +110,7 @@ public final class Market {
         } else if (message instanceof FeedMessage.Orders changed) {
             orders.on(changed);
         } else if (message instanceof FeedMessage.Trade trade) {
-            // The database may have been quicker.
+            // The backfill from the database may already have added this trade.
             if (trades.isEmpty() || trade.sequence() > trades.getLast().sequence()) {
                 trades.addLast(trade);
                 marks.onTrade(trade.sequence());
@@ -136,7 +136,7 @@ public final class Market {
         }
     }
 
-    /** Only the channel of trades takes the shortcut: all else is kept in step with the feed. */
+    /** Applies an early trade to the trades channel only. All other state stays in step with the feed. */
     void on(final TradeShortcut.Early early) {
         if (told.isNext(early)) {
             newTrades.add(early.trade());
@@ -151,7 +151,10 @@ public final class Market {
         return new RecentTrades(List.copyOf(trades), marks.completeFrom());
     }
 
-    /** An instrument sequence that no unknown trade is above; 0 if none of the last {@code count} can be unknown. */
+    /**
+     * Returns the instrument sequence up to which trades must be backfilled, or 0 if the last {@code count} need no
+     * backfill.
+     */
     long lastUnknownTrade(final int count) {
         if (pastKnown || !book.isKnown() || trades.size() >= count) {
             return 0;
@@ -159,7 +162,7 @@ public final class Market {
         return trades.isEmpty() ? book.sequence() : trades.getFirst().sequence() - 1;
     }
 
-    /** Takes in all trades there were before the known ones, newest first. */
+    /** Prepends older trades, given newest first. */
     void addPast(final List<FeedMessage.Trade> past) {
         for (final FeedMessage.Trade trade : past) {
             if (trades.size() < MAX_TRADES
@@ -171,7 +174,7 @@ public final class Market {
         pastKnown = true;
     }
 
-    /** Tells everybody what has changed since the last time. */
+    /** Publishes the changes since the previous call. */
     void publish() {
         if (book.isKnown()) {
             groups.values().forEach(group -> group.publish(this));
@@ -211,7 +214,9 @@ public final class Market {
         }
     }
 
-    /** A subscription's snapshot, its confirmation, and from then on its updates: now or when the book is known. */
+    /**
+     * Adds a subscription. It receives a snapshot, the confirmation and then updates, as soon as the book is available.
+     */
     void add(final ChannelSubscription subscription) {
         if (subscription.channel() == Channel.LEVEL3) {
             orderListeners.incrementAndGet();
@@ -242,7 +247,7 @@ public final class Market {
         }
     }
 
-    /** Begins to tell somebody of trades, and of so many levels a side of the book; 0 for none. */
+    /** Subscribes a follower to trades and to {@code depth} levels per side. Depth 0 selects trades only. */
     public void follow(final MarketFollower follower, final int depth) {
         followers.add(follower);
         if (depth > 0) {
@@ -252,7 +257,7 @@ public final class Market {
         }
     }
 
-    /** Ends it; {@code depth} is as it was. */
+    /** Unsubscribes a follower. {@code depth} must be the value that it subscribed with. */
     public void leave(final MarketFollower follower, final int depth) {
         followers.remove(follower);
         final BookGroup group = groups.get(depth);
@@ -278,7 +283,7 @@ public final class Market {
         return trades.stream().skip(Math.max(0, trades.size() - count)).toList();
     }
 
-    /** The same with those that have only come by the shortcut so far. */
+    /** Returns the latest trades, including those received only through the shortcut so far. */
     List<FeedMessage.Trade> toldTrades(final int count) {
         final List<FeedMessage.Trade> all = Stream.concat(
                         trades.stream(),
@@ -287,7 +292,7 @@ public final class Market {
         return all.subList(Math.max(0, all.size() - count), all.size());
     }
 
-    /** The trades after one, as far as they are known, oldest first; after 0, those that the feed has told of. */
+    /** Returns the retained trades after a trade id, oldest first. Id 0 selects those received from the feed. */
     public List<FeedMessage.Trade> tradesBehind(final long tradeId) {
         final long last = tradeId == 0 ? lastPastId : tradeId;
         final ArrayDeque<FeedMessage.Trade> found = new ArrayDeque<>();
@@ -302,8 +307,8 @@ public final class Market {
     }
 
     /**
-     * Any depth is served exactly, until there are too many different ones: each costs a comparison an update. Then it
-     * is rounded up to a common one.
+     * Returns the depth to serve. Each distinct depth costs one comparison per update, so beyond a limit new depths are
+     * rounded up to a common one.
      */
     int servedDepth(final int asked) {
         if (groups.containsKey(asked) || groups.size() < MAX_EXACT_DEPTHS) {

@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.List;
 import java.util.function.Function;
 
-/** What REST answers about markets. Lives on the hub's event loop. */
+/** Builds the REST responses for market data. Confined to the hub's event loop. */
 public final class MarketAnswers {
     private final MarketHub hub;
 
@@ -17,7 +17,7 @@ public final class MarketAnswers {
         this.hub = hub;
     }
 
-    /** A book, as REST answers it. */
+    /** Renders a book up to the given depth. */
     public ObjectNode book(final Instrument instrument, final int depth) {
         final Market market = hub.require(instrument);
         final ObjectNode json = Json.object();
@@ -27,7 +27,7 @@ public final class MarketAnswers {
         return mark(json);
     }
 
-    /** The latest trades as REST answers them, newest first. */
+    /** Renders the latest trades, newest first. */
     public ObjectNode trades(final Instrument instrument, final int limit) {
         final Market market = hub.require(instrument);
         final ObjectNode json = Json.object().put("symbol", market.symbol());
@@ -37,17 +37,17 @@ public final class MarketAnswers {
         return mark(json);
     }
 
-    /** The rolling 24 hours, as REST answers them. */
+    /** Renders the 24-hour ticker. */
     public ObjectNode ticker(final Instrument instrument) {
         return mark(MarketJson.ticker(hub.require(instrument), Json.object()));
     }
 
-    /** The same for many markets, without those of which nothing is known yet. */
+    /** Renders the tickers of several markets, omitting those without data. */
     public ArrayNode tickers(final List<Instrument> instruments) {
         return known(instruments, market -> MarketJson.ticker(market, Json.object()));
     }
 
-    /** The best prices of many markets as their books have them now, without those of which nothing is known yet. */
+    /** Renders the best bid and ask of several markets, omitting those without data. */
     public ArrayNode bestPrices(final List<Instrument> instruments) {
         return known(instruments, MarketJson::bestPrices);
     }
@@ -63,7 +63,7 @@ public final class MarketAnswers {
         return list;
     }
 
-    /** What the call auction would give if it ended now; without prices and volume outside an auction. */
+    /** Renders the indicative auction result. Price and volume are null outside an auction. */
     public ObjectNode auction(final Instrument instrument) {
         final Market market = hub.require(instrument);
         final ObjectNode json = Json.object().put("symbol", market.symbol());

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** One market's book, whole as far as the feed has told it. Lives on the hub's event loop. */
+/** The aggregated order book of one market, built from the feed. Confined to the hub's event loop. */
 public final class MarketBook {
     private final BookSide bids = new BookSide(true);
     private final BookSide asks = new BookSide(false);
@@ -19,7 +19,7 @@ public final class MarketBook {
 
     MarketBook() {}
 
-    /** Whether the book has come; until then it cannot be shown. */
+    /** Whether the first snapshot has arrived. The book must not be served before that. */
     public boolean isKnown() {
         return isKnown;
     }
@@ -45,14 +45,14 @@ public final class MarketBook {
         return status;
     }
 
-    /** Begins to collect the changes from now on for somebody. */
+    /** Registers and returns a collector of future level changes. */
     public DepthChanges collect() {
         final DepthChanges collected = new DepthChanges(sequence + 1);
         changes.add(collected);
         return collected;
     }
 
-    /** Stops collecting changes that nobody wants any more. */
+    /** Unregisters a collector. */
     public void forget(final DepthChanges collected) {
         changes.remove(collected);
     }
@@ -65,7 +65,8 @@ public final class MarketBook {
     }
 
     /**
-     * A snapshot behind a gap of the feed closes it, if it is whole; else clients see by the sequences that it is one.
+     * Applies a snapshot. After a feed gap, a complete snapshot is turned into level changes. A truncated one cannot
+     * be, so clients see a gap in the sequences.
      */
     void on(final FeedMessage.Book book) {
         final boolean isBehindGap = isKnown && book.sequence() > sequence;

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.gateway.market;
 
-/** Is told what happens in a market, once for each list of feed messages. On the hub's event loop. */
+/** Receives a market's changes once per batch of feed messages, on the hub's event loop. */
 public interface MarketFollower {
-    /** The book has changed up to an instrument sequence, perhaps behind the levels that are followed. */
+    /** Called when the book has advanced to a sequence. The change may lie beyond the subscribed depth. */
     void onBook(SideChange bids, SideChange asks, long sequence);
 
-    /** There are trades that there were not before: {@link Market#tradesBehind} has them. */
+    /** Called when new trades are available from {@link Market#tradesBehind}. */
     void onTrades();
 }

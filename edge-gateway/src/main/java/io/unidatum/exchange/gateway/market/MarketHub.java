@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * All markets as the feed last told of them. Lives on one event loop, where every method but {@link #status()} and
- * those that say what it wants must be called. What a list of feed messages changed is published once at its end, so a
- * busy feed conflates by itself.
+ * Holds the market data of all instruments. Changes are published once per batch of feed messages, so updates are
+ * conflated under load. Confined to one event loop, except for {@link #status()}, {@link #wantsOrders()} and
+ * {@code wantsTrades()}.
  */
 public final class MarketHub {
     public static final int MAX_TRADES = 1_000;
@@ -31,29 +31,29 @@ public final class MarketHub {
     private volatile boolean wantsTrades;
 
     /**
-     * How the feed stands.
+     * The status of the feed.
      *
      * @param lastMessageNs when the last message came, on the clock of {@link System#nanoTime()}; 0 for never.
      * @param journalSequence last journal event that the feed reflects.
      */
     public record Status(long lastMessageNs, long journalSequence, int books) {
-        /** Whether the feed has been silent for longer than it ever is when it works. */
+        /** Whether the feed has been silent for longer than a healthy feed can be. */
         public boolean isStale() {
             return lastMessageNs == 0 || System.nanoTime() - lastMessageNs > STALE_NS;
         }
     }
 
-    /** A snapshot of how the feed stands. Any thread may ask. */
+    /** Returns the feed's current status. May be called from any thread. */
     public Status status() {
         return status;
     }
 
-    /** Whether anybody listens to a book order by order. Any thread may ask. */
+    /** Whether there are level 3 subscribers. May be called from any thread. */
     public boolean wantsOrders() {
         return orderListeners.get() > 0;
     }
 
-    /** Whether anybody has ever subscribed to trades. Any thread may ask. */
+    /** Whether there has ever been a subscription to trades. May be called from any thread. */
     boolean wantsTrades() {
         return wantsTrades;
     }
@@ -68,17 +68,17 @@ public final class MarketHub {
         changed.clear();
     }
 
-    /** Tells somebody of all that happens; before the first message, or on the event loop. */
+    /** Adds a listener for all markets. Call before the first message, or on the event loop. */
     public void listen(final FeedListener listener) {
         listeners.add(listener);
     }
 
-    /** Takes in what the feed brought. */
+    /** Applies a batch of feed messages and publishes the changes. */
     public void onMessages(final List<FeedMessage> messages) {
         long journalSequence = status.journalSequence();
         for (final FeedMessage message : messages) {
             if (message instanceof FeedMessage.Heartbeat heartbeat) {
-                // Of several publishers one may lag.
+                // Ignore heartbeats from a publisher that lags behind another.
                 if (heartbeat.journalSequence() >= journalSequence) {
                     journalSequence = heartbeat.journalSequence();
                     for (final Market market : markets.values()) {
@@ -108,7 +108,7 @@ public final class MarketHub {
     /**
      * Subscribes. The snapshot and the confirmation are sent at once, or as soon as the market data is there.
      *
-     * @param id the listener's own, which the confirmation gives back; null if there is none.
+     * @param id the client's request id, echoed in the confirmation; null if there is none.
      */
     public Subscription subscribe(
             final MarketListener listener,
@@ -125,7 +125,7 @@ public final class MarketHub {
     }
 
     /**
-     * What the feed has told of a market's trades, for who has the earlier ones from the database.
+     * Returns a market's recent trades, for merging with older ones from the database.
      *
      * @return the latest trades; none while the feed is silent, since newer ones may be missing then.
      */
@@ -136,25 +136,25 @@ public final class MarketHub {
     }
 
     /**
-     * Where the trades end that the feed has not told, if there may be any among the last ones.
+     * Determines whether the last {@code count} trades need a backfill.
      *
-     * @return instrument sequence that they are not above; 0 if nothing can be missing.
+     * @return the instrument sequence up to which trades may be missing, or 0 if none are.
      */
     public long lastUnknownTrade(final Instrument instrument, final int count) {
         return market(instrument).lastUnknownTrade(count);
     }
 
-    /** Takes in the trades that the feed has not told, newest first: all there are, or as many as are kept. */
+    /** Adds older trades, newest first. The list must hold all of them, or as many as a market retains. */
     public void addPastTrades(final Instrument instrument, final List<FeedMessage.Trade> trades) {
         market(instrument).addPast(trades);
     }
 
-    /** A market, of which nothing may be known yet. */
+    /** Returns a market, creating an empty one if necessary. */
     public Market market(final int instrumentId) {
         return markets.computeIfAbsent(instrumentId, id -> new Market(id, orderListeners));
     }
 
-    /** A market whose book is known; answers with 503 while there is no market data. */
+    /** Returns a market, or fails with 503 if its book has not been received yet. */
     public Market require(final Instrument instrument) {
         final Market market = market(instrument);
         if (!market.isKnown()) {

@@ -9,7 +9,7 @@ import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.List;
 
-/** Market data as clients see it, over REST and WebSocket. Stateless. */
+/** Renders market data as JSON for REST and WebSocket. Stateless. */
 public final class MarketJson {
     private MarketJson() {}
 

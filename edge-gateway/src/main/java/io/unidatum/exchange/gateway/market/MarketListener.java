@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.market;
 
-/** Somebody who can be sent market data, on the hub's event loop. */
+/** A recipient of market data. Called on the hub's event loop. */
 public interface MarketListener {
-    /** Whether there is room for more. If not, updates are left out and a snapshot makes up for them later. */
+    /** Whether the listener can accept more data. If not, updates are dropped and a snapshot follows later. */
     boolean isWritable();
 
     /** Sends a snapshot or an update, in the listener's encoding. */

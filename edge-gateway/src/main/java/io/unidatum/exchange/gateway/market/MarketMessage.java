@@ -3,8 +3,8 @@ package io.unidatum.exchange.gateway.market;
 import java.util.function.Supplier;
 
 /**
- * A message to listeners. Each encoding is made once, when the first listener asks for it, so a message must be sent
- * before its market changes again. On the hub's event loop.
+ * A message shared by listeners. Each encoding is built lazily and cached, so the message must be sent before its
+ * market changes again. Confined to the hub's event loop.
  */
 public final class MarketMessage {
     private final Supplier<String> toJson;

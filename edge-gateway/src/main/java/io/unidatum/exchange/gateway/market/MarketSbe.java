@@ -16,7 +16,7 @@ import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** Market data as clients see it in SBE: whole frames of public-data.xml. Stateless. */
+/** Encodes market data as SBE frames of the schema public-data.xml. Stateless. */
 public final class MarketSbe {
     private static final int START = SimpleOpenFraming.HEADER_LENGTH;
 
@@ -47,7 +47,7 @@ public final class MarketSbe {
                 subscription.channel() == Channel.ORDERBOOK ? subscription.depth() : 0);
     }
 
-    /** The levels that have changed, or all of them in a snapshot; {@code all} are for the checksum. */
+    /** Encodes a snapshot or update of levels. The checksum is computed over {@code all}. */
     static byte[] levels(
             final Market market,
             final long previousSequence,

@@ -8,14 +8,14 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** The markets, for any thread. */
+/** Gives any thread access to the market hub by running queries on its event loop. */
 public record Markets(MarketHub hub, Executor loop) {
-    /** Asks something of a market whose book is known; fails with 503 while there is no book. */
+    /** Queries a market. Fails with 503 if its book has not been received yet. */
     public <T> CompletableFuture<T> ask(final Instrument instrument, final Function<Market, T> question) {
         return CompletableFuture.supplyAsync(() -> question.apply(hub.require(instrument)), loop);
     }
 
-    /** Asks the same of many markets. One that is so new that it has no book is left out; 503 if none has. */
+    /** Queries several markets, omitting those without a book. Fails with 503 if none has one. */
     public <T> CompletableFuture<List<T>> askAll(
             final List<Instrument> instruments, final BiFunction<Instrument, Market, T> question) {
         return CompletableFuture.supplyAsync(

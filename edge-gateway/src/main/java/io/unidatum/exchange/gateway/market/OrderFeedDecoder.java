@@ -10,9 +10,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Reads the books order by order, and lets through a snapshot and then updates without a gap. Publishers may differ in
- * their public ids, so each market follows one of them, and changes over with a snapshot when that one is gone or stays
- * behind. Not thread safe.
+ * Decodes the level 3 feed into a snapshot followed by gapless updates. Public order ids can differ between publishers,
+ * so each market follows one publisher, and switches at a snapshot if that one goes silent or lags. Not thread safe.
  */
 final class OrderFeedDecoder {
     private static final long MAX_LAG_NS = FeedLayout.HEARTBEAT_INTERVAL_NS;
@@ -33,12 +32,12 @@ final class OrderFeedDecoder {
         private long aheadSinceNs;
     }
 
-    /** Forgets all books: each begins with a snapshot again. */
+    /** Discards all state, so that each book restarts with a snapshot. */
     void reset() {
         markets.clear();
     }
 
-    /** Reads one message; an image is known by its session id. */
+    /** Decodes one message. {@code image} is the Aeron session id. */
     void decode(
             final int image,
             final long nowNs,

@@ -3,11 +3,11 @@ package io.unidatum.exchange.gateway.market;
 import java.util.List;
 
 /**
- * A market's latest trades as the feed told them. With what the database has up to {@code completeFrom} they are all
- * there are.
+ * A market's latest trades from the feed. Together with the stored trades up to {@code completeFrom}, they form the
+ * complete history.
  *
  * @param trades oldest first.
- * @param completeFrom journal sequence behind which no trade is missing here; {@link #UNKNOWN} if that is not known.
+ * @param completeFrom the journal sequence after which the list has every trade, or {@link #UNKNOWN}.
  */
 public record RecentTrades(List<FeedMessage.Trade> trades, long completeFrom) {
     /** The feed is silent, was interrupted, or has just begun. */

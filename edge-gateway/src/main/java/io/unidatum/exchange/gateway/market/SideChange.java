@@ -3,12 +3,12 @@ package io.unidatum.exchange.gateway.market;
 import io.unidatum.exchange.gateway.market.FeedMessage.Levels;
 
 /**
- * How the levels have changed that somebody follows on one side of a book. All lists are best first.
+ * A change of the subscribed levels on one side of a book. All lists are best first.
  *
- * @param changed what turns one into the other; quantity 0 for a level that is gone.
+ * @param changed the difference between the two states; quantity 0 removes a level.
  */
 public record SideChange(Levels before, Levels now, Levels changed) {
-    /** Whether anything has changed there. */
+    /** Whether any level has changed. */
     public boolean isOne() {
         return changed.prices().length > 0;
     }

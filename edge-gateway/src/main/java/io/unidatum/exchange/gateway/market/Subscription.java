@@ -3,11 +3,11 @@ package io.unidatum.exchange.gateway.market;
 import java.util.stream.Stream;
 
 /**
- * One listener's interest in something of a market: a snapshot, the confirmation, and then what changes. Who does not
- * keep up misses updates, and gets another snapshot when there is room again. Lives on the hub's event loop.
+ * A market data subscription, which delivers a snapshot, a confirmation and then updates. A slow listener skips updates
+ * and receives a new snapshot once it is writable again. Confined to the hub's event loop.
  */
 public abstract class Subscription {
-    /** How long a client waits for data that is not there yet, before it is told so. */
+    /** Maximum wait for the initial data before the client receives an error. */
     public static final long WAIT_MS = 5_000;
 
     private final MarketListener listener;
@@ -20,19 +20,19 @@ public abstract class Subscription {
         this.listener = listener;
     }
 
-    /** A snapshot; null while there is none. */
+    /** Returns a snapshot, or null if no data is available yet. */
     protected abstract MarketMessage snapshot();
 
     protected abstract MarketMessage confirmation();
 
     public abstract void end();
 
-    /** False while the data is not there yet. */
+    /** Whether the initial data has become available. */
     public final boolean isActive() {
         return active;
     }
 
-    /** Sends the snapshot, and the first time the confirmation. */
+    /** Sends the snapshot, followed on the first call by the confirmation. */
     public final void begin(final MarketMessage snapshot) {
         listener.send(snapshot);
         servedNs = System.nanoTime();
@@ -44,14 +44,14 @@ public abstract class Subscription {
         }
     }
 
-    /** Sends a snapshot as soon as there is room: those of many deep books together could take any amount of memory. */
+    /** Sends a snapshot once the listener is writable. Queuing many deep books at once could exhaust memory. */
     final void restart() {
         active = true;
         behind = true;
         catchUp();
     }
 
-    /** Sends an update, or notes that a snapshot must make up for it. */
+    /** Sends an update, or marks the subscription as needing a snapshot. */
     public final void offer(final MarketMessage update) {
         if (behind || !listener.isWritable()) {
             behind = true;
@@ -60,7 +60,7 @@ public abstract class Subscription {
         }
     }
 
-    /** Catches up on one listener's subscriptions. There may not be room for all, so they take turns. */
+    /** Sends one listener's outstanding snapshots, least recently served first, because they may not all fit. */
     public static void catchUp(final Stream<Subscription> subscriptions) {
         subscriptions
                 .filter(subscription -> subscription.behind)
@@ -68,7 +68,7 @@ public abstract class Subscription {
                 .forEachOrdered(subscription -> subscription.catchUp());
     }
 
-    /** Sends a snapshot where updates were left out, now that there is room again. */
+    /** Sends a snapshot if updates were dropped and the listener is writable again. */
     public final void catchUp() {
         if (active && behind && listener.isWritable()) {
             final MarketMessage snapshot = snapshot();

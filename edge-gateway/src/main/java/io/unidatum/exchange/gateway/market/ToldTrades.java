@@ -3,14 +3,14 @@ package io.unidatum.exchange.gateway.market;
 import java.util.ArrayDeque;
 import java.util.stream.Stream;
 
-/** Lets a market's subscribers hear of each trade once and in order, from the feed or the {@link TradeShortcut}. */
+/** Merges trades from the feed and the {@link TradeShortcut}, so that subscribers receive each once and in order. */
 final class ToldTrades {
-    /** Told already, and still to come over the feed. */
+    /** Trades published through the shortcut that the feed has yet to deliver. */
     private final ArrayDeque<FeedMessage.Trade> ahead = new ArrayDeque<>();
 
     private long last;
 
-    /** Whether to tell of a trade that came early: only if it follows the last one without a gap. */
+    /** Accepts an early trade only if it directly follows the last published one. */
     boolean isNext(final TradeShortcut.Early early) {
         if (early.previous() != last || ahead.size() == MarketHub.MAX_TRADES) {
             return false;
@@ -20,7 +20,7 @@ final class ToldTrades {
         return true;
     }
 
-    /** Whether to tell of a trade of the feed. */
+    /** Records a trade from the feed, and returns whether it still needs publishing. */
     boolean isNew(final FeedMessage.Trade trade) {
         while (!ahead.isEmpty() && ahead.getFirst().sequence() <= trade.sequence()) {
             ahead.removeFirst();
@@ -34,7 +34,7 @@ final class ToldTrades {
         return sequence <= last;
     }
 
-    /** Those that were told early and come after a sequence, oldest first. */
+    /** Returns the early trades after a sequence, oldest first. */
     Stream<FeedMessage.Trade> aheadOf(final long sequence) {
         return ahead.stream().filter(trade -> trade.sequence() > sequence);
     }

@@ -3,9 +3,9 @@ package io.unidatum.exchange.gateway.market;
 import java.util.ArrayDeque;
 
 /**
- * Knows behind which event of the journal a market's kept trades are complete. Trades do not carry their global
- * sequence; heartbeats tell it. A mark counts from the trades of the heartbeat before, because of several publishers
- * one may be ahead by that much. Not thread safe.
+ * Tracks the journal sequence after which a market's retained trades are complete. Trades carry no global sequence, so
+ * it is taken from heartbeats. Each mark refers to the last trade before the previous heartbeat, because one publisher
+ * may be that far ahead of another. Not thread safe.
  */
 final class TradeMarks {
     private final ArrayDeque<Mark> marks = new ArrayDeque<>();
@@ -13,7 +13,7 @@ final class TradeMarks {
     private long lastTradeBefore;
     private long removedTrade;
 
-    /** All trades behind the event come after the trade with this instrument sequence. */
+    /** Every trade after {@code journalSequence} has an instrument sequence above {@code afterTrade}. */
     private record Mark(long journalSequence, long afterTrade) {}
 
     void onTrade(final long sequence) {
@@ -35,13 +35,13 @@ final class TradeMarks {
         lastTradeBefore = lastTrade;
     }
 
-    /** The feed was interrupted: what was kept is gone. */
+    /** Resets the marks after a feed interruption has discarded the retained trades. */
     void clear() {
         marks.clear();
         removedTrade = lastTrade;
     }
 
-    /** The journal event after which no trade is missing; {@link RecentTrades#UNKNOWN} until a heartbeat tells it. */
+    /** The journal event after which no trade is missing; {@link RecentTrades#UNKNOWN} until the next heartbeat. */
     long completeFrom() {
         return marks.isEmpty() ? RecentTrades.UNKNOWN : marks.getFirst().journalSequence();
     }

@@ -6,15 +6,16 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Lets one market's trades through in order, each once, and notices when some are missing. Trades carry no number of
- * their own, but a publisher tells every trade before the book message that covers it. So from the first message of an
- * image on it is known which instrument sequences that image has told all trades of. Not thread safe.
+ * Emits one market's trades once each and in order, and detects gaps. Not thread safe.
  *
- * <p>Trades behind a gap wait: after an interruption publishers send the latest trades again. What has not come by then
- * is reported as missing.
+ * <p>Trades are not numbered consecutively, but a publisher sends each trade before the book message that covers it.
+ * For each Aeron image, this yields a range of instrument sequences within which all trades have been received.
+ *
+ * <p>Trades after a gap are held back, because publishers resend recent trades after an interruption. A gap that is
+ * still open at the timeout is reported as missing trades.
  */
 final class TradeOrder {
-    /** Publishers send again after 0.1 s and after 1 s. */
+    /** Covers both retransmissions, which publishers send after 0.1 s and 1 s. */
     static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private static final int MAX_WAITING = 2 * MarketHub.MAX_TRADES;
@@ -33,12 +34,12 @@ final class TradeOrder {
         private long bookTo = NOTHING;
     }
 
-    /** An image begins: what it told before, it may have told to nobody. */
+    /** Resets the range of a restarted image, since messages may have been lost in between. */
     void restart(final int image) {
         toldByImage.remove(image);
     }
 
-    /** Notes a book message by the first sequence that it covers; for a snapshot, the one behind it. */
+    /** Records the sequence range of a book message. For a snapshot, {@code first} is {@code last + 1}. */
     void onBook(final int image, final long first, final long last, final List<FeedMessage> out) {
         final Told told = told(image);
         if (told.above == NOTHING || told.bookTo != NOTHING && first > told.bookTo + 1) {
@@ -52,7 +53,7 @@ final class TradeOrder {
         }
     }
 
-    /** Lets a trade through, now or later, if it is new. */
+    /** Emits a new trade, or holds it back if it follows a gap. */
     void onTrade(final int image, final FeedMessage.Trade trade, final long nowNs, final List<FeedMessage> out) {
         final long sequence = trade.sequence();
         final Told told = told(image);
@@ -80,14 +81,17 @@ final class TradeOrder {
         }
     }
 
-    /** Lets those through that have waited for too long. */
+    /** Releases the held trades once the gap has timed out. */
     void doWork(final long nowNs, final List<FeedMessage> out) {
         if (!waiting.isEmpty() && nowNs - deadlineNs >= 0) {
             giveUp(out);
         }
     }
 
-    /** One publisher may close the gap before another's trades and then stop, so that nobody sends them again. */
+    /**
+     * Releases held trades whose gap has closed. They may not arrive again, because the publisher that closed the gap
+     * may stop.
+     */
     private void releaseWaiting(final List<FeedMessage> out) {
         while (!waiting.isEmpty()) {
             if (waiting.firstKey() <= completeTo) {

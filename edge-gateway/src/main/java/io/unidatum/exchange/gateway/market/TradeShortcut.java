@@ -7,9 +7,9 @@ import java.util.concurrent.Executor;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Hands trades from the gateway's own reading of the journal to the hub, so that subscribers hear of a trade when its
- * trader does, a hop before the publisher tells of it. This is only ever a head start: while the hub is busy, trades
- * are left to the feed. For the read model's thread.
+ * Passes trades from the gateway's own journal reader to the hub, so that subscribers see a trade when its participants
+ * do, one hop ahead of the publisher. This is only an optimisation: while the hub is busy, trades arrive through the
+ * feed alone. Confined to the read model's thread.
  */
 public final class TradeShortcut {
     private static final long UNKNOWN = -1;
@@ -28,13 +28,13 @@ public final class TradeShortcut {
         this.hubLoop = hubLoop;
     }
 
-    /** The read model has jumped, and may have passed over trades. */
+    /** Resets the state after a reload of the read model, which may have skipped trades. */
     public void restart() {
         lastByInstrument.clear();
         frame.clear();
     }
 
-    /** Notes a trade by its taker's fill. */
+    /** Records a trade from the taker's fill. */
     public void onTrade(final FillView taker, final long instrumentSequence) {
         final long previous = lastByInstrument.put(Integer.toUnsignedLong(taker.instrumentId()), instrumentSequence);
         if (!isHubBusy && hub.wantsTrades()) {

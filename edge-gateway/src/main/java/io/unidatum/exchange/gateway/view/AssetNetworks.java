@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * The networks on which assets come and go. Immutable.
+ * The networks on which assets can be deposited and withdrawn. Immutable.
  *
- * @param entries as the ledger adapter lists them, one for each asset on each network; to be read only.
+ * @param entries the ledger adapter's list, with one entry per asset and network; must not be modified.
  */
 public record AssetNetworks(JsonNode entries) {
-    /** What is assumed until a ledger adapter has answered. */
+    /** The default until a ledger adapter has responded. */
     public static final AssetNetworks UNHEARD = new AssetNetworks(
             Json.array().add(Json.object().put("network", "decoin").put("asset", "DEC")));
 
@@ -29,7 +29,7 @@ public record AssetNetworks(JsonNode entries) {
      * @param isPaid whether the exchange itself pays withdrawals there.
      */
     public record Network(String name, String chain, int decimals, boolean isPaid) {
-        /** The one form of an address; empty if it is none on this network, which must have a chain. */
+        /** Returns the canonical form of an address, or empty if it is invalid here. The network must have a chain. */
         public Optional<String> canonical(final String address) {
             try {
                 return Destination.canonical(chain, address);
@@ -40,9 +40,12 @@ public record AssetNetworks(JsonNode entries) {
         }
     }
 
-    /** Where a withdrawal goes, as clients see it; the network is null if that cannot be told. */
+    /** A withdrawal destination as shown to clients. The network is null if it cannot be determined. */
     public record Target(String address, String network) {
-        /** A transaction's id as its network writes it: the journal has the bare digits. Null for none. */
+        /**
+         * Formats a transaction id for the network, since the journal stores only the digits. Returns null if there is
+         * none.
+         */
         public String transaction(final String digits) {
             if (digits == null || digits.isEmpty()) {
                 return null;
@@ -51,7 +54,7 @@ public record AssetNetworks(JsonNode entries) {
         }
     }
 
-    /** Fails with 503 unless this is what a ledger adapter has said. */
+    /** Fails with 503 unless the list came from a ledger adapter. */
     public void requireHeard() {
         if (this == UNHEARD) {
             throw ApiError.unavailable(
@@ -59,14 +62,14 @@ public record AssetNetworks(JsonNode entries) {
         }
     }
 
-    /** An asset's networks as clients see them. */
+    /** Renders an asset's networks as JSON. */
     public ArrayNode toJson(final String asset) {
         final ArrayNode list = Json.array();
         entries(asset).forEach(entry -> list.add(entry.<ObjectNode>deepCopy().<ObjectNode>without("asset")));
         return list;
     }
 
-    /** Whether an asset can be deposited on a network; null for any. */
+    /** Whether an asset can be deposited on a network. A null network matches any. */
     public boolean takesDeposits(final String asset, final String network) {
         return entries(asset)
                 .filter(entry ->
@@ -74,7 +77,7 @@ public record AssetNetworks(JsonNode entries) {
                 .anyMatch(entry -> entry.path("deposits").asBoolean(true));
     }
 
-    /** The networks to which an asset is withdrawn. DEC leaves on DeCoin alone. */
+    /** Returns an asset's withdrawal networks. DEC can be withdrawn only on DeCoin. */
     public List<Network> of(final String asset) {
         return entries(asset)
                 .filter(entry -> !asset.equals("DEC") || !entry.hasNonNull("chain"))
@@ -95,8 +98,8 @@ public record AssetNetworks(JsonNode entries) {
     }
 
     /**
-     * Reads a withdrawal's address as the journal has it. A chosen network that is not in this list goes by its chain,
-     * so that the choice is never hidden.
+     * Parses a destination in journal format. An unlisted network is shown by its chain id, so that the client's choice
+     * stays visible.
      */
     public Target target(final String asset, final String stored) {
         final Destination to = Destination.parse(stored);

@@ -8,29 +8,32 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-/** Which logical connections are open or lost, so that orders can name them. Thread safe. */
+/** The logical connections that are open or lost, and to which orders can therefore refer. Thread safe. */
 public final class ConnectionDirectory {
     private final Set<Key> known = ConcurrentHashMap.newKeySet();
     private volatile BooleanSupplier isComplete = () -> true;
 
     private record Key(long account, long connectionId) {}
 
-    /** Sets who knows whether all connections are here. Until then, one that is not here may exist all the same. */
+    /**
+     * Sets the test for whether the directory is up to date. Until it passes, a missing entry may still exist in the
+     * cluster.
+     */
     public void completeWhen(final BooleanSupplier caughtUp) {
         isComplete = caughtUp;
     }
 
-    /** Whether all connections are here, so that one that is not here does not exist. */
+    /** Whether the directory is up to date, so that a missing connection does not exist. */
     public boolean isComplete() {
         return isComplete.getAsBoolean();
     }
 
-    /** Whether orders can belong to a connection: it is open, or lost and its grace period runs. */
+    /** Whether orders can belong to a connection: it is open, or lost but within its grace period. */
     public boolean isKnown(final long account, final long connectionId) {
         return known.contains(new Key(account, connectionId));
     }
 
-    /** Takes in a connection that the cluster has opened, before the journal tells of it. */
+    /** Adds a connection that the cluster has opened, ahead of its journal event. */
     public void opened(final long account, final long connectionId) {
         known.add(new Key(account, connectionId));
     }

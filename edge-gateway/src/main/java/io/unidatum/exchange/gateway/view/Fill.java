@@ -29,7 +29,7 @@ public record Fill(
         boolean auction,
         long timeNs,
         long sequence) {
-    /** The same fill, of the read model or of the tables. */
+    /** Converts a fill from the read model or the database. */
     public static Fill of(final FillView fill) {
         return new Fill(
                 fill.tradeId(),
@@ -47,17 +47,17 @@ public record Fill(
                 fill.sequence());
     }
 
-    /** Whether the order was resting, as in an auction both are. */
+    /** Whether the order was resting. In an auction, both orders are. */
     public boolean rested() {
         return maker || auction;
     }
 
-    /** What the order was in the trade: maker or taker. */
+    /** Returns {@code maker} or {@code taker}. */
     public String role() {
         return rested() ? "maker" : "taker";
     }
 
-    /** The fill as an order's list of fills shows it. */
+    /** Renders the fill for nesting within its order. */
     public ObjectNode toJson() {
         final ObjectNode json = Json.object()
                 .put("trade_id", Long.toUnsignedString(tradeId))
@@ -72,7 +72,7 @@ public record Fill(
         return json;
     }
 
-    /** The fill by itself, which says of which order it is. */
+    /** Renders a standalone fill, with its order id, symbol and side. */
     public ObjectNode toJson(final String symbol) {
         return toJson().put("order_id", Long.toUnsignedString(orderId))
                 .put("symbol", symbol)

@@ -11,14 +11,14 @@ import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.Locale;
 
 /**
- * An instrument as it was at some moment. Immutable.
+ * A snapshot of an instrument. Immutable.
  *
  * @param symbol such as {@code DEC/USD}.
  * @param tickSize price step, units of 10<sup>-8</sup>.
  * @param lotSize quantity step, units of 10<sup>-8</sup>.
  * @param maxOrderQuantity largest order, units of 10<sup>-8</sup>.
  * @param protectionBand of market orders, parts per million.
- * @param statusUntilNs cluster time at which it changes by itself, ns; 0 when told.
+ * @param statusUntilNs the cluster time at which the status changes automatically, or 0 if it does not.
  */
 public record Instrument(
         int instrumentId,
@@ -38,7 +38,7 @@ public record Instrument(
     private static final long NS_PER_MS = 1_000_000;
 
     /**
-     * What happens when the price goes too far.
+     * The circuit breaker settings of an instrument.
      *
      * @param collar distance from the last price at which it halts, parts per million; 0 for none.
      * @param haltDurationNs of such a halt, 0 until an operator ends it.
@@ -65,7 +65,7 @@ public record Instrument(
                 new CollarRules(view.collar(), view.haltDuration(), view.auctionDuration()));
     }
 
-    /** The instrument as the list of symbols shows it. */
+    /** Renders the instrument for the symbol list. */
     public ObjectNode toJson() {
         return Json.object()
                 .put("symbol", symbol)
@@ -85,7 +85,7 @@ public record Instrument(
                 .put("instrument_id", Integer.toUnsignedString(instrumentId));
     }
 
-    /** A status in public text, such as {@code open}. */
+    /** Returns the API name of a status, such as {@code open}. */
     public static String name(final InstrumentStatus status) {
         return status.name().toLowerCase(Locale.ROOT);
     }

@@ -13,7 +13,8 @@ import java.util.function.BooleanSupplier;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * The instruments as the journal last said they are. Replaced as a whole by the read model's thread, read by any.
+ * The instruments as of the last journal event. Replaced atomically by the read model's thread; readable from any
+ * thread.
  */
 public final class InstrumentDirectory {
     private static final int MAX_SYMBOL_LENGTH = 24;
@@ -28,18 +29,21 @@ public final class InstrumentDirectory {
             Int2ObjectHashMap<Instrument> byId,
             Int2ObjectHashMap<AtomicLong> lastPrices) {}
 
-    /** Sets who knows whether all instruments are here. Until then, one that is not here may exist all the same. */
+    /**
+     * Sets the test for whether the directory is up to date. Until it passes, a missing entry may still exist in the
+     * cluster.
+     */
     public void completeWhen(final BooleanSupplier caughtUp) {
         isComplete = caughtUp;
     }
 
-    /** Takes in what there is now. */
+    /** Replaces all instruments, preserving their last prices. */
     public void replace(final Collection<Instrument> instruments) {
         final Map<String, Instrument> byName = new HashMap<>();
         final Int2ObjectHashMap<Instrument> byId = new Int2ObjectHashMap<>();
         final Int2ObjectHashMap<AtomicLong> lastPrices = new Int2ObjectHashMap<>();
         for (final Instrument instrument : instruments) {
-            // Two symbols could run together to the same name: then the first keeps it.
+            // Two symbols can collide once the separator is removed. The first one wins.
             byName.putIfAbsent(instrument.base() + instrument.quote(), instrument);
             byId.put(instrument.instrumentId(), instrument);
             final AtomicLong lastPrice = contents.lastPrices().get(instrument.instrumentId());
@@ -53,12 +57,12 @@ public final class InstrumentDirectory {
         contents = new Contents(List.copyOf(instruments), byName, byId, lastPrices);
     }
 
-    /** Takes in the price of a trade, in units of 10<sup>-8</sup>; 0 if there was none yet. */
+    /** Records the last trade price, in units of 10<sup>-8</sup>; 0 means no trades yet. */
     public void traded(final int instrumentId, final long price) {
         contents.lastPrices().get(instrumentId).setRelease(price);
     }
 
-    /** What an instrument last traded at, in units of 10<sup>-8</sup>; 0 if it never traded. */
+    /** Returns an instrument's last trade price, in units of 10<sup>-8</sup>; 0 if it never traded. */
     public long lastPrice(final int instrumentId) {
         final AtomicLong price = contents.lastPrices().get(instrumentId);
         return price == null ? 0 : price.getAcquire();
@@ -74,21 +78,25 @@ public final class InstrumentDirectory {
         return contents.all().stream().map(Instrument::symbol).toList();
     }
 
-    /** Null if there is no such instrument. */
+    /** Returns the instrument, or null if it does not exist. */
     public Instrument find(final int instrumentId) {
         return contents.byId().get(instrumentId);
     }
 
-    /** By {@code DEC/USD}, {@code DEC-USD}, {@code DEC_USD} or {@code DECUSD}, in either case; null if unknown. */
+    /**
+     * Looks up {@code DEC/USD}, {@code DEC-USD}, {@code DEC_USD} or {@code DECUSD}, ignoring case. Returns null if
+     * unknown.
+     */
     public Instrument find(final String text) {
         return text.length() > MAX_SYMBOL_LENGTH ? null : contents.byName().get(text.toUpperCase(Locale.ROOT));
     }
 
     /**
-     * Finds an instrument that must be there.
+     * Looks up a required instrument.
      *
      * @param text as for {@link #find(String)}.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 404 if there is none, 503 if none is known yet.
+     * @throws io.unidatum.exchange.gateway.api.ApiException 404 if it does not exist, or 503 while the instruments are
+     *     loading.
      */
     public Instrument require(final String text) {
         final Instrument instrument = find(text);
@@ -104,12 +112,12 @@ public final class InstrumentDirectory {
                 404, "UNKNOWN_SYMBOL", "there is no symbol " + KnownNames.shown(text) + ": see /api/v1/market/symbols");
     }
 
-    /** The id of the instrument that a client names, as {@link #require} finds it; 0, for all, if the text is null. */
+    /** Returns the id of a required instrument, or the wildcard 0 if the text is null. */
     public int idOrAll(final String text) {
         return text == null ? 0 : require(text).instrumentId();
     }
 
-    /** The instrument that a client names, as {@link #require} finds it; all of them if the text is null. */
+    /** Returns the named instrument, which must exist, or all instruments if the text is null. */
     public List<Instrument> oneOrAll(final String text) {
         return text == null ? all() : List.of(require(text));
     }

@@ -10,14 +10,14 @@ import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 
 /**
- * What an order says beyond price and quantity. Immutable.
+ * An order's options and trigger state. Immutable.
  *
- * @param prevention of trades with the account's own orders; NULL_VAL for the default.
- * @param postOnly whether it never takes.
+ * @param prevention the self-trade prevention mode; NULL_VAL for the default.
+ * @param postOnly whether it must not take liquidity.
  * @param reduceOnly whether it never makes the position larger.
  * @param waiting whether its trigger has not fired.
  * @param triggeredNs when it fired, cluster time, ns; 0 if it has not or that is not known.
- * @param pending whether the entry of its list has not woken it up.
+ * @param pending whether it is waiting to be activated by its list's entry.
  */
 public record OrderDetails(
         SelfTradePrevention prevention,

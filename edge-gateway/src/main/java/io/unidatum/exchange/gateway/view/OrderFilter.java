@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Which of an account's orders are asked for; instrument 0 and a null client order id stand for any. */
+/** Selects orders of an account. Instrument 0 and a null client order id match any. */
 public record OrderFilter(long account, int instrumentId, Set<OrderStatus> statuses, String clientOrderId, Span span) {
     /** Orders that can still trade. */
     public static final Set<OrderStatus> OPEN = EnumSet.of(OrderStatus.NEW, OrderStatus.PARTIALLY_FILLED);
@@ -13,7 +13,7 @@ public record OrderFilter(long account, int instrumentId, Set<OrderStatus> statu
     public static final Set<OrderStatus> CLOSED =
             EnumSet.of(OrderStatus.FILLED, OrderStatus.CANCELLED, OrderStatus.REJECTED, OrderStatus.EXPIRED);
 
-    /** Asks for the newest orders below an id, newest first; {@link Long#MAX_VALUE} for all. */
+    /** Selects the newest orders below an id, newest first; {@link Long#MAX_VALUE} for all. */
     public OrderFilter(
             final long account,
             final int instrumentId,
@@ -24,12 +24,12 @@ public record OrderFilter(long account, int instrumentId, Set<OrderStatus> statu
         this(account, instrumentId, statuses, clientOrderId, Span.newest(limit).before(before));
     }
 
-    /** Only orders with ids below this are wanted. */
+    /** Returns the exclusive upper bound on order ids. */
     public long before() {
         return span.beforeId();
     }
 
-    /** The number of orders that are wanted at most. */
+    /** Returns the maximum number of orders. */
     public int limit() {
         return span.limit();
     }
@@ -38,7 +38,7 @@ public record OrderFilter(long account, int instrumentId, Set<OrderStatus> statu
         return statuses.stream().anyMatch(CLOSED::contains);
     }
 
-    /** Asks for open orders, newest first; instrument 0 stands for any. */
+    /** Selects open orders, newest first; instrument 0 stands for any. */
     public static OrderFilter open(final long account, final int instrumentId, final int limit) {
         return new OrderFilter(account, instrumentId, OPEN, null, Long.MAX_VALUE, limit);
     }

@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * An order as it was at some moment, as clients see it. Immutable; what is not known is null.
+ * An immutable snapshot of an order. Unknown fields are null.
  *
  * @param clientOrderId the client's id, empty if there is none.
- * @param price limit price; the protection price of what is or becomes a market order; units of 10<sup>-8</sup>.
+ * @param price limit price, or the protection price of an order that executes at market; units of 10<sup>-8</sup>.
  * @param quantity total, units of 10<sup>-8</sup>.
  * @param leaves still open, units of 10<sup>-8</sup>.
  * @param filledQuantity units of 10<sup>-8</sup>.
@@ -61,7 +61,7 @@ public record OrderRecord(
         long createdNs,
         long updatedNs) {
 
-    /** An order as it is now, on the read model's thread. */
+    /** Takes a snapshot of an order. Must be called on the read model's thread. */
     public static OrderRecord of(final OrderView order, final String symbol) {
         return new OrderRecord(
                 order.orderId(),
@@ -87,7 +87,7 @@ public record OrderRecord(
                 order.updatedTime());
     }
 
-    /** Each event of an order makes a record of it, and nearly nobody looks at the fills: they are translated then. */
+    /** Converts fills lazily, because every order event creates a record but few readers use its fills. */
     private static List<Fill> fills(final OrderView order) {
         if (order.fills().isEmpty()) {
             return List.of();
@@ -106,12 +106,12 @@ public record OrderRecord(
         };
     }
 
-    /** This order as it stood at another moment, with the fills that it had by then. */
+    /** Returns a copy with the given state and the fills up to that state's sequence. */
     public OrderRecord at(final OrderState state) {
         return with(fills, state);
     }
 
-    /** This order, which has not changed until then. */
+    /** Returns a copy with its sequence advanced to a later one, up to which the order is unchanged. */
     public OrderRecord until(final long laterSequence) {
         return at(state(Math.max(sequence, laterSequence)));
     }
@@ -163,12 +163,12 @@ public record OrderRecord(
         return status == OrderStatus.NEW || status == OrderStatus.PARTIALLY_FILLED;
     }
 
-    /** Its stop price and the like; none if they are not known. */
+    /** Returns the special terms, such as the stop price, or NONE if they are unknown. */
     public SpecialTerms terms() {
         return details == null ? SpecialTerms.NONE : details.terms();
     }
 
-    /** The list that it was placed in, also if that is a pair without a name; its id is 0 if there is none. */
+    /** Returns the order's list, synthesising one for a plain OCO pair. The id is 0 if the order is not in a list. */
     public OrderListing list() {
         final SpecialTerms terms = terms();
         return terms.list().id() != 0 || terms.linkedOrderId() == 0
@@ -176,17 +176,17 @@ public record OrderRecord(
                 : new OrderListing(Math.min(terms.linkedOrderId(), orderId), ListType.OCO, 2, "");
     }
 
-    /** Whether it is open, and waits for the entry of its list to fill. */
+    /** Whether the order is open and waiting for its list's entry to fill. */
     public boolean isPending() {
         return isOpen() && details != null && details.pending();
     }
 
-    /** Whether it is a stop that outlasts a cancel of its take profit. */
+    /** Whether the order is a stop that survives the cancellation of its take-profit. */
     public boolean isPersistentStop() {
         return details != null && details.exitOptions().persistent();
     }
 
-    /** Whether an order's own account had it cancelled; else the exchange's rules did. */
+    /** Whether a cancel was initiated by the order's account rather than by the exchange's rules. */
     public static boolean isByOwner(final CancelReason reason) {
         return switch (reason) {
             case USER, MASS_CANCEL, MASS_QUOTE, DISCONNECT, DEAD_MAN, KILL_SWITCH -> true;
@@ -203,12 +203,11 @@ public record OrderRecord(
         return sum == filledQuantity;
     }
 
-    /** This order with fills from elsewhere, oldest first; those after its last event are left out. */
+    /** Returns a copy with the given fills (oldest first), omitting those after the order's sequence. */
     public OrderRecord withFills(final List<Fill> known) {
         return with(known, state(sequence));
     }
 
-    /** The order as clients see it. */
     public ObjectNode toJson() {
         final ObjectNode json = Json.object();
         json.put("order_id", Long.toUnsignedString(orderId));
@@ -246,7 +245,7 @@ public record OrderRecord(
         return json;
     }
 
-    /** A value of an enumeration in public text, such as {@code partially_filled}. */
+    /** Returns the API name of an enum value, such as {@code partially_filled}. */
     public static String name(final Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }

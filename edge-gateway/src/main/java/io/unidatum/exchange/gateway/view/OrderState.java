@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.view;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 
-/** What changes of an order while it lives, as it was at some moment; {@link OrderRecord} has the units. Immutable. */
+/** A snapshot of the fields of an order that change over time. See {@link OrderRecord} for units. Immutable. */
 public record OrderState(
         OrderDetails details,
         long price,

@@ -5,12 +5,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * One question to the view.
+ * A pending query to the read model.
  *
  * @param minSequence that the view must have reached.
- * @param deadlineNs on the clock of {@link System#nanoTime()}, after which it is given up.
- * @param question to ask on the view's thread.
- * @param answer completed on the view's thread.
+ * @param deadlineNs the timeout, on the clock of {@link System#nanoTime()}.
+ * @param question runs on the read model's thread.
+ * @param answer completed on the read model's thread.
  */
 record Query<T>(long minSequence, long deadlineNs, Function<ExchangeView, T> question, CompletableFuture<T> answer) {
     void run(final ExchangeView view) {

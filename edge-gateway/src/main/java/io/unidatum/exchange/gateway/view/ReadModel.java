@@ -18,9 +18,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Questions to the exchange's view, from any thread. Each waits, for a bounded time, until the view has reached the
- * sequence that is asked for, and never less than what this gateway has told the account of: so a client reads its own
- * writes. Futures complete on the view's thread: what follows them must be short, or go elsewhere.
+ * Gives any thread asynchronous access to the exchange view.
+ *
+ * <p>A query waits a bounded time until the view has reached both the requested sequence and the last one that this
+ * gateway has acknowledged to the account, so clients read their own writes. Futures complete on the read model's
+ * thread; dependent stages must be short or move to another executor.
  */
 public final class ReadModel {
     private static final String CUT_OFF = "the cluster does not answer this gateway: recent changes may be missing";
@@ -34,11 +36,11 @@ public final class ReadModel {
     }
 
     /**
-     * Orders, and what the view cannot say.
+     * The result of an order query.
      *
-     * @param orders in the order that was asked for, one more than the limit if there are more.
-     * @param forgottenSequence 0 if these are all that were asked for; else closed ones may be missing, which whoever
-     *     has all events up to there has.
+     * @param orders in the requested sort order, with one extra if there is a further page.
+     * @param forgottenSequence 0 if the result is complete. Otherwise closed orders may have been evicted, and the
+     *     ledger has them once it reaches this sequence.
      */
     public record Orders(List<OrderRecord> orders, long forgottenSequence, long sequence) {
         /** Whether no order is missing. */
@@ -47,34 +49,33 @@ public final class ReadModel {
         }
     }
 
-    /** A snapshot of how the view stands. */
+    /** Returns the latest published status. */
     public ReadModelStatus status() {
         return agent.status();
     }
 
-    /** Whether the view has caught up with the present since it was loaded. */
+    /** Whether the view has caught up with the journal since it was loaded. */
     public boolean hasCaughtUp() {
         return agent.hasCaughtUp();
     }
 
     /**
-     * Whether all that has happened to API keys is known. Earlier than {@link #hasCaughtUp}, which waits for PostgreSQL
-     * too; and not for a moment after the process was suspended for long.
+     * Whether the API keys are up to date. This becomes true before {@link #hasCaughtUp}, which also waits for
+     * PostgreSQL, and is briefly false after a long pause of the process.
      */
     public boolean hasPresentKeys() {
         return agent.hasPresentKeys();
     }
 
-    /** The warning to give with each answer; null if the answers are the present. */
+    /** Returns the staleness warning for query responses, or null if the data is current. */
     public String warning() {
         return agent.isCutOff() ? CUT_OFF : null;
     }
 
     /**
-     * What to say to those who are told of each change. Unlike questions, which wait for the present, they hear what
-     * the view hears when it does.
+     * Returns the staleness warning for event streams. Unlike queries, streams do not wait for the view to catch up.
      *
-     * @return null if they hear it at once; the same object for the same reason.
+     * @return null if events are current; otherwise a constant string per reason.
      */
     public String lateness() {
         return switch (agent.heard()) {
@@ -84,24 +85,23 @@ public final class ReadModel {
         };
     }
 
-    /** Makes an account's reads wait for the last event that it has been told of. */
+    /** Makes an account's later reads wait for a sequence that was acknowledged to it. */
     public void expect(final long account, final long sequence) {
         expected.merge(account, sequence, Math::max);
     }
 
-    /** The sequence that an account's reads must have reached, because it has been told of it; 0 for none. */
+    /** Returns the acknowledged sequence that an account's reads must reflect, or 0 for none. */
     public long promised(final long account) {
         return expected.getOrDefault(account, 0L);
     }
 
     /**
-     * Asks anything of the view.
+     * Runs a query on the view.
      *
      * @param minSequence that the view must have reached.
-     * @param wait how long it may take to get there.
-     * @param question run on the view's thread.
-     * @return the answer; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 503 if the view does not
-     *     get there in time.
+     * @param wait the maximum time for the view to catch up.
+     * @param question run on the read model's thread.
+     * @return the result; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 503 on timeout.
      */
     public <T> CompletableFuture<T> ask(
             final long account, final long minSequence, final Duration wait, final Function<ExchangeView, T> question) {
@@ -118,7 +118,7 @@ public final class ReadModel {
         return ask(account, minSequence, wait, view -> record(view, view.order(orderId), account));
     }
 
-    /** The same orders of an account at a later moment, without those that the view has forgotten by then. */
+    /** Rereads orders at a later sequence, omitting those that have been evicted. */
     public CompletableFuture<List<OrderRecord>> later(
             final long account, final List<OrderRecord> orders, final long minSequence, final Duration wait) {
         return ask(account, minSequence, wait, view -> orders.stream()
@@ -127,7 +127,7 @@ public final class ReadModel {
                 .toList());
     }
 
-    /** The same by its id, or if that is 0 by the client's: the order, or none. */
+    /** Finds at most one order, by its id or, if that is 0, by its client order id. */
     public CompletableFuture<Orders> find(
             final long account,
             final long orderId,
@@ -149,14 +149,14 @@ public final class ReadModel {
         });
     }
 
-    /** The same without waiting for anything; null if the view does not have it. */
+    /** Finds an order without requesting a minimum sequence. Completes with null if the view does not have it. */
     public CompletableFuture<OrderRecord> orderNow(final long account, final long orderId, final String clientOrderId) {
         return find(account, orderId, clientOrderId, 0, Duration.ofSeconds(1))
                 .thenApply(known ->
                         known.orders().isEmpty() ? null : known.orders().get(0));
     }
 
-    /** Runs a task on the view's thread, behind those before it, whether or not the view can be asked. */
+    /** Queues a task on the read model's thread. Tasks run in order, even while the view is catching up. */
     public CompletableFuture<Void> execute(final Runnable task) {
         final CompletableFuture<Void> done = new CompletableFuture<>();
         agent.execute(() -> {
@@ -170,7 +170,7 @@ public final class ReadModel {
         return done;
     }
 
-    /** Asks the cluster for the global sequence that the journal has reached; fails as {@link #ask} does. */
+    /** Queries the cluster for the global sequence that the journal has reached; fails as {@link #ask} does. */
     public CompletableFuture<Long> journalEnd() {
         return agent.journalEnd();
     }
@@ -185,7 +185,7 @@ public final class ReadModel {
                 : journalEnd().handle((end, failure) -> failure == null && sequence > end);
     }
 
-    /** What an account's mass quotes have open in an instrument: bids and asks, each best first. */
+    /** Returns an account's open mass-quote orders in an instrument: bids, then asks, each best first. */
     public CompletableFuture<List<OrderRecord>> quotes(
             final long account, final int instrumentId, final long minSequence, final Duration wait) {
         return ask(account, minSequence, wait, view -> requireAccount(view, account).openOrders().stream()
@@ -196,7 +196,7 @@ public final class ReadModel {
                 .toList());
     }
 
-    /** An account's orders that the view knows, open and recently closed. */
+    /** Returns an account's matching open and recently closed orders. */
     public CompletableFuture<Orders> orders(final OrderFilter filter, final long minSequence, final Duration wait) {
         return ask(filter.account(), minSequence, wait, view -> {
             final AccountView account = requireAccount(view, filter.account());
@@ -205,7 +205,8 @@ public final class ReadModel {
             select(account.closedOrders(), filter, found);
             final Comparator<OrderView> oldestFirst = Comparator.comparingLong(OrderView::orderId);
             found.sort(filter.span().oldestFirst() ? oldestFirst : oldestFirst.reversed());
-            // What was forgotten has lower ids than those that are wanted, or than the page if that is full.
+            // The result is complete if all evicted ids are below the requested range, or below a full newest-first
+            // page.
             final boolean isComplete = !filter.wantsClosed()
                     || account.forgottenOrderId() < Math.max(1, filter.span().fromId())
                     || !filter.span().oldestFirst()
@@ -222,10 +223,10 @@ public final class ReadModel {
     }
 
     /**
-     * An asset's id.
+     * Looks up an asset's id.
      *
      * @param name in upper case.
-     * @param wait how long it may take to have what the account was told.
+     * @param wait the maximum time for the view to reflect the account's own writes.
      * @return fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 404 if there is no such asset.
      */
     public CompletableFuture<Integer> asset(final long account, final String name, final Duration wait) {
@@ -233,7 +234,7 @@ public final class ReadModel {
     }
 
     /**
-     * Finds an asset that must be there.
+     * Looks up a required asset.
      *
      * @throws io.unidatum.exchange.gateway.api.ApiException 404 if there is none.
      */
@@ -246,9 +247,9 @@ public final class ReadModel {
     }
 
     /**
-     * Finds an account that must be there.
+     * Looks up a required account.
      *
-     * @param view to look in, on its thread.
+     * @param view the view; must be accessed on its own thread.
      * @throws io.unidatum.exchange.gateway.api.ApiException 404 if there is none.
      */
     public static AccountView requireAccount(final ExchangeView view, final long account) {

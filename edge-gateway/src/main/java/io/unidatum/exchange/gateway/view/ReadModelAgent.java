@@ -34,9 +34,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns the view: loads a state image, follows the journal on two members at once, answers queries. Whatever touches the
- * view runs on the thread that steps this agent. If the journal no longer goes back to where the view stands, it starts
- * over with a newer image; if histories differ, it stops and says so.
+ * Owns the exchange view: loads a state image, follows the journal from two members at once, and runs queries. All
+ * access to the view happens on this agent's thread.
+ *
+ * <p>If the journal has been trimmed past the view's position, the agent reloads from a newer image. If the histories
+ * diverge, it stops and reports the fault.
  */
 public final class ReadModelAgent implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReadModelAgent.class);
@@ -76,12 +78,12 @@ public final class ReadModelAgent implements Agent {
     private volatile ReadModelStatus status = ReadModelStatus.none(0, 0, "looking for a state image");
 
     /**
-     * Constructs the agent; nothing happens before its first step.
+     * Creates the agent, which stays idle until its first duty cycle.
      *
-     * @param listener told of what the journal changes, on the view's thread.
-     * @param onLoaded told of a view that was filled from an image, on the view's thread; questions wait for a moment
-     *     until what it gives is done.
-     * @param journalEnd asks the cluster for the sequence of the journal's last event.
+     * @param listener receives journal changes on the agent's thread.
+     * @param onLoaded called on the agent's thread after an image is loaded; queries are held back for a bounded time
+     *     until its future completes.
+     * @param journalEnd queries the cluster for the journal's last sequence.
      * @param publicKeyHex of the gateway's own key.
      */
     public ReadModelAgent(
@@ -134,12 +136,12 @@ public final class ReadModelAgent implements Agent {
         return "read-model";
     }
 
-    /** How the read model stands, as of 50 ms ago at most. Any thread may ask. */
+    /** Returns the status, which is refreshed every 50 ms. May be called from any thread. */
     public ReadModelStatus status() {
         return status;
     }
 
-    /** Completes on the view's thread if the cluster's history turns out to contradict the view. */
+    /** Completes on the read model's thread if the cluster's history turns out to contradict the view. */
     public CompletionStage<Void> historyLost() {
         return historyLost;
     }
@@ -189,7 +191,8 @@ public final class ReadModelAgent implements Agent {
         final CompletableFuture<T> answer = new CompletableFuture<>();
         answer.whenComplete((value, failure) -> queries.decrementAndGet());
         queue.offer(new Query<>(minSequence, System.nanoTime() + wait.toNanos(), question, answer));
-        // What waits for the journal is looked at when that is read, at worst after the thread's short rest.
+        // Wake the thread only if the query can run now. Other queries are checked after the next journal poll, at most
+        // one idle period later.
         if (minSequence <= sequence) {
             LockSupport.unpark(thread);
         }
@@ -287,13 +290,13 @@ public final class ReadModelAgent implements Agent {
             count++;
             waiting.add(query);
         }
-        // A frame is one step of the reader, so the view never stands within a frame here; but a large command's events
-        // fill several, and between those nobody may look.
+        // The reader applies whole frames, but a large command spans several. Queries must not see it partially
+        // applied.
         if (view == null || !view.isBetweenCommands()) {
             return count;
         }
         sequence = view.sequence();
-        // Not the time at which the step began: the process may have been suspended within it.
+        // Read the clock again, because the process may have been paused during this duty cycle.
         final long nowNs = System.nanoTime();
         age.step(nowNs, sequence);
         final ViewAge.State state = age.state(nowNs);

@@ -4,17 +4,17 @@ import io.unidatum.exchange.client.journal.JournalFault;
 import java.util.List;
 
 /**
- * How the read model stands.
+ * The status of the read model.
  *
- * @param ready true if it can be asked: it has caught up with the journal.
- * @param connected true if it is following the journal of at least one living member.
+ * @param ready true if it has caught up with the journal and serves queries.
+ * @param connected true if it is following the journal of at least one live member.
  * @param sequence of the last event it holds.
  * @param timeNs cluster time of that event, ns.
  * @param lagBytes how far behind the recording it is, -1 if not known.
- * @param problem for an operator; empty if all is well.
- * @param loaded true if all accounts and orders are known, up to now or to some moment ago.
+ * @param problem a description for operators; empty if healthy.
+ * @param loaded true if all accounts and orders are known, though possibly stale.
  * @param authorised true if the gateway's own key may send clients' commands.
- * @param historyLost true if it has stopped for good because the cluster's history contradicts what it holds.
+ * @param historyLost true if it has stopped permanently because the cluster's history contradicts what it holds.
  */
 public record ReadModelStatus(
         boolean ready,
@@ -27,7 +27,7 @@ public record ReadModelStatus(
         boolean loaded,
         boolean authorised,
         boolean historyLost) {
-    /** Of a view that has nothing to tell. */
+    /** Returns the status of a view that is not loaded. */
     static ReadModelStatus none(final long sequence, final long timeNs, final String problem) {
         return new ReadModelStatus(false, false, List.of(), sequence, timeNs, -1, problem, false, false, false);
     }

@@ -1,37 +1,37 @@
 package io.unidatum.exchange.gateway.view;
 
 /**
- * Which part of a growing list is wanted: bounds by id and by time, and the end from which to count. Ids grow with
- * time, so whoever goes on behind the last id of a page misses nothing and gets nothing twice. Immutable.
+ * A page request on an append-only list: bounds by id and time, a direction and a limit. Ids increase with time, so
+ * continuing after the last id of a page neither skips nor repeats rows. Immutable.
  *
  * @param fromId lowest id, 0 for any.
  * @param beforeId only ids below this, {@link Long#MAX_VALUE} for all.
  * @param fromNs earliest cluster time, ns; 0 for any.
- * @param beforeNs only what happened earlier, ns; {@link Long#MAX_VALUE} for all.
+ * @param beforeNs exclusive upper bound on cluster time, {@link Long#MAX_VALUE} for none.
  * @param oldestFirst true for the oldest rows, oldest first; false for the newest, newest first.
  */
 public record Span(long fromId, long beforeId, long fromNs, long beforeNs, boolean oldestFirst, int limit) {
-    /** The newest rows there are, newest first. */
+    /** Selects the newest rows, newest first. */
     public static Span newest(final int limit) {
         return new Span(0, Long.MAX_VALUE, 0, Long.MAX_VALUE, false, limit);
     }
 
-    /** The same rows up to an id. */
+    /** Returns a copy with an exclusive upper bound on ids. */
     public Span before(final long id) {
         return new Span(fromId, id, fromNs, beforeNs, oldestFirst, limit);
     }
 
-    /** The rows from an id on, oldest first. */
+    /** Returns a copy that starts at an id and reads oldest first. */
     public Span startingAt(final long id) {
         return new Span(id, beforeId, fromNs, beforeNs, true, limit);
     }
 
-    /** The same rows of a period of cluster time, in ns; its end is not included. */
+    /** Returns a copy limited to a half-open range of cluster time, in ns. */
     public Span during(final long newFromNs, final long newBeforeNs) {
         return new Span(fromId, beforeId, newFromNs, newBeforeNs, oldestFirst, limit);
     }
 
-    /** The same bounds, counted from the other end: the oldest rows, oldest first. */
+    /** Returns a copy that reads oldest first. */
     public Span fromTheOldest() {
         return new Span(fromId, beforeId, fromNs, beforeNs, true, limit);
     }

@@ -5,9 +5,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Knows how old the view is. It asks the cluster every second how far the journal goes; a view that has got there is as
- * new as the question. Nothing is known of a view that was just loaded, nor after the thread has stood still: the
- * process may have been suspended. On the view's thread, unless said otherwise; times are of {@link System#nanoTime()}.
+ * Measures how stale the view is. Once a second it requests the journal's end from the cluster. When the view reaches
+ * that sequence, it is at least as fresh as the time of the request.
+ *
+ * <p>The age is unknown after a reload, and after a stall of the thread, since the process may have been suspended.
+ * Confined to the read model's thread unless stated otherwise. Times come from {@link System#nanoTime()}.
  */
 final class ViewAge {
     private static final long ASK_NS = TimeUnit.SECONDS.toNanos(1);
@@ -15,13 +17,13 @@ final class ViewAge {
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MOST_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** What a question to the view may be told. */
+    /** The freshness of the view. */
     enum State {
-        /** The view is the present, a few seconds at most apart. */
+        /** The view is at most a few seconds old. */
         PRESENT,
-        /** The journal goes on beyond the view, or may do so: the view is the past. */
+        /** The view is, or may be, behind the journal. */
         CATCHING_UP,
-        /** The view was the present when the cluster last answered. It has been silent since. */
+        /** The view was current at the cluster's last response, but the cluster has been silent since. */
         CUT_OFF
     }
 
@@ -36,14 +38,14 @@ final class ViewAge {
     private volatile boolean isKnown;
     private volatile boolean hasBeenPresent;
 
-    /** The supplier asks the cluster for the sequence of the journal's last event. */
+    /** The supplier queries the cluster for the journal's last sequence. */
     ViewAge(final Supplier<CompletableFuture<Long>> journalEnd, final long nowNs) {
         this.journalEnd = journalEnd;
         this.lastStepNs = nowNs;
         forget(nowNs);
     }
 
-    /** The view is another one. */
+    /** Resets the state after the view has been reloaded. */
     void forget(final long nowNs) {
         hasBeenPresent = false;
         askAnew(nowNs);
@@ -55,7 +57,7 @@ final class ViewAge {
         nextQuestionNs = nowNs;
     }
 
-    /** Takes note of how far the view has got. Call it in each step, before anybody asks for the state. */
+    /** Records the view's progress. Call it in each duty cycle, before reading the state. */
     void step(final long nowNs, final long sequence) {
         if (nowNs - lastStepNs > PAUSE_NS) {
             askAnew(nowNs);
@@ -81,7 +83,7 @@ final class ViewAge {
         answeredNs = nowNs;
         if (sequence >= question.join()) {
             asOfNs = askedNs;
-            // Silence from now on is the cluster's: there is no answer that the view has yet to reach.
+            // The view has reached the last reported end, so any further staleness means that the cluster is silent.
             answeredNs = askedNs;
             isKnown = true;
             hasBeenPresent = true;
@@ -91,20 +93,19 @@ final class ViewAge {
     }
 
     /**
-     * Whether the view has been the present since it was loaded, and its thread has not stood still for long since. A
-     * view that falls behind under load is good enough for this, and so is one that stood still for a moment. Any
-     * thread.
+     * Whether the view has been current at some point since it was loaded, with no long stall afterwards. Lag under
+     * load and brief stalls are tolerated. May be called from any thread.
      *
-     * @return false if it may lack what happened before it was loaded or while the thread stood still.
+     * @return false if the view may lack events from before its load or from a stall.
      */
     boolean hasCaughtUp(final long nowNs) {
         return hasBeenPresent && (nowNs - asOfNs <= MOST_NS || isKnown && nowNs - lastStepNs <= MOST_NS);
     }
 
     /**
-     * What somebody hears who is told of each change of the view. Any thread.
+     * Returns the freshness as seen by stream subscribers. May be called from any thread.
      *
-     * @return as of the last step; the past if there was none for long.
+     * @return the state of the last duty cycle, or CATCHING_UP if that was long ago.
      */
     State heard(final long nowNs) {
         return nowNs - lastStepNs > MOST_NS ? State.CATCHING_UP : lastState;

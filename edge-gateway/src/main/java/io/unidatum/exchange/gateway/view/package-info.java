@@ -1,5 +1,5 @@
 /**
- * The gateway's read model: the exchange's view, filled from the journal on one thread, and asked from others by
- * queries that wait for a sequence. Start with {@link io.unidatum.exchange.gateway.view.ReadModel}.
+ * The gateway's read model: a view of the exchange that one thread builds from the journal. Other threads access it
+ * through queries that wait for a sequence. Start with {@link io.unidatum.exchange.gateway.view.ReadModel}.
  */
 package io.unidatum.exchange.gateway.view;
