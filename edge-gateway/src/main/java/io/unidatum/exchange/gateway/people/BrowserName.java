@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.people;
 
-/** What people call their browser, such as "Chrome on Linux". */
+/** Derives a readable browser name, such as "Chrome on Linux". */
 final class BrowserName {
-    /** Each browser also names those that it wants to pass for, so the first that fits is right. */
+    /** The order matters, because user agents also name the browsers that they imitate. The first match wins. */
     private static final String[][] BROWSERS = {
         {"Edg", "Edge"},
         {"OPR/", "Opera"},
@@ -26,7 +26,7 @@ final class BrowserName {
 
     private BrowserName() {}
 
-    /** From a User-Agent header; what is no known browser is left as it is. */
+    /** Parses a User-Agent header. An unrecognised value is returned unchanged. */
     static String of(final String agent) {
         final String browser = agent == null ? null : find(BROWSERS, agent);
         final String system = browser == null ? null : find(SYSTEMS, agent);

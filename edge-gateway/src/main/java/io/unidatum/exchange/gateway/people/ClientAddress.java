@@ -6,29 +6,29 @@ import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
 
-/** Where a client is. */
+/** Determines a client's IP address. */
 public final class ClientAddress {
-    /** Header in which a proxy names its client. */
+    /** The header in which a proxy forwards the client's address. */
     public static final String FORWARDED = "X-Forwarded-For";
 
     private ClientAddress() {}
 
     /**
-     * The address of who sent a request.
+     * Returns the client address of a request.
      *
-     * @param isBehindProxy whether a proxy of the exchange's own stands in front, whose word counts.
-     * @return the address as text. Whatever a client says of itself stands before what the proxy adds.
+     * @param isBehindProxy whether to trust the forwarding header.
+     * @return the address as text. Only the last forwarded entry is used, because clients can forge earlier ones.
      */
     public static String of(final HttpServerRequest request, final boolean isBehindProxy) {
-        // The same as the request's, for which Vert.x would first work out its whole URL.
+        // Use the connection's address: the request's is the same, but makes Vert.x compute the full URL.
         return of(request.headers(), request.connection().remoteAddress(), isBehindProxy);
     }
 
     /**
-     * The address of who opened a WebSocket.
+     * Returns the client address of a WebSocket.
      *
-     * @param socket that was opened just now: later it has no headers any more.
-     * @param isBehindProxy whether a proxy of the exchange's own stands in front, whose word counts.
+     * @param socket a newly opened socket; its headers are not available later.
+     * @param isBehindProxy whether to trust the forwarding header.
      */
     public static String of(final ServerWebSocket socket, final boolean isBehindProxy) {
         return of(socket.headers(), socket.remoteAddress(), isBehindProxy);

@@ -21,7 +21,10 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the process that serves people: the copy that answered last, or the next one that is there. Thread safe. */
+/**
+ * HTTP client for the accounts service. It prefers the instance that responded last, and fails over to the next
+ * reachable one. Thread safe.
+ */
 public final class PeopleClient {
     private static final Logger LOGGER = LoggerFactory.getLogger(PeopleClient.class);
     private static final String PATH = "/internal/people";
@@ -29,7 +32,7 @@ public final class PeopleClient {
     private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
     private static final int CONNECTIONS = 8;
     private static final int WAITING = 64;
-    /** A password takes its time, and the cluster may have an election. */
+    /** Allows for password hashing and a leader election. */
     private static final long TIMEOUT_MS = 12_000;
 
     private final BoundedVertxClient client;
@@ -37,7 +40,10 @@ public final class PeopleClient {
     private final BooleanSupplier isHistoryLost;
     private volatile int preferred;
 
-    /** Connects to nothing yet. The addresses are host:port of each copy; none if the exchange serves no people. */
+    /**
+     * Creates a client without connecting. Each address is the host:port of an instance; the list is empty if there is
+     * no accounts service.
+     */
     public PeopleClient(final Vertx vertx, final List<String> addresses, final BooleanSupplier isHistoryLost) {
         this.isHistoryLost = isHistoryLost;
         this.addresses = List.copyOf(addresses);
@@ -48,12 +54,14 @@ public final class PeopleClient {
                 MAX_RESPONSE_BYTES);
     }
 
-    /** Whether this exchange serves people at all; if not, only its operator opens accounts. */
+    /** Whether the exchange has an accounts service. Without one, only the operator can open accounts. */
     boolean isServed() {
         return !addresses.isEmpty();
     }
 
-    /** Asks, and returns the envelope of the answer; fails with an {@link ApiException} if there is none. */
+    /**
+     * Sends a request and returns the response envelope. Fails with an {@link ApiException} if there is no response.
+     */
     Future<ObjectNode> ask(final ObjectNode question) {
         if (!isServed()) {
             return Future.failedFuture(
@@ -69,7 +77,7 @@ public final class PeopleClient {
                 .recover(failure -> Future.failedFuture(translated(failure)));
     }
 
-    /** What was sent is not sent again: it may have been carried out. */
+    /** Fails over only if the request was not sent, because a sent request may have been executed. */
     private Future<BoundedVertxClient.Response> send(
             final String body, final int copy, final int left, final long deadlineNs) {
         final RequestOptions request =

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Something that can be asked for below {@code /api/v1/people}.
+ * A route under {@code /api/v1/people} and its permitted body fields.
  *
- * @param path below {@link #BASE}; empty or with a slash first.
+ * @param path relative to {@link #BASE}; empty or starting with a slash.
  */
 public record PeopleRoute(HttpMethod method, String path, Set<String> fields) {
-    /** Where all of them are. */
+    /** The path prefix of all routes. */
     public static final String BASE = "/api/v1/people";
 
     public static final List<PeopleRoute> ALL = List.of(
@@ -55,7 +55,7 @@ public record PeopleRoute(HttpMethod method, String path, Set<String> fields) {
         this(method, path, Set.of(fields));
     }
 
-    /** The method and path, as the process that serves people knows them. */
+    /** Returns the operation name that the accounts service expects. */
     String operation() {
         return method.name() + " " + path.replaceFirst("^/", "").replace("/:id", "");
     }

@@ -25,14 +25,17 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves people who log in with a browser. What only the exchange's own page may do is refused to others. */
+/** Serves the endpoints for users who log in with a browser. Cross-origin requests are rejected. */
 public final class PeopleRoutes {
     private static final Logger LOGGER = LoggerFactory.getLogger(PeopleRoutes.class);
     private static final int MAX_BODY = 16 * 1024;
     private static final String KEY_ID = "key_id";
     private static final String GENERATION = "generation";
 
-    /** Counted from the request. The page, a load balancer and a stopping gateway all wait longer for an answer. */
+    /**
+     * Maximum delay of a response, measured from the request. It is below the timeouts of the page, the load balancer
+     * and a draining gateway.
+     */
     private static final Duration MAX_HOLD = Duration.ofSeconds(2);
 
     private final PeopleClient people;
@@ -53,7 +56,7 @@ public final class PeopleRoutes {
         this.authenticator = authenticator;
     }
 
-    /** Adds them to the public router, whose requests have passed the gateway's general checks. */
+    /** Adds the routes to the public router, whose requests have passed the gateway's general checks. */
     public void add(final Router router) {
         router.route(PeopleRoute.BASE + "*")
                 .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY))
@@ -63,7 +66,10 @@ public final class PeopleRoutes {
         }
     }
 
-    /** Origins that may use the API with a key of their own have no business with people's passwords and sessions. */
+    /**
+     * Rejects foreign origins, even those allowed by CORS_ORIGINS: they may use API keys, but not passwords or
+     * sessions.
+     */
     private void checkOrigin(final RoutingContext ctx) {
         final String origin = ctx.request().getHeader("Origin");
         if (origin == null
@@ -110,7 +116,10 @@ public final class PeopleRoutes {
         return body;
     }
 
-    /** Until they are switched on, the accounts process may be an older one, which would make the key without them. */
+    /**
+     * Rejects spending limits until the cluster enables them. An older accounts service would create the key without
+     * them.
+     */
     private void checkSpendingLimits(final JsonNode limits) {
         final boolean isNone = limits.isMissingNode() || limits.isNull() || limits.isArray() && limits.isEmpty();
         if (!isNone && !hasSpendingLimits.getAsBoolean()) {
@@ -123,7 +132,7 @@ public final class PeopleRoutes {
         return Json.object().put("log_in", false).put("sign_up", false);
     }
 
-    /** Who is logged in: needs neither a database nor another process. */
+    /** Reports the logged-in account, without calling the database or the accounts service. */
     private ObjectNode session(final HttpServerRequest request) {
         final SessionTokens.Session session = sessions.find(SessionCookie.read(request));
         final ObjectNode answer = Json.object().put("logged_in", session != null);
@@ -133,7 +142,9 @@ public final class PeopleRoutes {
         return answer;
     }
 
-    /** A WebSocket is told who it is for by a signature, which the page cannot make of a cookie that it cannot read. */
+    /**
+     * Signs a WebSocket auth message for the page, which cannot do so itself because the session cookie is HttpOnly.
+     */
     private ObjectNode sign(final HttpServerRequest request, final ObjectNode body) {
         final SessionTokens.Session session = require(request);
         final String connection = body.path("connection_id").asText();
@@ -181,8 +192,8 @@ public final class PeopleRoutes {
     }
 
     /**
-     * Holds a new session or key back until this gateway knows it, or its first use would be refused. The wait is
-     * bounded and never fails the answer: the key exists, and its secret is shown only once.
+     * Delays the response until this gateway has seen the new session or key, so that its first use succeeds. The wait
+     * is bounded and never fails the response: the key exists, and its secret is shown only once.
      */
     private Future<ObjectNode> onceKnown(final RoutingContext ctx, final ObjectNode answer, final long startNs) {
         final Duration left = MAX_HOLD.minusNanos(System.nanoTime() - startNs);
@@ -212,7 +223,7 @@ public final class PeopleRoutes {
         return body;
     }
 
-    /** Makes what needs the gateways' secret: a session's cookie, or the secret of a key. */
+    /** Adds the parts that derive from the master secret: the session cookie or the API key's secret. */
     private ObjectNode finish(final RoutingContext ctx, final PeopleRoute route, final ObjectNode answer) {
         final ObjectNode body = bodyOf(answer);
         ctx.response().setStatusCode(answer.path("status").asInt());

@@ -6,23 +6,23 @@ import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.concurrent.TimeUnit;
 
-/** The cookie that holds a session. Scripts cannot read it, and pages of others cannot make a browser send it. */
+/** Reads and writes the session cookie, which is HttpOnly and SameSite=Strict. */
 public final class SessionCookie {
     /**
-     * Says for which account the page acts. A page of somebody else cannot set it, and one that was left open while
-     * another person logged in does not act for that person.
+     * Names the account that the page acts for. Foreign pages cannot set it, which prevents CSRF. It also stops a stale
+     * tab from acting for a user who has logged in since.
      */
     public static final String ACCOUNT_HEADER = "X-Session-Account";
 
     private static final String NAME = "exchange-session";
     private static final String PATH = "/api/";
     private static final String DEVICE = "exchange-trusted-device";
-    /** The longest that browsers keep a cookie. */
+    /** The maximum cookie lifetime that browsers allow. */
     private static final long DEVICE_LIFE_S = TimeUnit.DAYS.toSeconds(400);
 
     private SessionCookie() {}
 
-    /** Reads who sends a request; the cookie counts only together with the header. */
+    /** Extracts a request's credentials. The cookie is ignored unless {@link #ACCOUNT_HEADER} is present. */
     public static Credentials credentials(final HttpServerRequest request) {
         final String account = request.getHeader(ACCOUNT_HEADER);
         return new Credentials(
@@ -34,13 +34,13 @@ public final class SessionCookie {
                 null);
     }
 
-    /** The session of a request; empty if there is none. */
+    /** Returns the session token, or an empty string. */
     static String read(final HttpServerRequest request) {
         final Cookie cookie = request.getCookie(NAME);
         return cookie == null ? "" : cookie.getValue();
     }
 
-    /** By which a browser is known again after its session; null if it has none. */
+    /** Returns the token that identifies a browser across sessions, or null. */
     static String readDevice(final HttpServerRequest request) {
         final Cookie cookie = request.getCookie(DEVICE);
         return cookie == null ? null : cookie.getValue();
@@ -66,7 +66,7 @@ public final class SessionCookie {
                         .setPath(path)
                         .setHttpOnly(true)
                         .setSameSite(CookieSameSite.STRICT)
-                        // A proxy may speak TLS for this gateway: the browser knows.
+                        // Behind a TLS-terminating proxy, the Origin header shows whether the browser uses HTTPS.
                         .setSecure(request.isSSL() || origin != null && origin.startsWith("https:"))
                         .setMaxAge(seconds));
     }

@@ -16,8 +16,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Has the accounts service check the second factor of a browser session's withdrawal. Without a response from it, the
- * withdrawal is refused. Thread safe.
+ * Verifies the second factor for a browser session's withdrawal with the accounts service. The withdrawal is rejected
+ * if the service does not respond. Thread safe.
  */
 public record WithdrawalGuard(PeopleClient people) {
     /**
@@ -57,7 +57,10 @@ public record WithdrawalGuard(PeopleClient people) {
                 .toCompletableFuture();
     }
 
-    /** During a rolling upgrade the service may be unable to check a code. People who need none can still withdraw. */
+    /**
+     * During a rolling upgrade the service may be unable to check a code. Users without a second factor can still
+     * withdraw.
+     */
     private Future<Optional<Receipt>> checkWithOlderService(final SessionTokens.Session session) {
         return ask(session, "GET profile", Json.object()).map(profile -> {
             if (profile.path("second_factor").asBoolean(true)

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/** What an account has and may do. Thread safe. */
+/** REST endpoints for an account's balances, positions, fees and limits. Thread safe. */
 record AccountEndpoints(Core core) {
 
     CompletableFuture<Reply> balance(final ApiRequest request) {
@@ -100,7 +100,10 @@ record AccountEndpoints(Core core) {
                 .thenApply(answer -> new Reply(answer.status(), answer.json(), answer.replayed(), 0));
     }
 
-    /** The cluster's time stands still while nothing happens. */
+    /**
+     * Returns the later of system time and the last event's time, because the latter does not advance while the
+     * exchange is idle.
+     */
     private static long now(final AccountFacts account) {
         return Math.max(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()), account.timeNs());
     }

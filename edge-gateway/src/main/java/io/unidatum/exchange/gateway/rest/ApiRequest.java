@@ -27,15 +27,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** A request with its body, and what endpoints read of it. Lives on one event loop. */
+/** A REST request with its body, and accessors that validate its parts. Confined to one event loop. */
 final class ApiRequest {
-    /** Where the routing context has the caller's account, once it is known. */
+    /** The routing context key of the authenticated account. */
     static final String ACCOUNT = "account";
 
     private static final int MAX_DIGITS = 19;
     private static final int MAX_EMPTY_BODY = 16;
     private static final MultiMap NO_QUERY = MultiMap.caseInsensitiveMultiMap();
-    /** Seconds that are taken for milliseconds give times before this one. */
+    /** Earlier times are rejected, because they usually mean that the client sent seconds instead of milliseconds. */
     private static final long EARLIEST_NS = TimeUnit.DAYS.toNanos(10 * 365);
 
     private static final Pattern EMPTY_BODY = Pattern.compile("\\s*(\\{\\s*}|null)?\\s*");
@@ -47,7 +47,7 @@ final class ApiRequest {
     private final String idempotencyKey;
     private Caller forSubAccount;
 
-    /** Reads what all endpoints have. Throws what is wrong with it, before anything is done. */
+    /** Validates the query parameters, the idempotency key and the presence of a body before the endpoint runs. */
     ApiRequest(final RoutingContext ctx, final Authenticator authenticator, final Route route, final byte[] body) {
         this.ctx = ctx;
         this.authenticator = authenticator;
@@ -57,7 +57,7 @@ final class ApiRequest {
         this.idempotencyKey = RequestId.checkKey(header("Idempotency-Key"));
         if (route.fields() == null && hasBody()) {
             if (ctx.request().getHeader("X-Signature") != null) {
-                // An unsigned body may be a third party's: report the signature first.
+                // A third party may have added the body, so report a bad signature first.
                 caller();
             }
             throw ApiError.badRequest(
@@ -69,7 +69,7 @@ final class ApiRequest {
         return Access.READ.require(caller());
     }
 
-    /** Where a command comes from that does this: the caller, who may, and the connection if the request names one. */
+    /** Authenticates and authorises the caller, and returns the origin for the request's command. */
     CommandOrigin origin(final Access access) {
         final Caller caller = access.require(caller());
         final RequestId id = RequestId.of(caller, idempotencyKey);
@@ -83,7 +83,7 @@ final class ApiRequest {
         return text == null ? 0 : id(text, "INVALID_CONNECTION_ID", "X-Connection-Id");
     }
 
-    /** Whether there is a body that says something: some clients send one with every request. */
+    /** Whether the body has content. Some clients send an empty object or null with every request. */
     boolean hasBody() {
         return body.length > MAX_EMPTY_BODY
                 || !EMPTY_BODY.matcher(new String(body, StandardCharsets.UTF_8)).matches();
@@ -96,28 +96,28 @@ final class ApiRequest {
         return Json.parseObject(body);
     }
 
-    /** Whether a proxy says that it passes this on for a client. */
+    /** Whether the request has a proxy's forwarding header. */
     boolean cameThroughProxy() {
         return header(ClientAddress.FORWARDED) != null;
     }
 
-    /** Whether the path ends in a slash: behind it may have been meant an id that a script left empty. */
+    /** Whether the path ends in a slash, which can mean that a script left an id empty. */
     boolean endsInSlash() {
         return ctx.request().path().endsWith("/");
     }
 
-    /** The market that the path names, whose slash may stand there as it is. */
+    /** Returns the market named in the path. The symbol's slash need not be escaped. */
     Instrument marketInPath(final InstrumentDirectory instruments) {
         final String symbol = ctx.pathParam("symbol");
         return instruments.require(symbol != null ? symbol : ctx.pathParam("base") + "/" + ctx.pathParam("quote"));
     }
 
-    /** A path parameter that is an order's id, above 0. */
+    /** Parses a path parameter as a positive order id. */
     long idInPath(final String name) {
         return idInPath(name, "INVALID_ORDER_ID", "an order id");
     }
 
-    /** A path parameter that is an id of this kind, above 0. */
+    /** Parses a path parameter as a positive id. The code and kind are used in the error. */
     long idInPath(final String name, final String code, final String kind) {
         return id(ctx.pathParam(name), code, kind);
     }
@@ -135,7 +135,7 @@ final class ApiRequest {
         return clientOrderId == null ? null : OrderName.of(OrderParser.checkClientOrderId(clientOrderId));
     }
 
-    /** A query parameter; null if it is not there. */
+    /** Returns a declared query parameter, or null if absent. */
     String query(final String name) {
         return query.get(name);
     }
@@ -155,7 +155,7 @@ final class ApiRequest {
         return value;
     }
 
-    /** A query parameter that is true or false; false if it is not there. */
+    /** Returns a boolean query parameter, or false if absent. */
     boolean flag(final String name) {
         final String text = query(name);
         if (text != null && !text.equals("true") && !text.equals("false")) {
@@ -164,7 +164,7 @@ final class ApiRequest {
         return "true".equals(text);
     }
 
-    /** A query parameter that is a symbol, which must be there. */
+    /** Returns the required {@code symbol} query parameter. */
     String symbol() {
         final String symbol = query("symbol");
         if (symbol == null) {
@@ -173,13 +173,13 @@ final class ApiRequest {
         return symbol;
     }
 
-    /** A query parameter that is a time, in ns since the epoch. */
+    /** Parses a query parameter as a time, and returns ns since the epoch. */
     long time(final String name, final long absent) {
         final String text = query(name);
         if (text == null) {
             return absent;
         }
-        // A plus sign that was not escaped comes as a space.
+        // An unescaped plus sign is decoded as a space.
         final long time = Times.parse(text.replace(' ', '+'));
         if (time < 0 || time > 0 && time < EARLIEST_NS) {
             throw ApiError.badRequest(
@@ -194,7 +194,7 @@ final class ApiRequest {
         return number("min_sequence", 0, 0, Long.MAX_VALUE);
     }
 
-    /** A header that says what is to be done; null if it is not there. */
+    /** Returns a header, or null if absent. Conflicting duplicates are rejected. */
     String header(final String name) {
         final MultiMap headers = ctx.request().headers();
         final String first = headers.get(name);
@@ -204,7 +204,7 @@ final class ApiRequest {
         return first;
     }
 
-    /** Who sent it, whatever that one may do. */
+    /** Authenticates the caller. Permissions are not checked. */
     Caller caller() {
         if (forSubAccount != null) {
             return forSubAccount;
@@ -218,18 +218,18 @@ final class ApiRequest {
         return caller;
     }
 
-    /** The browser session that sent it; null for an API key or a test account. */
+    /** Returns the request's browser session, or null for an API key or a test account. */
     SessionTokens.Session session() {
         return authenticator.sessionOf(SessionCookie.credentials(ctx.request()));
     }
 
-    /** From now on it is a request of a sub-account, which must be the caller's. */
+    /** Makes the request act on a sub-account. Ownership must already have been verified. */
     ApiRequest actingFor(final Caller master, final long subAccount) {
         forSubAccount = master.actingFor(subAccount);
         return this;
     }
 
-    /** Runs tasks on its event loop; to be called there. */
+    /** Returns an executor for the request's event loop. Must be called on that loop. */
     Executor loop() {
         final Context loop = ctx.vertx().getOrCreateContext();
         return task -> loop.runOnContext(turn -> task.run());

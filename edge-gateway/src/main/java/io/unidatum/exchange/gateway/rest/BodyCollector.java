@@ -6,8 +6,8 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.function.Consumer;
 
 /**
- * Collects a request's body as it is, whatever its content type says, up to a size and for a time. (Vert.x's own
- * handler takes a body that curl sends without a content type for a form.)
+ * Collects a raw request body within size and time limits, ignoring its content type. Vert.x's own handler would parse
+ * a body sent with curl's default content type as a form.
  */
 final class BodyCollector {
     static final long DEADLINE_MS = 10_000;
@@ -20,7 +20,7 @@ final class BodyCollector {
     private Timeouts.Timeout timeout;
     private boolean done;
 
-    /** Calls one of the two, once. The timeouts are of {@link #DEADLINE_MS}. */
+    /** Exactly one of the callbacks is called, once. {@code timeouts} must have the duration {@link #DEADLINE_MS}. */
     BodyCollector(
             final Timeouts timeouts,
             final int maxBytes,

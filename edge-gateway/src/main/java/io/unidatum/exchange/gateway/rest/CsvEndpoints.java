@@ -27,15 +27,15 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** An account's history as files for accountants. Thread safe. */
+/** REST endpoints that export an account's history as CSV. Thread safe. */
 record CsvEndpoints(Core core, KnownNetworks networks) {
-    /** The query parameters of every file, and others that one of them takes. */
+    /** Returns the query parameters common to all exports, plus the given ones. */
     static String[] parametersAnd(final String... others) {
         return Stream.concat(Stream.of("from", "to", "zone", "firm"), Stream.of(others))
                 .toArray(String[]::new);
     }
 
-    /** How a file's rows are read, which of them are wanted, and what each row's id and account are. */
+    /** The data source of an export: a page reader, a filter, and accessors for each row's id and account. */
     private record Rows<T>(
             Function<Span, CompletableFuture<Page<T>>> read,
             Predicate<T> isWanted,
@@ -187,7 +187,7 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
         }
     }
 
-    /** A day begins when the zone's clocks say so. */
+    /** Parses a time parameter. A plain date means the start of that day in the given zone. */
     private static long time(final ApiRequest request, final String name, final long absent, final ZoneId zone) {
         final long timeNs = request.time(name, absent);
         final String text = request.query(name);

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.csv.CSVFormat;
 
-/** Lines of CSV as spreadsheets read them: numbers are numbers, and no text is a formula. Not thread safe. */
+/** Builds CSV for spreadsheets, escaping text that would be interpreted as a formula. Not thread safe. */
 final class CsvText {
     private static final String FORMULA_BEGINNINGS = "=+-@\t\r\n";
     private static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS");
@@ -24,7 +24,7 @@ final class CsvText {
         this.zone = zone;
     }
 
-    /** Text that somebody chose, or nothing. */
+    /** Appends an untrusted text cell. Null gives an empty cell. */
     CsvText text(final String value) {
         final boolean isFormula = value != null && !value.isEmpty() && FORMULA_BEGINNINGS.indexOf(value.charAt(0)) >= 0;
         return print(isFormula ? "'" + value : value);
@@ -38,7 +38,7 @@ final class CsvText {
         return print(Long.toUnsignedString(id));
     }
 
-    /** A time twice: as the zone's clocks show it, and in UTC. Two empty cells for none. */
+    /** Appends two cells with the local time and UTC. Both are empty for 0. */
     CsvText time(final long epochNs) {
         if (epochNs == 0) {
             return print(null).print(null);
@@ -64,7 +64,7 @@ final class CsvText {
         }
     }
 
-    /** Takes what was written since the last call, in whole lines. */
+    /** Returns and clears the completed lines. */
     String take() {
         final String lines = text.toString();
         text.setLength(0);

@@ -3,16 +3,16 @@ package io.unidatum.exchange.gateway.rest;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** A long text, read page by page as fast as the client takes it. Used by one request. */
+/** A file download that is read page by page, at the client's pace. Each instance serves one request. */
 final class Download {
     private final String fileName;
     private final Function<Long, CompletableFuture<Part>> read;
     private Long next = 0L;
 
-    /** A part of the text in whole lines, and where the one behind it begins; null if it is the last. */
+    /** A chunk of complete lines, and the id at which the next chunk starts (null after the last). */
     record Part(String text, Long next) {}
 
-    /** Constructs with how to read the part that begins at an id, at first 0. */
+    /** {@code read} fetches the chunk that starts at an id. The first id is 0. */
     Download(final String fileName, final Function<Long, CompletableFuture<Part>> read) {
         this.fileName = fileName;
         this.read = read;
@@ -22,7 +22,7 @@ final class Download {
         return fileName;
     }
 
-    /** Reads the next part of the text; null at the end. Not to be called before the last part has come. */
+    /** Reads the next chunk, or null at the end. The previous read must have completed. */
     CompletableFuture<String> next() {
         if (next == null) {
             return CompletableFuture.completedFuture(null);

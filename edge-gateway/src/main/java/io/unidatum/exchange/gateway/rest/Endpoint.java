@@ -5,6 +5,6 @@ import java.util.concurrent.CompletableFuture;
 /** Serves one kind of request, on an event loop: it must not block. */
 @FunctionalInterface
 interface Endpoint {
-    /** Serves; throws what is wrong with the request. The answer may complete on any thread. */
+    /** Handles a request, and throws if it is invalid. The future may complete on any thread. */
     CompletableFuture<Reply> serve(ApiRequest request);
 }

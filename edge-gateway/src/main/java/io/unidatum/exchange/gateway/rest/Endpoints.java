@@ -10,7 +10,7 @@ import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All endpoints and their paths. Immutable; serves every event loop. */
+/** The REST routing table. Immutable and shared by all event loops. */
 public final class Endpoints {
     private static final String[] SYMBOL = {":symbol", ":base/:quote"};
     private static final String MIN_SEQUENCE = "min_sequence";
@@ -19,7 +19,7 @@ public final class Endpoints {
     private final MountedApi mounted;
     private final FirmEndpoints firms;
 
-    /** Constructs them beside another API, null for none. */
+    /** Builds the routes. {@code mounted} is an additional API on the same port, or null. */
     public Endpoints(
             final Core core,
             final LedgerClient ledger,
@@ -51,12 +51,12 @@ public final class Endpoints {
         addMarkets(new MarketEndpoints(core), history);
     }
 
-    /** The other API that is served; null if there is none. */
+    /** Returns the additional API, or null. */
     MountedApi mounted() {
         return mounted;
     }
 
-    /** All routes, each with every parameter that its query may have. */
+    /** Returns all routes in matching order. */
     List<Route> routes() {
         return routes;
     }
@@ -65,7 +65,7 @@ public final class Endpoints {
         routes.add(new Route(HttpMethod.GET, path, endpoint, parameters));
     }
 
-    /** A master may also ask it of its sub-accounts. */
+    /** Adds a GET route that a master account may also call for its sub-accounts. */
     private void getOfFirm(final String path, final Endpoint endpoint, final String... parameters) {
         routes.add(firms.orSubAccount(new Route(HttpMethod.GET, path, endpoint, parameters)));
     }
@@ -167,7 +167,7 @@ public final class Endpoints {
         get(market + "symbols", markets::symbols);
         get(market + "tickers", markets::tickers);
         get(market + "best-prices", markets::bestPrices, "symbol");
-        // The symbol stands before or behind, and its slash may come as it is.
+        // The symbol may precede or follow the resource name, and its slash need not be escaped.
         for (final String symbol : SYMBOL) {
             get(market + symbol + "/orderbook", markets::orderBook, "depth");
             get(market + symbol + "/trades", markets::trades, SpanParameters.and());

@@ -22,17 +22,20 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** What a master account does with its sub-accounts. Thread safe. */
+/** REST endpoints with which a master account manages sub-accounts and transfers. Thread safe. */
 record FirmEndpoints(Core core) {
     private static final String SUB_ACCOUNT = "sub_account";
     private static final int DEFAULT_ROWS = 100;
 
-    /** Lets a master ask the same of one of its sub-accounts, with the permissions of its own key. */
+    /** Wraps a route so that a master can call it for a sub-account, with the permissions of its own key. */
     Route orSubAccount(final Route route) {
         return orSubAccount(route, false);
     }
 
-    /** The same for a route that can lift a sub-account's protection, which a key with spending limits must not. */
+    /**
+     * Wraps a route that can lift a sub-account's protection. Keys with spending limits may not use it for
+     * sub-accounts.
+     */
     Route orManagedSubAccount(final Route route) {
         return orSubAccount(route, true);
     }
@@ -80,7 +83,9 @@ record FirmEndpoints(Core core) {
                 .thenCompose(receipt -> changed(receipt.id(), status, receipt));
     }
 
-    /** The cluster cannot tell who sets a sub-account's limits: that it is the master is checked here alone. */
+    /**
+     * Sets a sub-account's limits. The cluster cannot verify that the caller is its master, so this is the only check.
+     */
     CompletableFuture<Reply> limits(final ApiRequest request) {
         final CommandOrigin origin = request.origin(Access.TRADE);
         final long id = id(request);
@@ -97,7 +102,7 @@ record FirmEndpoints(Core core) {
         return master.firm().subAccount(id);
     }
 
-    /** The change has happened, so a read model that is late must not make it look refused. */
+    /** Builds the response to a committed change, which must succeed even if the read model lags. */
     private CompletableFuture<Reply> changed(final long id, final int status, final Receipt receipt) {
         return core.account(id, receipt.sequence(), this::toJson)
                 .exceptionally(failure -> Json.ofAccount(id))

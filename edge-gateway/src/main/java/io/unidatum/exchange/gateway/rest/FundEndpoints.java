@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
-/** Withdrawals, deposits, proofs of settlement. Thread safe. */
+/** REST endpoints for withdrawals, deposits and proofs of settlement. Thread safe. */
 final class FundEndpoints {
     private static final int DEFAULT_LIMIT = 50;
     private static final int MAX_LIMIT = 500;
@@ -69,7 +69,7 @@ final class FundEndpoints {
         });
     }
 
-    /** The cluster holds the amount now: that is told even if the read model does not get there in time. */
+    /** Builds the response to a committed withdrawal, which must succeed even if the read model lags. */
     private CompletableFuture<Reply> created(
             final long account, final WithdrawalRequest withdrawal, final Receipt receipt) {
         return core.account(account, receipt.sequence(), facts -> facts.withdrawal(receipt.id(), networks.now()))
@@ -78,7 +78,7 @@ final class FundEndpoints {
                         201, json == null ? pending(account, withdrawal, receipt) : json, receipt.replayed(), 0));
     }
 
-    /** As far as the outcome tells: without the fee. */
+    /** Renders a withdrawal from its request and receipt, which do not include the fee. */
     private ObjectNode pending(final long account, final WithdrawalRequest withdrawal, final Receipt receipt) {
         final AssetNetworks.Target target = networks.now().target(withdrawal.asset(), withdrawal.address());
         return Json.object()
@@ -174,14 +174,17 @@ final class FundEndpoints {
                 .thenApply(answer -> Reply.ok(withCode ? drawn(answer) : answer));
     }
 
-    /** With the address as a picture for cameras. */
+    /** Adds a QR code of the address. */
     private static ObjectNode drawn(final ObjectNode answer) {
         final String address = answer.path("address").asText();
         answer.putObject("qr").put("path", QrCodes.path(address)).put("size", QrCodes.size(address));
         return answer;
     }
 
-    /** For those who made the trade: nobody else learns even whether there was one. */
+    /**
+     * Returns a trade's settlement to its participants. Other callers get 404, so as not to reveal whether the trade
+     * exists.
+     */
     CompletableFuture<Reply> settlement(final ApiRequest request) {
         final Caller caller = request.reader();
         final long id = request.idInPath("trade_id", "INVALID_TRADE_ID", "a trade id");
@@ -221,7 +224,7 @@ final class FundEndpoints {
                     final ObjectNode answer = Json.ofAccount(caller.account());
                     final JsonNode rows = json.path(list);
                     for (final JsonNode row : rows) {
-                        // Older adapters know a deposit by its transaction alone.
+                        // Older adapters identify a deposit only by its transaction id.
                         ((ObjectNode) row).putIfAbsent(idField, row.get("transaction_id"));
                     }
                     answer.set(list, rows.isArray() ? rows : Json.array());

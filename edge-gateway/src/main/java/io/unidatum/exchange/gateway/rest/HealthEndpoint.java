@@ -6,10 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * How the exchange is, for people, load balancers and alerts. Thread safe.
+ * Serves {@code /health} for operators, load balancers and alerts. Thread safe.
  *
- * @param reports gives the present report, from any thread, at once.
- * @param isPublic whether only clients use this port. Otherwise those do who come through a proxy.
+ * @param reports a non-blocking, thread-safe supplier of the current report.
+ * @param isPublic whether to redact every report. Otherwise only proxied requests get the redacted one.
  */
 public record HealthEndpoint(Supplier<HealthReport> reports, boolean isPublic) {
     private static final int RETRY_AFTER_SECONDS = 2;

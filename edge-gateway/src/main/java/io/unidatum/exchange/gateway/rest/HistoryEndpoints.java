@@ -15,7 +15,7 @@ import io.unidatum.exchange.gateway.view.Span;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** What has happened, of any time. Thread safe. */
+/** REST endpoints for historical data. Thread safe. */
 record HistoryEndpoints(Core core) {
     private static final int DEFAULT_CANDLES = 500;
     private static final int DEFAULT_ROWS = 100;

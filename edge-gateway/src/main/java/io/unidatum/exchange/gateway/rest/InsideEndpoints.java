@@ -9,11 +9,11 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.function.Supplier;
 
 /**
- * {@code /health}, {@code /metrics} and the operators' page for the inside, in the clear, where REST speaks TLS with
- * the world and does not show its metrics.
+ * Serves {@code /health}, {@code /metrics} and the operator page on an internal plaintext port. It is used when the
+ * public REST port has TLS, and therefore hides the metrics.
  *
- * @param reports gives the present report, from any thread, at once.
- * @param pages serves all else, or says that there is no such thing.
+ * @param reports a non-blocking, thread-safe supplier of the current report.
+ * @param pages handles all other paths.
  */
 public record InsideEndpoints(
         Vertx vertx, Supplier<HealthReport> reports, RequestMetrics metrics, Handler<HttpServerRequest> pages)

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Market data, for everybody. Thread safe: the books are asked on their own event loop. */
+/** Public REST endpoints for market data. Thread safe, because books are queried on the hub's event loop. */
 record MarketEndpoints(Core core) {
     private static final int DEFAULT_DEPTH = 20;
     private static final int MAX_DEPTH = 1000;
@@ -34,7 +34,7 @@ record MarketEndpoints(Core core) {
         return ask(answers -> answers.book(instrument, depth));
     }
 
-    /** The last ones are in memory; all others are the history's. */
+    /** Serves recent trades from memory, and older ones from the history. */
     CompletableFuture<Reply> trades(final ApiRequest request) {
         final Instrument instrument = request.marketInPath(core.instruments());
         if (SpanParameters.isGiven(request) || request.number("limit", 0, 1, TradingHistory.MAX_ROWS) > MAX_TRADES) {
@@ -65,7 +65,7 @@ record MarketEndpoints(Core core) {
         return ask(answers -> answers.ticker(instrument));
     }
 
-    /** All markets' last 24 hours, or best prices alone. */
+    /** Returns the 24-hour tickers of all markets. */
     CompletableFuture<Reply> tickers(final ApiRequest request) {
         return ask(answers ->
                 Json.object().set("tickers", answers.tickers(core.instruments().all())));

@@ -7,12 +7,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Another API on the same port, within the same limits. It answers in its own words, errors too. Thread safe. */
+/**
+ * An additional API on the REST port. It shares the port's limits, but has its own response and error formats. Thread
+ * safe.
+ */
 public interface MountedApi {
-    /** The patterns of all paths that are its own, as the router reads them. */
+    /** Returns the router patterns of this API's paths. */
     List<String> paths();
 
-    /** Serves, on an event loop: it must not block. The answer may complete on any thread. */
+    /** Handles a request on an event loop, and must not block. The future may complete on any thread. */
     CompletableFuture<Reply> serve(HttpServerRequest http, byte[] body, Consumer<RequestId> onCommand);
 
     Reply refusal(ApiError error);

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Orders: place, cancel, amend, one by one or many at once, and find them, old ones too. Thread safe. */
+/** REST endpoints for placing, amending, cancelling and querying orders. Thread safe. */
 record OrderEndpoints(Core core) {
     private static final int DEFAULT_LIMIT = 100;
     private static final int MAX_LIMIT = 500;
@@ -46,7 +46,7 @@ record OrderEndpoints(Core core) {
         return reply(core.orders().cancel(request.origin(Access.CANCEL), target, request.query("symbol")));
     }
 
-    /** One order that is named, or all that fit. */
+    /** Cancels the order named in the query, or all orders that match its filters. */
     CompletableFuture<Reply> cancelMany(final ApiRequest request) {
         final String symbol = request.query("symbol");
         final String side = request.query("side");

@@ -13,9 +13,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The proof of reserves, as the active ledger adapter has it. Thread safe. */
+/** REST endpoints for the proof of reserves, which the active ledger adapter provides. Thread safe. */
 final class ProofEndpoints {
-    /** Anybody can ask for statements, and must leave most connections to the adapter for customers. */
+    /** Statements are public, so this limit reserves most adapter connections for customers. */
     private static final int PUBLIC_IN_FLIGHT = 3;
 
     private static final int PRIVATE_IN_FLIGHT = 32;

@@ -6,8 +6,8 @@ import io.vertx.core.MultiMap;
 import java.util.Locale;
 
 /**
- * A request's query, understood whole: each parameter is one that the endpoint knows, given once and with a value.
- * Names are taken in either case. Immutable.
+ * The validated query of a request. Each parameter must be known to the endpoint, occur once and have a value. Names
+ * are case-insensitive. Immutable.
  */
 final class QueryParameters {
     private final MultiMap given;
@@ -29,7 +29,7 @@ final class QueryParameters {
         }
     }
 
-    /** A parameter that the endpoint has declared; null if it was not given. */
+    /** Returns a declared query parameter, or null if absent. */
     String get(final String name) {
         if (!known.contains(name)) {
             throw new IllegalStateException("the endpoint has not declared the parameter " + name);

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * An answer.
+ * A REST response.
  *
  * @param replayed true if it repeats the outcome of an earlier request with the same id.
  * @param retryAfterSeconds value of the Retry-After header, 0 for none.

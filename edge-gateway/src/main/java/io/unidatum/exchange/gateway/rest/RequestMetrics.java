@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Counts answers by method and status, and how long they took. Thread safe. */
+/** Records response counts by method and status, and request latencies. Thread safe. */
 public final class RequestMetrics {
     private final Metrics metrics;
     private final Map<String, Meters> byMethod = new ConcurrentHashMap<>();
@@ -35,7 +35,7 @@ public final class RequestMetrics {
                 .increment();
     }
 
-    /** An error was answered; its codes are the gateway's own, so there are few. */
+    /** Counts an error response. The gateway defines the codes, so the label's cardinality is bounded. */
     void onReject(final String code) {
         rejects.computeIfAbsent(
                         code,
@@ -54,7 +54,7 @@ public final class RequestMetrics {
                 new ConcurrentHashMap<>());
     }
 
-    /** Anybody can send any word as the method: it must not become a metric of its own. */
+    /** Maps unknown methods to OTHER, so that clients cannot create arbitrary metric labels. */
     private static String known(final String method) {
         return switch (method) {
             case "GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS" -> method;

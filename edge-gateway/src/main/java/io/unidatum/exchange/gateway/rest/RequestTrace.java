@@ -6,7 +6,9 @@ import io.unidatum.exchange.runtime.trace.Step;
 import io.unidatum.exchange.runtime.trace.Tracing;
 import io.vertx.ext.web.RoutingContext;
 
-/** Tells of requests that became a command, from their head to their answer. Thread safe. */
+/**
+ * Emits trace spans for requests that produced a command, from the arrival of the headers to the response. Thread safe.
+ */
 record RequestTrace(Tracing tracing) {
     private static final String COMMAND_ID = "command_id";
 

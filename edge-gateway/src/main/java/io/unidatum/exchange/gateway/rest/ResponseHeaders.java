@@ -6,7 +6,7 @@ import io.unidatum.exchange.gateway.orders.OrderRateLimit;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerResponse;
 
-/** The headers of every response. What never changes is encoded once, and only copied from then on. */
+/** Sets the headers common to all responses. Constant values are encoded only once. */
 final class ResponseHeaders {
     private static final CharSequence REQUEST_ID = createOptimized("X-Request-Id");
     private static final CharSequence LIMIT = createOptimized("RateLimit-Limit");

@@ -9,7 +9,7 @@ import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What all of REST's event loops carry together, and how their service ends. Thread safe. */
+/** Load counters and drain state shared by all REST event loops. Thread safe. */
 public final class RestLoad {
     private static final Logger LOGGER = LoggerFactory.getLogger(RestLoad.class);
     private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -28,7 +28,7 @@ public final class RestLoad {
     private volatile boolean isHistoryLost;
     private volatile long lastRequestNs;
 
-    /** Constructs with how long nobody must have asked until the gateway may stop. */
+    /** {@code drainQuiet} is the time without requests after which a draining gateway may stop. */
     public RestLoad(final Duration drainQuiet, final NanoClock clock) {
         this.clock = clock;
         nextWarningNs = new AtomicLong(clock.nanoTime());
@@ -36,7 +36,7 @@ public final class RestLoad {
         lastRequestNs = clock.nanoTime() - quietNs;
     }
 
-    /** A client that connects over and over must not fill the log: one line a second says how many there were. */
+    /** Counts a refused connection. Logs at most once a second, so that a reconnecting client cannot flood the log. */
     void onRefused(final int limit) {
         refused.incrementAndGet();
         final long nowNs = clock.nanoTime();
@@ -46,7 +46,10 @@ public final class RestLoad {
         }
     }
 
-    /** A connection has become a WebSocket, which has a limit of its own: Vert.x does not tell when it ends. */
+    /**
+     * Stops counting a connection that was upgraded. WebSockets have their own limit, and Vert.x does not call the HTTP
+     * close handler for them.
+     */
     public void onUpgraded() {
         connections.decrementAndGet();
     }
@@ -55,7 +58,7 @@ public final class RestLoad {
         return connections.get();
     }
 
-    /** Notes a request; returns true if its answer is to be the last one on its connection. */
+    /** Records a request, and returns true if its connection should close after the response. */
     boolean onRequest() {
         lastRequestNs = clock.nanoTime();
         return isDraining;
@@ -76,12 +79,12 @@ public final class RestLoad {
     }
 
     /**
-     * Ends the service without breaking a request: the gateway says that it stops, to load balancers by its health and
-     * to each client by the end of its connection, and serves on until nobody has asked for a moment. Whoever comes
-     * later finds the port closed, and so knows that nothing was done.
+     * Drains the server without interrupting requests. The health check starts to fail and each response closes its
+     * connection, but requests are served until a quiet period or the time limit has passed. Later clients find the
+     * port closed, and so know that their request had no effect.
      *
-     * @param isBehindBalancer if so, a quiet moment is not enough: until the load balancer has noticed, it may send a
-     *     request over a connection that is being closed, and would have to call the outcome unknown.
+     * @param isBehindBalancer whether to also wait until the load balancer has noticed. Before that, it could send a
+     *     request on a closing connection and have to report the outcome as unknown.
      */
     public void drain(final Duration limit, final boolean isBehindBalancer) {
         final long startNs = clock.nanoTime();

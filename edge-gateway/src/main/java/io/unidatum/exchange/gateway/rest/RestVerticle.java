@@ -38,7 +38,9 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The REST server on one event loop: limits, headers, deadlines and errors here, the rest in the endpoints. */
+/**
+ * The REST server of one event loop. It handles limits, headers, timeouts and errors, and delegates to the endpoints.
+ */
 public final class RestVerticle extends VerticleBase {
     private static final Logger LOGGER = LoggerFactory.getLogger(RestVerticle.class);
     private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
@@ -46,7 +48,7 @@ public final class RestVerticle extends VerticleBase {
     private static final long MARGIN_MS = 4_000;
     private static final int MAX_STREAMS = 100;
     private static final String MOUNTED_API = "mounted";
-    /** An order's answer is not worth the time. */
+    /** Smaller responses, such as those to orders, are not worth the latency of compression. */
     private static final int COMPRESSED_BYTES = 1_024;
 
     private static final String EXPOSED_HEADERS =
@@ -99,17 +101,16 @@ public final class RestVerticle extends VerticleBase {
         answerTimeouts = new Timeouts(vertx, deadlineMs);
         server = vertx.createHttpServer(settings.serverOptions()
                 .setMaxInitialLineLength(16_384)
-                // An id of a client's may have one.
+                // A client order id may contain a semicolon.
                 .setUseSemicolonAsQueryParamDelimiter(false)
                 .setIdleTimeout(IDLE_SECONDS)
                 .setIdleTimeoutUnit(TimeUnit.SECONDS)
                 .setCompressionSupported(true)
                 .setCompressionLevel(1)
                 .setCompressionContentSizeThreshold(COMPRESSED_BYTES)
-                // Some clients wait for it with every body, a second at least.
+                // Some clients wait a second or more for 100 Continue before sending any body.
                 .setHandle100ContinueAutomatically(true)
-                // Without TLS too: a client that sends many requests on one connection has them carried out in
-                // order.
+                // Allow HTTP/2 without TLS too, so that concurrent requests on one connection are executed in order.
                 .setHttp2ClearTextEnabled(true)
                 .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)));
         server.connectionHandler(this::onConnection);
@@ -119,7 +120,7 @@ public final class RestVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        // Requests in work are answered first.
+        // Let in-flight requests finish first.
         return server == null ? Future.succeededFuture() : server.shutdown(Duration.ofSeconds(3));
     }
 
@@ -155,7 +156,7 @@ public final class RestVerticle extends VerticleBase {
         return router;
     }
 
-    /** What can be got can be asked for without its body, too. */
+    /** Registers a route. GET routes also handle HEAD. */
     private static void add(
             final Router router, final HttpMethod method, final String path, final Handler<RoutingContext> handler) {
         router.route(method, path).handler(handler);
@@ -181,7 +182,7 @@ public final class RestVerticle extends VerticleBase {
         connection.closeHandler(done -> load.connections.decrementAndGet());
     }
 
-    /** Request id, security headers, origin. */
+    /** Assigns the request id, sets the security headers and checks the origin. */
     private void prepare(final RoutingContext ctx) {
         final String given = ctx.request().getHeader("X-Request-Id");
         final String requestId = given != null && REQUEST_ID.matcher(given).matches()
@@ -220,7 +221,8 @@ public final class RestVerticle extends VerticleBase {
                 admit(ctx);
             }
         } else {
-            // A page in a browser must not act for whoever looks at it, which without credentials it could.
+            // Reject foreign origins. Where no credentials are required, any web page could otherwise trade through its
+            // visitor's browser.
             fail(ctx, new ApiError(403, "ORIGIN_NOT_ALLOWED", "web pages of this origin may not call this API"));
         }
     }
@@ -297,7 +299,7 @@ public final class RestVerticle extends VerticleBase {
         end(ctx, reply.status(), reply.retryAfterSeconds(), Json.text(reply.body()));
     }
 
-    /** What cannot be read at all is an ordinary error; only then the file begins. */
+    /** Reads the first chunk before sending headers, so that an early failure gives a normal error response. */
     private void begin(final RoutingContext ctx, final Download download) {
         next(ctx, download, text -> {
             putRateLimit(ctx);
@@ -336,7 +338,7 @@ public final class RestVerticle extends VerticleBase {
                     load.inFlight.decrementAndGet();
                     final ApiError error = error(ctx, Failures.cause(failure));
                     if (ctx.response().headWritten()) {
-                        // A file that ends early must not look whole.
+                        // Reset the response, so that a truncated file does not look complete.
                         ctx.response().reset();
                     } else {
                         fail(ctx, error);
@@ -399,13 +401,13 @@ public final class RestVerticle extends VerticleBase {
         }
     }
 
-    /** What is left of the orders a second: of the caller's, if it is known. */
+    /** Adds the order rate limit headers, for the caller's account if it is known. */
     private void putRateLimit(final RoutingContext ctx) {
         final Long account = ctx.get(ApiRequest.ACCOUNT);
         ResponseHeaders.putRateLimit(ctx.response(), rateLimit.left(account == null ? 0 : account));
     }
 
-    /** Over HTTP/2 Vert.x would send the body of an answer to HEAD, too. */
+    /** Writes the body, except for HEAD requests, for which Vert.x would not suppress it over HTTP/2. */
     private static void write(final RoutingContext ctx, final String body) {
         if (ctx.request().method() == HttpMethod.HEAD) {
             ctx.response()

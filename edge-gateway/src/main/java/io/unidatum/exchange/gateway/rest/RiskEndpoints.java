@@ -22,11 +22,11 @@ import io.unidatum.exchange.sbe.common.Side;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Limits, mass quote, dead-man timer, kill switch. Thread safe. */
+/** REST endpoints for limits, mass quotes, the dead-man timer and the kill switch. Thread safe. */
 record RiskEndpoints(Core core) {
     private static final long NS_PER_MS = 1_000_000;
 
-    /** All limits of orders a second, and what is left of them here. */
+    /** Returns the order rate limits and their remaining capacity at this gateway. */
     CompletableFuture<Reply> limits(final ApiRequest request) {
         final Caller caller = request.reader();
         return core.account(caller.account(), request.minSequence(), account -> {
@@ -42,7 +42,7 @@ record RiskEndpoints(Core core) {
         });
     }
 
-    /** What the caller's key, or another of its account, may spend. */
+    /** Returns the spending limits of the caller's key, or of another key of the same account. */
     CompletableFuture<Reply> spendingLimits(final ApiRequest request) {
         final Caller caller = request.reader();
         final String named = request.query("api_key");

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.rest;
 import io.unidatum.exchange.gateway.api.KnownNames;
 import io.vertx.core.http.HttpMethod;
 
-/** What is served where, and all that a request for it may have; fields is null if it has no body. */
+/** An endpoint with its method, path and permitted inputs. {@code fields} is null if it takes no body. */
 record Route(HttpMethod method, String path, Endpoint endpoint, KnownNames parameters, KnownNames fields) {
     Route(final HttpMethod method, final String path, final Endpoint endpoint, final String... parameters) {
         this(method, path, endpoint, KnownNames.of(parameters), null);

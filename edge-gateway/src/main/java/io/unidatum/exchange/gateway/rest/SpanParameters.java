@@ -7,23 +7,23 @@ import io.unidatum.exchange.gateway.view.Span;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Long lists, read page by page: by id, by time, from either end. Stateless. */
+/** Handles pagination by id and time, in either direction. Stateless. */
 final class SpanParameters {
     private static final String[] NAMES = {"from", "to", "before", "after", "limit"};
 
     private SpanParameters() {}
 
-    /** All of them, and others that a list takes. */
+    /** Returns the names of the pagination parameters, plus the given ones. */
     static String[] and(final String... others) {
         return Stream.concat(Stream.of(NAMES), Stream.of(others)).toArray(String[]::new);
     }
 
-    /** Whether the request asks for more than the newest rows. */
+    /** Whether the request has an id or time bound. */
     static boolean isGiven(final ApiRequest request) {
         return Stream.of("from", "to", "before", "after").anyMatch(name -> request.query(name) != null);
     }
 
-    /** Newest first, unless the request goes on behind an id. */
+    /** Parses the span. Results are newest first unless {@code after} is given. */
     static Span of(final ApiRequest request, final int defaultLimit, final int maxLimit) {
         final long after = request.number("after", -1, 0, Long.MAX_VALUE - 1);
         return new Span(
@@ -35,7 +35,7 @@ final class SpanParameters {
                 (int) request.number("limit", defaultLimit, 1, maxLimit));
     }
 
-    /** Answers a page, behind what the object says already, and how to ask for the next one. */
+    /** Adds a page of rows and the cursor of the next page to a response. */
     static <T> Reply reply(
             final ObjectNode json,
             final String name,

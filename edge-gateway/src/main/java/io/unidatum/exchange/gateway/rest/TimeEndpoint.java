@@ -4,13 +4,13 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
 import java.util.concurrent.CompletableFuture;
 
-/** The clock that time stamps of signed requests are compared with. Stateless. */
+/** Serves the clock against which the timestamps of signed requests are checked. Stateless. */
 final class TimeEndpoint {
     private static final long NS_PER_MS = 1_000_000;
 
     private TimeEndpoint() {}
 
-    /** Whether the gateway answers; everything else is in /health. */
+    /** A liveness check only; {@code /health} has the details. */
     static CompletableFuture<Reply> ping(final ApiRequest request) {
         return CompletableFuture.completedFuture(Reply.ok(Json.object()));
     }

@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Timeouts of one length on one event loop. They run out in the order in which they began, so one timer serves all, and
- * the many that are cancelled cost none.
+ * Schedules timeouts of equal duration on one event loop. They expire in FIFO order, so a single timer serves them all
+ * and cancelling is cheap.
  */
 final class Timeouts {
     private final ArrayDeque<Timeout> begun = new ArrayDeque<>();

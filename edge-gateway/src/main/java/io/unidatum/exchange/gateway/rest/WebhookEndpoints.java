@@ -23,10 +23,10 @@ import java.util.function.BiFunction;
 
 /** Webhooks over REST: for customers under {@code /api/v1/account/webhooks}, and for the exchange's senders. */
 public final class WebhookEndpoints {
-    /** For a gateway without the senders' secret. */
+    /** Disables webhooks. Used if the senders' secret is not configured. */
     public static final WebhookEndpoints OFF = new WebhookEndpoints(null, null, "", false);
 
-    /** Where the senders' routes begin. They are no part of the customers' API. */
+    /** The path prefix of the senders' routes, which are not part of the public API. */
     static final String SENDER = "/webhook-sender/";
 
     private static final String FROM = "from_sequence";
@@ -60,7 +60,7 @@ public final class WebhookEndpoints {
                 route(HttpMethod.POST, one + "/resume", request -> change(request, webhooks::resume)),
                 route(HttpMethod.POST, one + "/test", request -> change(request, webhooks::test)),
                 route(HttpMethod.POST, one + "/replay", this::replay).withBody(REPLAY),
-                // Unknown fields pass, so that a newer sender can talk to an older gateway.
+                // Unknown fields are ignored, so that a newer sender works with an older gateway.
                 route(HttpMethod.POST, SENDER + "claim", this::claim).withBody(KnownNames.of()),
                 route(HttpMethod.POST, SENDER + "report", this::report).withBody(KnownNames.of()));
     }
@@ -110,7 +110,7 @@ public final class WebhookEndpoints {
                 .thenApply(Reply::ok);
     }
 
-    /** A webhook reads the account, so it takes that permission; and a key that may only read changes nothing. */
+    /** Requires both permissions: a webhook reads account data, and a read-only key must not change settings. */
     private static Caller owner(final ApiRequest request) {
         final Caller caller = Access.TRADE.require(request.reader());
         if (caller.key() != null && request.header("X-Signature") == null) {

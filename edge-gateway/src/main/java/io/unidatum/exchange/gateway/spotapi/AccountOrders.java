@@ -21,7 +21,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** An account's orders and fills, open and old. Thread safe. */
+/** Spot API queries for an account's current and past orders and fills. Thread safe. */
 record AccountOrders(Core core, ClientNames newNames) {
     private static final int MAX_OPEN = 100_000;
 
@@ -66,7 +66,7 @@ record AccountOrders(Core core, ClientNames newNames) {
         final Span span = PastMarket.span(parameters, limit);
         parameters.refuseOthers();
         if (orderId == 0) {
-            // No order has this id, and to the filter it means any order.
+            // No order has id 0, but the filter would treat it as a wildcard.
             return CompletableFuture.completedFuture(Json.array());
         }
         return core.history()
@@ -82,7 +82,7 @@ record AccountOrders(Core core, ClientNames newNames) {
                 });
     }
 
-    /** {@return null if the account has no such order} */
+    /** Finds an order by id, client id or alias. Completes with null if there is none. */
     CompletableFuture<OrderRecord> find(final long account, final OrderName name) {
         if (name.orderId() != 0) {
             return core.finder().order(account, name.orderId(), 0);
@@ -115,7 +115,7 @@ record AccountOrders(Core core, ClientNames newNames) {
         return new ApiException(404, "UNKNOWN_ORDER", "your account has no such order");
     }
 
-    /** The spot API has no word for a list that may lack something. */
+    /** Fails for a possibly incomplete page, because the spot API cannot flag partial results. */
     private static <T> List<T> whole(final Page<T> page) {
         if (page.warning() != null) {
             throw ApiError.unavailable("HISTORY_UNAVAILABLE", page.warning());

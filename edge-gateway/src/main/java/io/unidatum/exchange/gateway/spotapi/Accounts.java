@@ -14,7 +14,7 @@ import io.unidatum.exchange.sbe.common.AccountStatus;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What an account has, may do and pays. Thread safe. */
+/** Spot API queries for an account's balances, permissions and fees. Thread safe. */
 record Accounts(Core core) {
 
     CompletableFuture<JsonNode> account(final Request request) {
@@ -59,7 +59,7 @@ record Accounts(Core core) {
         });
     }
 
-    /** The same rates as one list, which clients look for among the wallets. */
+    /** Returns the fee rates as a list, for clients that use the wallet API's endpoint. */
     CompletableFuture<JsonNode> tradeFees(final Request request) {
         final List<Instrument> wanted =
                 core.instruments().oneOrAll(request.parameters().text("symbol"));
@@ -76,7 +76,7 @@ record Accounts(Core core) {
         });
     }
 
-    /** How many orders the account has sent of those that it may send here. */
+    /** Returns the account's usage of the order rate limit at this gateway. */
     CompletableFuture<JsonNode> orderCount(final Request request) {
         request.parameters().refuseOthers();
         return CompletableFuture.completedFuture(Json.array().add(Rules.ordersSent(core, request.account())));

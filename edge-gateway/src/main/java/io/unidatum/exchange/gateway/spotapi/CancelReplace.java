@@ -18,7 +18,7 @@ record CancelReplace(Trading trading, OrderEntry entry) {
     private static final int FAILED = -2022;
     private static final int PARTLY_FAILED = -2021;
 
-    /** What one half came to. */
+    /** The result of the cancel or of the new order. */
     private record Half(String result, JsonNode response) {
         static final Half NOT_ATTEMPTED =
                 new Half("NOT_ATTEMPTED", Json.object().nullNode());
@@ -28,7 +28,7 @@ record CancelReplace(Trading trading, OrderEntry entry) {
         }
     }
 
-    /** A request, read whole. */
+    /** A parsed cancel-replace request. */
     private record Terms(
             Target target,
             String cancelId,
@@ -76,7 +76,10 @@ record CancelReplace(Trading trading, OrderEntry entry) {
                 .exceptionallyCompose(failure -> afterRefusal(request, terms, failure));
     }
 
-    /** Nothing has happened. The client may have asked for the half that is still possible. */
+    /**
+     * Handles a rejected replacement, which had no effect. If the request's mode allows, executes the half that is
+     * still possible.
+     */
     private CompletableFuture<JsonNode> afterRefusal(
             final Request request, final Terms terms, final Throwable failure) {
         final Supplier<CompletableFuture<JsonNode>> refused = () -> CompletableFuture.failedFuture(failure);
@@ -88,13 +91,16 @@ record CancelReplace(Trading trading, OrderEntry entry) {
                 : refused.get();
     }
 
-    /** Whether the gateway's or the account's order rate was exceeded. Too many rejects have the same code. */
+    /**
+     * Whether the gateway's or the account's order rate was exceeded. The limit on repeated rejects has the same code,
+     * but does not count.
+     */
     private static boolean isBeyondLimit(final Request request, final Throwable failure) {
         return !request.isCounted() && Failures.hasCode(failure, "RATE_LIMITED")
                 || Failures.errorOr(failure, ApiError.INTERNAL).equals(RejectTable.of(RejectReason.RATE_LIMITED));
     }
 
-    /** For an exchange that has not switched ReplaceOrder on yet. */
+    /** The fallback for clusters that have not enabled ReplaceOrder yet. */
     private CompletableFuture<JsonNode> inTwoCommands(final Request request, final Terms terms) {
         final Request counted;
         try {
@@ -124,7 +130,7 @@ record CancelReplace(Trading trading, OrderEntry entry) {
         });
     }
 
-    /** A refusal is a result; a fault or an unknown outcome is not. */
+    /** Runs one half. A reject becomes a FAILURE result; internal errors and unknown outcomes propagate. */
     private static CompletableFuture<Half> half(final Supplier<CompletableFuture<JsonNode>> step) {
         return Failures.attempt(step).handle((response, failure) -> {
             if (failure == null) {

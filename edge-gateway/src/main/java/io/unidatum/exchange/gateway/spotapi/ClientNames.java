@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Names that clients give to what has none in the exchange: a pair of orders, and an order that has a name already.
- * Only this gateway knows them, and only the newest. Thread safe.
+ * Client ids that the cluster does not store: the id of an OCO pair, or a new id for an amended order. They are local
+ * to this gateway, and only the most recent are retained. Thread safe.
  */
 final class ClientNames {
     private static final int MAX_NAMES = 20_000;
@@ -17,7 +17,7 @@ final class ClientNames {
     private final Map<Long, Name> names = new LinkedHashMap<>();
     private final Map<Name, String> expected = new HashMap<>();
 
-    /** Notes what is about to be placed: the journal may be faster than the answer with its id. */
+    /** Registers an alias before placement, because the journal event may arrive before the response with the id. */
     synchronized void expect(final long account, final String ownName, final String text) {
         expected.put(new Name(account, ownName), text);
     }
@@ -26,7 +26,7 @@ final class ClientNames {
         expected.remove(new Name(account, ownName));
     }
 
-    /** {@return what was noted, or the own name} */
+    /** Returns the alias registered by {@link #expect}, or {@code ownName} if there is none. */
     synchronized String expected(final long account, final String ownName) {
         return expected.getOrDefault(new Name(account, ownName), ownName);
     }
@@ -44,12 +44,12 @@ final class ClientNames {
         }
     }
 
-    /** {@return the id of what an account calls so, 0 if that is not known} */
+    /** Returns the order or list id for an alias, or 0 if unknown. */
     synchronized long find(final long account, final String text) {
         return ids.getOrDefault(new Name(account, text), 0L);
     }
 
-    /** {@return the name, or another if none was given} */
+    /** Returns the alias of an id, or {@code other} if it has none. */
     synchronized String of(final long id, final String other) {
         final Name name = names.get(id);
         return name == null ? other : name.text();

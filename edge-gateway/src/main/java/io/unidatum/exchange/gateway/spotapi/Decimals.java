@@ -8,14 +8,15 @@ import java.math.BigInteger;
 import java.util.regex.Pattern;
 
 /**
- * Amounts in the spot API's text: always 8 decimals in answers, anything that a program writes in requests. Stateless.
+ * Formats and parses spot API amounts. Responses always have 8 decimals; requests may use any decimal notation.
+ * Stateless.
  */
 public final class Decimals {
     private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,30}(\\.[0-9]{0,30})?([eE][+-]?[0-9]{1,3})?");
 
     private Decimals() {}
 
-    /** An amount of units of 10<sup>-8</sup> with 8 decimals, such as {@code 100.50000000}. */
+    /** Formats units of 10<sup>-8</sup> with 8 decimals, such as {@code 100.50000000}. */
     public static String text(final long value) {
         if (value < 0) {
             return Decimal8.toBigDecimal(value).toPlainString();
@@ -35,17 +36,16 @@ public final class Decimals {
         return new String(digits, start, digits.length - start);
     }
 
-    /** A sum that may exceed 64 bits; null, which is not known, is 0. */
+    /** Formats an amount that may exceed 64 bits. Null, meaning unknown, is formatted as 0. */
     public static String text(final BigInteger value) {
         return value == null ? text(0) : new BigDecimal(value, Decimal8.DECIMALS).toPlainString();
     }
 
     /**
-     * Reads an amount. A number that a program computed in floating point, such as {@code 99.85000000000001}, is taken
-     * as meant.
+     * Parses an amount. Floating-point noise, as in {@code 99.85000000000001}, is rounded away.
      *
      * @return units of 10<sup>-8</sup>, 0 or more.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if it is none, or has more than 8 decimals.
+     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if it is invalid or has more than 8 decimals.
      */
     static long parse(final String text, final String name) {
         final long plain = Amounts.plain(text);

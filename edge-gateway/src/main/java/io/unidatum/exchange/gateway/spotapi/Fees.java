@@ -6,7 +6,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.protocol.FeeSchedule;
 
-/** What an account pays as maker and as taker, in parts per million of a trade's worth. */
+/** Maker and taker fee rates, in parts per million of a trade's value. */
 record Fees(long maker, long taker) {
     static final Fees NONE = new Fees(0, 0);
 
@@ -26,7 +26,7 @@ record Fees(long maker, long taker) {
         return taker / PPM_PER_BIP;
     }
 
-    /** Who pays fees in another asset gets no discount: nobody can. */
+    /** Renders the discount object as disabled, since fees cannot be paid in another asset. */
     static ObjectNode noDiscount(final Instrument instrument) {
         return Json.object()
                 .put("enabledForAccount", false)
@@ -35,7 +35,7 @@ record Fees(long maker, long taker) {
                 .put("discount", Decimals.text(0));
     }
 
-    /** The rates; buyers and sellers as such pay nothing. */
+    /** Renders the rates. The buyer and seller rates are always zero. */
     ObjectNode toJson(final boolean withSides) {
         final ObjectNode json = Json.object()
                 .put("maker", Decimals.text(maker * UNITS_PER_PPM))

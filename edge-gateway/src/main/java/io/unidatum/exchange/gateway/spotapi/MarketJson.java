@@ -12,11 +12,11 @@ import io.unidatum.exchange.protocol.Decimal8;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-/** Books and tickers as the spot API's clients see them, over REST and streams. On the markets' event loop. */
+/** Renders books and tickers for the spot API's REST endpoints and streams. Confined to the market hub's event loop. */
 public final class MarketJson {
     private MarketJson() {}
 
-    /** The best levels of a book, so many a side at most. */
+    /** Renders at most {@code depth} levels per side. */
     public static ObjectNode depth(final Market market, final int depth) {
         final ObjectNode json = Json.object().put("lastUpdateId", market.book().sequence());
         json.set("bids", levels(market.book().bids(), depth));
@@ -43,7 +43,7 @@ public final class MarketJson {
                 .put(quantity, Decimals.text(isEmpty ? 0 : best.quantities()[0]));
     }
 
-    /** The last 24 hours. */
+    /** Renders the 24-hour ticker. */
     static ObjectNode day(final Instrument instrument, final Market market, final boolean isFull) {
         final FeedMessage.Ticker ticker = market.ticker();
         final ObjectNode json = symbol(instrument);
@@ -69,7 +69,7 @@ public final class MarketJson {
                 .put("count", ticker.tradeCount());
     }
 
-    /** How far the price has moved in 24 hours, in percent with 3 decimals. */
+    /** Formats the 24-hour price change as a percentage with 3 decimals. */
     public static String changePercent(final FeedMessage.Ticker ticker) {
         if (ticker.openPrice() == 0) {
             return "0.000";
@@ -80,7 +80,7 @@ public final class MarketJson {
                 .toPlainString();
     }
 
-    /** What a unit was traded at on average in 24 hours. */
+    /** Formats the 24-hour volume-weighted average price. */
     public static String averagePrice(final FeedMessage.Ticker ticker) {
         return ticker.volume() == 0
                 ? Decimals.text(0)

@@ -23,10 +23,10 @@ final class NewLists {
     private final SelfTradePrevention prevention;
     private final String listName;
 
-    /** Our own addition to the API, for the stop of the list. */
+    /** Options of the list's stop order. This is an extension to the spot API. */
     private final ExitOptions stopOptions;
 
-    /** The client's id of the first order, unless it has its own. A retry is known by it. */
+    /** The default client id of the first order, by which retries are recognised. */
     private final String firstName;
 
     NewLists(final Request request, final InstrumentDirectory instruments) {
@@ -42,13 +42,13 @@ final class NewLists {
         prevention = Words.prevention(parameters.word("selfTradePreventionMode"));
     }
 
-    /** A pair by its orders above and below the market. */
+    /** Parses an OCO pair from the {@code above} and {@code below} parameters. */
     OrderListRequest oco() {
         return new OrderListRequest(
                 ListType.OCO, listName, pair("above", "below", shared("side", "quantity"), firstName));
     }
 
-    /** A pair by limit and stop, as older clients write it. */
+    /** Parses an OCO pair in the legacy format, with limit and stop parameters. */
     OrderListRequest oldOco() {
         final NewOrders.Shared shared = shared("side", "quantity");
         parameters.skipLabels("limitStrategy");
@@ -110,7 +110,9 @@ final class NewLists {
         return order;
     }
 
-    /** Who sells takes a profit above the market and stops a loss below it. */
+    /**
+     * Parses a pair. For a sell, the take-profit is above the market and the stop-loss below; for a buy, the reverse.
+     */
     private List<NewOrderRequest> pair(
             final String above, final String below, final NewOrders.Shared shared, final String unnamed) {
         final String profit = shared.side() == Side.SELL ? above : below;

@@ -26,7 +26,7 @@ final class NewOrders {
 
     private NewOrders() {}
 
-    /** The order that is asked for; every parameter of it is taken. */
+    /** Parses an order and consumes its parameters. */
     static NewOrderRequest read(
             final Parameters parameters, final Caller caller, final InstrumentDirectory instruments) {
         final Instrument instrument = parameters.market(instruments);
@@ -61,13 +61,13 @@ final class NewOrders {
                 .rejectingIfTriggered(true);
     }
 
-    /** What the parameters of a list say of all its orders, or of its pending ones. */
+    /** Terms shared by all orders of a list, or by its pending orders. */
     record Shared(Instrument instrument, Side side, long quantity, SelfTradePrevention prevention) {}
 
     /**
-     * An order of a list, whose own parameters begin with a prefix.
+     * Parses one order of a list from the parameters with the given prefix.
      *
-     * @param unnamed its client's id if it is given none.
+     * @param unnamed the default client order id.
      */
     static NewOrderRequest read(
             final Parameters parameters, final String prefix, final Shared shared, final String unnamed) {
@@ -100,7 +100,7 @@ final class NewOrders {
                 .rejectingIfTriggered(true);
     }
 
-    /** A client's id, or for an order without one an id that follows from its signature. */
+    /** Validates a client order id, or derives one from the request's signature if none is given. */
     static String name(final String given, final Caller caller) {
         if (given != null) {
             return OrderParser.checkClientOrderId(given);
@@ -114,7 +114,7 @@ final class NewOrders {
         return HexFormat.of().formatHex(hash, 0, NAME_BYTES);
     }
 
-    /** Orders without a limit have none, but may say GTC. */
+    /** Parses the time in force. It is required for limit types other than LIMIT_MAKER; the rest accept only GTC. */
     private static TimeInForce timeInForce(final Parameters parameters, final OrderType type, final boolean isMaker) {
         final String word = parameters.word("timeInForce");
         if (Term.PRICE.isOf(type) && !isMaker) {

@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Something that can be asked, over REST and WebSocket alike.
+ * A spot API operation, available over REST and WebSocket.
  *
- * @param work carries it out without blocking; throws or fails with an {@link
- *     io.unidatum.exchange.gateway.api.ApiException} if it does not.
+ * @param work executes it without blocking; reports errors by throwing or failing with an
+ *     {@link io.unidatum.exchange.gateway.api.ApiException}.
  */
 public record Operation(Access access, Function<Request, CompletableFuture<? extends JsonNode>> work) {}

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** All that can be asked: each operation by its REST route and by its WebSocket method. Immutable. */
+/** The spot API's operations, indexed by REST route and by WebSocket method. Immutable. */
 public final class Operations {
     private static final String API = "/api/v3/";
 
@@ -30,7 +30,7 @@ public final class Operations {
         addAccount(new Accounts(core), orders);
     }
 
-    /** What a client calls a list that the cluster has no name for; its first order's name if it gave none. */
+    /** Returns the client id of a list for which the cluster stores none. It defaults to that of the first order. */
     public String nameOfList(final long account, final long listId, final String limitName) {
         return listNames.of(listId, listNames.expected(account, limitName));
     }
@@ -45,7 +45,7 @@ public final class Operations {
         return methods.get(method);
     }
 
-    /** Carries an operation out if the caller may ask for it; fails or throws with what is wrong. */
+    /** Checks the caller's permission and executes an operation. Errors are thrown or fail the future. */
     public CompletableFuture<? extends JsonNode> carryOut(final Operation operation, final Request request) {
         if (!operation.access().isGivenTo(request.caller())) {
             throw new ApiException(403, "NOT_PERMITTED", "this API key does not have the permission for this");
@@ -59,7 +59,7 @@ public final class Operations {
         add("GET", "exchangeInfo", "exchangeInfo", Access.PUBLIC, rules::exchangeInfo);
         add("GET", "depth", "depth", Access.PUBLIC, present::depth);
         add("GET", "trades", "trades.recent", Access.PUBLIC, past::trades);
-        // go-binance asks for recent trades under the older path.
+        // go-binance requests recent trades under the older path.
         routes.put("GET /api/v1/trades", routes.get("GET " + API + "trades"));
         add("GET", "historicalTrades", "trades.historical", Access.PUBLIC, past::olderTrades);
         add("GET", "aggTrades", "trades.aggregate", Access.PUBLIC, past::aggregates);

@@ -11,13 +11,13 @@ import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 
-/** Orders as the spot API's clients see them. Stateless. */
+/** Renders orders for the spot API. Stateless. */
 public final class OrderJson {
     static final int NO_LIST = -1;
 
     private OrderJson() {}
 
-    /** What answers a new order: who asked for an acknowledgement alone gets no more. */
+    /** Renders the response to a new order, at the requested level of detail. */
     static ObjectNode placed(final OrderRecord order, final ResponseType type) {
         final ObjectNode json = head(order).put("clientOrderId", order.clientOrderId());
         json.set("transactTime", Timestamp.of(order.updatedNs()));
@@ -41,7 +41,7 @@ public final class OrderJson {
         return json;
     }
 
-    /** What answers a cancel, which has an id of its own here. */
+    /** Renders the response to a cancel, which can have its own client id in this API. */
     static ObjectNode cancelled(final OrderRecord order, final String cancelId) {
         final ObjectNode json = head(order);
         json.put("origClientOrderId", order.clientOrderId());
@@ -51,7 +51,7 @@ public final class OrderJson {
         return json;
     }
 
-    /** What answers a question for an order. */
+    /** Renders the response to an order query. */
     static ObjectNode found(final OrderRecord order) {
         final ObjectNode json = head(order).put("clientOrderId", order.clientOrderId());
         putTerms(json, order);
@@ -68,7 +68,7 @@ public final class OrderJson {
         return json;
     }
 
-    /** What answers an amendment, which may give another name. */
+    /** Renders the response to an amendment, which may assign a new client order id. */
     static ObjectNode amended(final OrderRecord order, final String newName) {
         final ObjectNode amended = head(order);
         amended.put("origClientOrderId", order.clientOrderId());

@@ -16,16 +16,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Order lists as the spot API's clients see them. Thread safe.
+ * Renders order lists for the spot API. Thread safe.
  *
- * @param names what clients call lists that the cluster has no name for; one without any goes by its first order's.
+ * @param names client ids of lists that the cluster does not store; the default is the first order's client id.
  */
 public record OrderListJson(ClientNames names) {
     ObjectNode placed(final List<OrderRecord> list, final ResponseType type) {
         return reported(list, order -> OrderJson.placed(order, type));
     }
 
-    /** What answers a cancel. The order that was cancelled with the other is not said to have expired. */
+    /** Renders the response to a list cancel. Linked orders are reported as cancelled rather than expired. */
     ObjectNode cancelled(final List<OrderRecord> list, final String cancelId) {
         return reported(list, order -> {
             final ObjectNode json = OrderJson.cancelled(order, cancelId);
@@ -63,7 +63,7 @@ public record OrderListJson(ClientNames names) {
         return json;
     }
 
-    /** Those of the orders that belong to lists, together and by the list's number. */
+    /** Groups orders by list id, omitting those that are not in a list. */
     static Collection<List<OrderRecord>> pairs(final List<OrderRecord> orders) {
         return orders.stream()
                 .filter(order -> order.list().id() != 0)
@@ -76,7 +76,7 @@ public record OrderListJson(ClientNames names) {
         return order.list().type() == ListType.OCO ? "OCO" : "OTO";
     }
 
-    /** An entry first; of a pair the stop, though that comes second in the exchange. */
+    /** Sorts a list as the spot API expects: the entry first, then the stop, then the other leg. */
     public static List<OrderRecord> stopFirst(final List<OrderRecord> list) {
         return list.stream()
                 .sorted(Comparator.comparing((OrderRecord order) -> order.list().isExit(order.orderId()))

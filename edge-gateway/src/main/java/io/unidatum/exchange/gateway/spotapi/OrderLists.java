@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Order lists. A list has the number of its first order, and that order's client id if the client gives it none of its
- * own. Thread safe.
+ * Spot API operations on order lists. A list has the id of its first order and, by default, also that order's client
+ * id. Thread safe.
  */
 record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson json) {
     CompletableFuture<JsonNode> place(final Request request, final Function<NewLists, OrderListRequest> reader) {
@@ -54,7 +54,7 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
                 .whenComplete((placed, failure) -> json.names().placed(request.account(), firstName));
     }
 
-    /** To this API, a pair whose trigger is reached has its prices on the wrong sides of the market. */
+    /** Maps WOULD_TRIGGER to INVALID_OCO, because the spot API reports it as a wrong price relationship. */
     private static CompletableFuture<OrderOnce.Outcome> refused(final Throwable failure) {
         return CompletableFuture.failedFuture(
                 Failures.hasCode(failure, RejectReason.WOULD_TRIGGER.name())
@@ -75,8 +75,8 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
                             .equals(core.instruments().require(symbol).symbol())) {
                         throw Trading.rejected();
                     }
-                    // An exit takes its entry along, but not the other way round; so does a persistent stop
-                    // its take profit.
+                    // Pick the order whose cancel ends the whole list. An exit cancels its entry, and a persistent stop
+                    // its take-profit, but not vice versa.
                     final OrderRecord open = whole.stream()
                             .filter(order -> order.isOpen()
                                     && (order.list().type() == ListType.OCO
@@ -109,7 +109,7 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
         return orders.past(request.account(), 0, span).thenCompose(this::lists);
     }
 
-    /** All orders of a list, by id. */
+    /** Returns all orders of a list, sorted by id. */
     private CompletableFuture<List<OrderRecord>> whole(final long account, final Target target) {
         return named(account, target.name())
                 .thenCompose(name -> orders.find(account, name))
@@ -128,7 +128,10 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
                 });
     }
 
-    /** Every gateway knows the name of an open list; of a closed one, only the gateway that placed it. */
+    /**
+     * Resolves a client list id. Any gateway can do so for an open list, but only the one that placed it for a closed
+     * list.
+     */
     private CompletableFuture<OrderName> named(final long account, final OrderName name) {
         if (name.orderId() != 0) {
             return CompletableFuture.completedFuture(name);

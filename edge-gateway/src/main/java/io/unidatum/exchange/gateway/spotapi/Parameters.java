@@ -16,23 +16,26 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The parameters of one request. Reading one takes it away: what is left when all were read is something that the
- * exchange cannot do, and refuses the request before anything is done. Not thread safe.
+ * The parameters of one request. Reading a parameter consumes it. Any that remain after parsing are unsupported, and
+ * cause the request to be rejected before it has an effect. Not thread safe.
  */
 public final class Parameters {
     private static final int MAX_PARAMETERS = 64;
     private static final int MAX_DIGITS = 18;
     private static final long MOST = 999_999_999_999_999_999L;
 
-    /** In 2001; as milliseconds it is far behind the year 9999, which some clients write for "no end". */
+    /**
+     * Values from here upwards are microseconds (the year 2001). As milliseconds, they would be well after the year
+     * 9999, which some clients use for "no end".
+     */
     private static final long LEAST_MICROSECONDS = 1_000_000_000_000_000L;
 
-    /** unicorn-binance-websocket-api spells it so in cancelReplace. */
+    /** unicorn-binance-websocket-api uses this spelling in cancelReplace. */
     private static final Map<String, String> ALIASES = Map.of("NewClientOrderId", "newClientOrderId");
 
     private final Map<String, String> values = new HashMap<>();
 
-    /** Reads a query, null for none, and a form. A name that stands in both has the query's value. */
+    /** Parses a query string, which may be null, and a form body. The query takes precedence. */
     public static Parameters of(final String query, final String form) {
         final Parameters parameters = new Parameters();
         parameters.addAll(form);
@@ -57,12 +60,12 @@ public final class Parameters {
         return parameters;
     }
 
-    /** A value as clients sign it. */
+    /** Returns the text form of a value that clients use when signing. */
     public static String textOf(final JsonNode node) {
         return node.isValueNode() ? node.asText() : Json.text(node);
     }
 
-    /** Takes a parameter, which must not be empty; null if it was not sent. */
+    /** Consumes a non-empty parameter, or returns null if absent. */
     public String text(final String name) {
         final String value = values.remove(name);
         if (value != null && value.isEmpty()) {
@@ -71,12 +74,12 @@ public final class Parameters {
         return value;
     }
 
-    /** Whether a parameter was sent, and not taken yet. */
+    /** Whether a parameter is present and has not been consumed. */
     boolean has(final String name) {
         return values.containsKey(name);
     }
 
-    /** The sorted values of all parameters whose names have a suffix, without taking them. */
+    /** Returns the sorted values of all parameters with a name suffix, without consuming them. */
     List<String> peekAll(final String suffix) {
         return values.keySet().stream()
                 .filter(name -> name.endsWith(suffix))
@@ -85,7 +88,7 @@ public final class Parameters {
                 .toList();
     }
 
-    /** Takes a parameter that must be there. */
+    /** Consumes a required parameter. */
     public String required(final String name) {
         final String value = text(name);
         if (value == null) {
@@ -94,24 +97,24 @@ public final class Parameters {
         return value;
     }
 
-    /** Takes a word, in upper case; null if it was not sent. */
+    /** Consumes a parameter and converts it to upper case, or returns null if absent. */
     String word(final String name) {
         final String value = text(name);
         return value == null ? null : value.toUpperCase(Locale.ROOT);
     }
 
-    /** Takes a word that must be there, in upper case. */
+    /** Consumes a required parameter and converts it to upper case. */
     String requiredWord(final String name) {
         return required(name).toUpperCase(Locale.ROOT);
     }
 
-    /** Takes an amount, in units of 10<sup>-8</sup>; 0 if it was not sent. */
+    /** Consumes an amount, in units of 10<sup>-8</sup>; 0 if it was not sent. */
     long amount(final String name) {
         final String value = text(name);
         return value == null ? 0 : Decimals.parse(value, name);
     }
 
-    /** Takes an amount that must be there and above 0. */
+    /** Consumes a required positive amount. */
     long requiredAmount(final String name) {
         final long value = amount(name);
         if (value == 0) {
@@ -120,19 +123,19 @@ public final class Parameters {
         return value;
     }
 
-    /** Takes {@code limit}, a whole number that is cut to {@code most}; {@code absent} if it was not sent. */
+    /** Consumes {@code limit}, capped at {@code most}, or returns {@code absent}. */
     int limit(final int absent, final int most) {
         return (int) Math.min(most, number("limit", absent, 1));
     }
 
-    /** Takes a whole number; {@code absent} if it was not sent. */
+    /** Consumes a whole number; {@code absent} if it was not sent. */
     long number(final String name, final long absent, final long least) {
         final String value = text(name);
         if (value == null) {
             return absent;
         }
         final boolean isNumber = value.chars().allMatch(c -> c >= '0' && c <= '9');
-        // Some clients write the largest number there is for "no end".
+        // Some clients send the maximum integer to mean "no end".
         final long number = !isNumber ? -1 : value.length() > MAX_DIGITS ? MOST : Long.parseLong(value);
         if (number < least) {
             throw ApiError.badRequest("INVALID_PARAMETER", name + " must be a whole number from " + least + " on");
@@ -140,23 +143,23 @@ public final class Parameters {
         return number;
     }
 
-    /** Takes a time, in milliseconds; -1 if it was not sent. */
+    /** Consumes a time, in milliseconds; -1 if it was not sent. */
     long time(final String name) {
         return inMilliseconds(number(name, -1, 0));
     }
 
-    /** Clients give times in milliseconds or in microseconds, which are told by their length. */
+    /** Converts a time in milliseconds or microseconds, distinguished by magnitude, to milliseconds. */
     static long inMilliseconds(final long time) {
         return time >= LEAST_MICROSECONDS ? time / 1_000 : time;
     }
 
-    /** Takes the two labels by which a client tells its strategies apart, and which mean nothing here. */
+    /** Consumes and ignores the client's strategy id and strategy type. */
     void skipLabels(final String prefix) {
         number(prefix + "Id", 0, 0);
         number(prefix + "Type", 0, 0);
     }
 
-    /** Takes a switch, true or false; {@code absent} if it was not sent. */
+    /** Consumes a boolean, or returns {@code absent}. */
     boolean flag(final String name, final boolean absent) {
         final String value = word(name);
         if (value == null) {
@@ -168,7 +171,7 @@ public final class Parameters {
         return value.equals("TRUE");
     }
 
-    /** Takes a list, written in JSON or with commas; null if it was not sent. */
+    /** Consumes a list, written in JSON or with commas; null if it was not sent. */
     List<String> list(final String name) {
         final String value = text(name);
         if (value == null) {
@@ -183,12 +186,12 @@ public final class Parameters {
         return list;
     }
 
-    /** Takes the market that {@code symbol} must name. */
+    /** Consumes the required {@code symbol} and returns its instrument. */
     Instrument market(final InstrumentDirectory instruments) {
         return instruments.require(required("symbol"));
     }
 
-    /** Takes the markets that {@code symbol} or {@code symbols} names; null if neither was sent. */
+    /** Consumes {@code symbol} or {@code symbols} and returns the instruments, or null if both are absent. */
     List<Instrument> markets(final InstrumentDirectory instruments) {
         final String one = text("symbol");
         final List<String> many = list("symbols");
@@ -203,7 +206,7 @@ public final class Parameters {
                 : many.stream().map(instruments::require).distinct().toList();
     }
 
-    /** Refuses a request that says more than was read. */
+    /** Rejects the request if any parameter has not been consumed. */
     void refuseOthers() {
         if (!values.isEmpty()) {
             final String name = values.keySet().iterator().next();

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Trades and candles, recent and old. Thread safe. */
+/** Spot API queries for trades and candles. Thread safe. */
 final class PastMarket {
     private final Core core;
     private final AggregateReader aggregates;
@@ -26,7 +26,7 @@ final class PastMarket {
         this.aggregates = new AggregateReader(core.history(), core.markets());
     }
 
-    /** The latest trades: the feed has told them, or the tables have them. */
+    /** Returns the latest trades, from the feed if it has enough and otherwise from the database. */
     CompletableFuture<JsonNode> trades(final Request request) {
         final Instrument instrument = request.parameters().market(core.instruments());
         final int limit = request.parameters().limit(500, TradingHistory.MAX_ROWS);
@@ -88,7 +88,7 @@ final class PastMarket {
                 .set("closeTime", Timestamp.now()));
     }
 
-    /** {@return oldest first} */
+    /** Returns the latest trades, oldest first. */
     private CompletableFuture<List<FeedMessage.Trade>> latest(final Instrument instrument, final int limit) {
         return core.markets()
                 .ask(instrument, market -> market.latestTrades(limit))
@@ -97,7 +97,7 @@ final class PastMarket {
                         : read(instrument, Span.newest(limit)));
     }
 
-    /** {@return oldest first, whatever the span's order} */
+    /** Returns the trades in a span, oldest first regardless of the span's direction. */
     private CompletableFuture<List<FeedMessage.Trade>> read(final Instrument instrument, final Span span) {
         return core.history().trades(instrument, span).thenApply(page -> {
             final List<FeedMessage.Trade> trades = new ArrayList<>(page.rows());
@@ -108,7 +108,10 @@ final class PastMarket {
         });
     }
 
-    /** Takes fromId, startTime and endTime; with a beginning the first rows are wanted, else the last ones. */
+    /**
+     * Consumes fromId, startTime and endTime. With a lower bound, the span selects the oldest rows; otherwise the
+     * newest.
+     */
     static Span span(final Parameters parameters, final int limit) {
         final long fromId = parameters.number("fromId", -1, 0);
         final long fromMs = parameters.time("startTime");

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** Books and tickers. Thread safe. */
+/** Spot API queries for books and tickers. Thread safe. */
 record PresentMarket(Core core) {
     private static final int DEFAULT_DEPTH = 100;
     private static final int MAX_DEPTH = 5_000;
@@ -39,7 +39,7 @@ record PresentMarket(Core core) {
         return each(request, MarketJson::best);
     }
 
-    /** One market's answer if one is named, else a list of all that are. */
+    /** Returns a single object for {@code symbol}, and otherwise an array for {@code symbols} or for all markets. */
     private CompletableFuture<JsonNode> each(
             final Request request, final BiFunction<Instrument, Market, ObjectNode> question) {
         final boolean isOne = request.parameters().has("symbol");

@@ -8,13 +8,13 @@ import io.unidatum.exchange.gateway.api.Json;
 import java.util.concurrent.CompletionException;
 
 /**
- * An error as the spot API says it. Programs decide by the code, and some by the message of an order that was refused:
- * those messages are the spot API's, all others the exchange's own.
+ * An error in the spot API's format. Clients branch on the code, and some also on the message of a rejected order, so
+ * those messages use the spot API's exact wording. All others are the exchange's own.
  *
- * @param code below 0.
- * @param message what to do, or what programs look for.
+ * @param code a negative error code.
+ * @param message the error text.
  * @param retryAfterSeconds 0 for none.
- * @param data what has been done all the same, null for nothing.
+ * @param data details of a partial result, or null.
  */
 public record Refusal(int status, int code, String message, int retryAfterSeconds, ObjectNode data) {
     private static final int FILTER = -1013;
@@ -24,7 +24,7 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
         this(status, code, message, retryAfterSeconds, null);
     }
 
-    /** A refusal that says what has been done all the same. Without a stack trace: it is an answer, not a fault. */
+    /** Carries an error with a partial result. It has no stack trace, because it is an expected outcome. */
     static final class PartlyDone extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -36,7 +36,7 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
         }
     }
 
-    /** Translates what a question failed with; null if it is no answer but a fault. */
+    /** Translates a failure, or returns null for an internal fault. */
     public static Refusal of(final Throwable failure) {
         final Throwable cause = Failures.cause(failure);
         if (cause instanceof PartlyDone partly) {
@@ -45,7 +45,7 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
         return cause instanceof ApiException known ? of(known.error()) : null;
     }
 
-    /** Translates what a question failed with if something was done all the same; throws any other failure on. */
+    /** Returns the error of a partially executed request, and rethrows any other failure. */
     public static Refusal ofPartlyDone(final Throwable failure) {
         if (Failures.cause(failure) instanceof PartlyDone partly) {
             return partly.refusal;
@@ -91,7 +91,7 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
         };
     }
 
-    /** An order that the exchange did not take. */
+    /** Translates an order reject. */
     private static Refusal ofOrder(final ApiError error) {
         return switch (error.code()) {
             case "PRICE_NOT_ON_TICK", "INVALID_PRICE", "INVALID_STOP_PRICE" -> filter("PRICE_FILTER");
@@ -123,7 +123,7 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
                     case 408 -> -1007;
                     case 409, 422 -> ORDER_REJECTED;
                     case 413 -> -1101;
-                    // Certainly without effect. Programs know this code as one after which they send again.
+                    // The request had no effect. Clients treat this code as safe to retry.
                     case 503 -> -1001;
                     default -> -1000;
                 };
@@ -143,7 +143,6 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
         return new Refusal(400, ORDER_REJECTED, message, 0);
     }
 
-    /** The refusal as clients read it. */
     public ObjectNode toJson() {
         final ObjectNode json = Json.object().put("code", code).put("msg", message);
         if (data != null) {

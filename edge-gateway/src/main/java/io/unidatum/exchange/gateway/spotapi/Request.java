@@ -9,12 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One question, however it came.
+ * A spot API request from either transport.
  *
- * @param caller whom it acts for, null if that does not matter.
+ * @param caller null for public requests.
  * @param signedMs when the client signed it, ms since the epoch.
- * @param part 0 for its first command, above for those behind it.
- * @param isCounted whether the order that it places or changes has been counted.
+ * @param part 0 for the request's first command, 1 for its second.
+ * @param isCounted whether its order has been charged to the rate limit.
  */
 public record Request(
         Parameters parameters, Caller caller, long signedMs, int part, boolean isCounted, Consumer<RequestId> onCommand)
@@ -22,7 +22,7 @@ public record Request(
     /** A timestamp may be a second ahead, and the clocks of the exchange's machines differ a little. */
     private static final long CLOCK_SKEW_MS = 1_100;
 
-    /** A question with one command at most, or the first one; signed is null if that does not matter. */
+    /** Creates a request for its first command. {@code signed} is null for public requests. */
     public Request(final Parameters parameters, final Signatures.Signed signed, final Consumer<RequestId> onCommand) {
         this(
                 parameters,
@@ -33,23 +33,28 @@ public record Request(
                 onCommand);
     }
 
-    /** The same with its order counted: once, however often the exchange itself tries to place it. */
+    /**
+     * Charges the order to the rate limit and returns a marked copy, so that internal retries are not charged again.
+     */
     Request counted(final OrderEntry entry) {
         entry.reserve(caller);
         return new Request(parameters, caller, signedMs, part, true, onCommand);
     }
 
-    /** As {@link #counted}, but beyond the rate limit each command decides, because a retry may still pass. */
+    /**
+     * Like {@link #counted}, but if the limit is exhausted the check is left to each command, because a retry may still
+     * pass.
+     */
     Request countedIfPossible(final OrderEntry entry) {
         return new Request(parameters, caller, signedMs, part, entry.tryReserve(caller), onCommand);
     }
 
-    /** The same for its second command, which has a request id of its own. */
+    /** Returns a copy for the second command, which has its own request id. */
     Request second() {
         return new Request(parameters, caller, signedMs, 1, isCounted, onCommand);
     }
 
-    /** Where its command comes from; the same signed request again has the same id. */
+    /** Returns the command origin. A replay of the same signed request gets the same id. */
     CommandOrigin origin() {
         return origin(null);
     }

@@ -3,13 +3,13 @@ package io.unidatum.exchange.gateway.spotapi;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.sbe.common.OrderType;
 
-/** How much of a new order is told. */
+/** The level of detail in the response to a new order. */
 enum ResponseType {
     ACK,
     RESULT,
     FULL;
 
-    /** What was asked for, or what the type gets by itself. */
+    /** Parses newOrderRespType, or returns the default for the order type. */
     static ResponseType of(final String word, final OrderType type, final boolean postOnly) {
         if (word == null) {
             return type == OrderType.MARKET || type == OrderType.LIMIT && !postOnly ? FULL : ACK;

@@ -27,7 +27,7 @@ public record Rules(Core core) {
             .put("intervalNum", 1)
             .put("limit", 1_000_000);
 
-    /** 9,000,000,000: the exchange can count further, but some clients cannot. */
+    /** The advertised maximum, 9,000,000,000. The exchange supports larger values, but some clients do not. */
     private static final long LARGEST = 900_000_000_000_000_000L;
 
     CompletableFuture<JsonNode> ping(final Request request) {
@@ -67,7 +67,7 @@ public record Rules(Core core) {
         return CompletableFuture.completedFuture(json);
     }
 
-    /** How much of its orders a second an account has used here. */
+    /** Renders an account's usage of the order rate limit at this gateway. */
     public static ObjectNode ordersSent(final Core core, final long account) {
         final OrderRateLimit.Left left = core.rateLimit().left(account);
         return orderLimit(left.limit()).put("count", left.used());

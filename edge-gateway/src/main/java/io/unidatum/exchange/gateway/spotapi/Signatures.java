@@ -15,16 +15,16 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /**
- * Decides whom a request acts for: by the same keys as the exchange's own API, whose secret is the signature's key here
- * as the text that its owner was given. Thread safe.
+ * Authenticates spot API requests. The API keys are those of the native API, but the HMAC key is the secret's hex text.
+ * Thread safe.
  */
 public final class Signatures {
     private static final long DEFAULT_WINDOW_MS = 5_000;
     private static final long AHEAD_MS = 1_000;
 
     /**
-     * What a client's window counts for at most. The cluster remembers a request a little longer than that, so one that
-     * was overheard is known when it comes again.
+     * The cap on recvWindow. It is shorter than the cluster's deduplication window, so that a replayed request is
+     * always recognised.
      */
     private static final long MAX_WINDOW_MS = 20_000;
 
@@ -36,17 +36,17 @@ public final class Signatures {
         this.testAccounts = authenticator.testAccounts();
     }
 
-    /** Who signed, and when: ms since the epoch, as the client says. */
+    /** The authenticated caller and the request's timestamp, in ms since the epoch. */
     public record Signed(Caller caller, long timeMs) {}
 
     /**
-     * Decides. Takes signature, timestamp and recvWindow from the parameters.
+     * Authenticates a request, consuming signature, timestamp and recvWindow.
      *
      * @param apiKey id of the key, null if none was given.
-     * @param texts that may be what was signed: clients differ in how they encode.
-     * @param address that the client has: some keys are good from some addresses only.
-     * @return who signed; in development mode a request without any credentials acts for the first test account.
-     * @throws ApiException 401 or 400 if the credentials are missing or wrong, 503 if that is not known yet.
+     * @param texts candidates for the signed text, since clients differ in their encoding.
+     * @param address the client's IP address, for keys with an allowlist.
+     * @return the caller; in development mode, a request without credentials acts for the first test account.
+     * @throws ApiException 401 or 400 if the credentials are missing or invalid, 503 if the keys are still loading.
      */
     public Signed check(
             final String apiKey, final Parameters parameters, final List<String> texts, final String address) {
@@ -79,7 +79,7 @@ public final class Signatures {
         if (signer != null) {
             return signer.caller();
         }
-        // The key may have been made, switched on or given another secret since what is known of it.
+        // The directory is stale, so the key may have been created, enabled or rotated in the meantime.
         if (!keys.isComplete()) {
             throw ApiError.unavailable("STARTING", "the gateway does not know all API keys yet: ask again in a moment");
         }

@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.orders.OrderName;
 import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 
-/** Which order a client means; a client's id that is given besides, or null for none, must be its own. */
+/** The order that a request refers to. If {@code clientOrderId} is not null, it must also match the order. */
 record Target(OrderName name, String clientOrderId) {
     /** Stands for the id 0, which no order has and which an {@link OrderName} cannot express. */
     private static final Target NO_SUCH_ORDER = new Target(OrderName.of(Long.MAX_VALUE), null);
@@ -23,7 +23,7 @@ record Target(OrderName name, String clientOrderId) {
         if (id > 0) {
             return new Target(OrderName.of(id), clientId);
         }
-        // Beside a client id, 0 is the placeholder of a client that does not know the exchange's id.
+        // Together with a client id, 0 is a placeholder for an unknown order id.
         return clientId == null ? NO_SUCH_ORDER : new Target(OrderName.of(clientId), null);
     }
 

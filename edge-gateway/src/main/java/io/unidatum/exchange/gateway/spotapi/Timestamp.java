@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** A time in an answer: milliseconds since the epoch, or microseconds if the client asked for these. Immutable. */
+/** A timestamp in a response: milliseconds since the epoch, or microseconds if the client requests them. Immutable. */
 public final class Timestamp extends LongNode {
     private static final long serialVersionUID = 1L;
 
@@ -19,22 +19,22 @@ public final class Timestamp extends LongNode {
         this.epochNs = epochNs;
     }
 
-    /** A time in nanoseconds since the epoch. */
+    /** Creates a timestamp from nanoseconds since the epoch. */
     public static Timestamp of(final long epochNs) {
         return new Timestamp(epochNs);
     }
 
-    /** The time of this machine. */
+    /** Returns the current system time. */
     public static Timestamp now() {
         return new Timestamp(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
     }
 
-    /** When the last 24 hours began. */
+    /** Returns the start of the rolling 24-hour window. */
     public static Timestamp aDayAgo() {
         return new Timestamp(now().epochNs - TimeUnit.DAYS.toNanos(1));
     }
 
-    /** Whether a client asks for microseconds; milliseconds are meant if it names no unit. */
+    /** Whether the requested time unit is microseconds. Null means milliseconds. */
     public static boolean isMicroseconds(final String unit) {
         return switch (unit == null ? "MILLISECOND" : unit.toUpperCase(Locale.ROOT)) {
             case "MILLISECOND" -> false;
@@ -44,7 +44,7 @@ public final class Timestamp extends LongNode {
         };
     }
 
-    /** Turns all timestamps of an answer into microseconds, in place. */
+    /** Converts all timestamps in a response to microseconds, in place. */
     public static JsonNode inMicroseconds(final JsonNode json) {
         if (json instanceof ObjectNode object) {
             object.properties().forEach(field -> field.setValue(inMicroseconds(field.getValue())));

@@ -13,7 +13,7 @@ import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.sbe.common.Side;
 import java.math.RoundingMode;
 
-/** Trades, fills and candles as the spot API's clients see them. Stateless. */
+/** Renders trades, fills and candles for the spot API. Stateless. */
 public final class TradeJson {
     private TradeJson() {}
 
@@ -28,7 +28,7 @@ public final class TradeJson {
                 .put("isBestMatch", true);
     }
 
-    /** What one order took at one price, known by its first trade's id. */
+    /** Renders an aggregate trade, whose id is that of its first trade. */
     public static ObjectNode aggregate(final AggregateTrade trade) {
         return Json.object()
                 .put("a", trade.firstId())
@@ -74,7 +74,7 @@ public final class TradeJson {
                 .add("0");
     }
 
-    /** A trade's worth, which is a whole number of units. */
+    /** Formats price times quantity, which is always a whole number of base units. */
     private static String notional(final long price, final long quantity) {
         return Decimal8.toBigDecimal(price)
                 .multiply(Decimal8.toBigDecimal(quantity))

@@ -32,7 +32,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
         return place(request.countedIfPossible(core.entry()), wanted);
     }
 
-    /** A new order, read whole. */
+    /** A parsed new-order request. */
     record Wanted(NewOrderRequest order, ResponseType responseType, boolean isNamed) {}
 
     Wanted wanted(final Request request) {
@@ -43,7 +43,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
         return new Wanted(order, ResponseType.of(responseType, order.type(), order.postOnly()), isNamed);
     }
 
-    /** Places an order that has been counted. */
+    /** Places a parsed order, deduplicating retries. */
     CompletableFuture<JsonNode> place(final Request request, final Wanted wanted) {
         final String key = wanted.isNamed() ? once.keyOf(wanted.order()) : null;
         return once.checkStop(request, wanted.order())
@@ -63,7 +63,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
         final OrderStatus status = requiredStatus(restriction);
         final long renamed = newNames.find(request.account(), target.name().clientOrderId());
         if (renamed != 0) {
-            // The replacement may have taken over the name, but a retry still means the order that had it.
+            // The replacement may have taken over the alias, but a retry still refers to the original order.
             final Cancellation earlier = new Cancellation(OrderName.of(renamed), status);
             if (core.entry().hasSent(request.origin(keyOf(earlier, wanted)))) {
                 return replace(request, earlier, wanted);
@@ -86,10 +86,10 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
         return wanted.isNamed() ? once.keyOf(old, wanted.order()) : null;
     }
 
-    /** Fails as {@link #place} would, before another order is given up for this one. */
+    /** Runs the checks of {@link #place} before the old order is cancelled. */
     CompletableFuture<Void> checkReplacement(final Request request, final Target target, final NewOrderRequest order) {
         return once.check(request, order).thenCompose(sized -> found(request, target, null)
-                // What is wrong with the old order the cancel tells.
+                // Errors about the old order are reported by the cancel.
                 .exceptionally(failure -> target.name())
                 .thenCompose(name -> core.entry().checkReplacement(request.caller(), name, sized)));
     }
@@ -141,7 +141,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
                 .thenApply(order -> OrderJson.cancelled(order, cancelId));
     }
 
-    /** Cancels all of a market, and tells of each order. */
+    /** Cancels all orders in a market and lists them in the response. */
     CompletableFuture<JsonNode> cancelAll(final Request request) {
         final Instrument instrument = request.parameters().market(core.instruments());
         request.parameters().refuseOthers();
@@ -167,7 +167,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
         return list;
     }
 
-    /** Makes an order smaller; it keeps its place. */
+    /** Reduces an order's quantity without losing its queue priority. */
     CompletableFuture<JsonNode> amend(final Request request) {
         final Parameters parameters = request.parameters();
         final Instrument instrument = parameters.market(core.instruments());
@@ -201,7 +201,9 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
                 });
     }
 
-    /** Finds the order that a client means, if it may be changed. One that is not known here yet may be. */
+    /**
+     * Resolves the target order and checks the cancel restriction. An order that is not in the read model yet passes.
+     */
     private CompletableFuture<OrderName> found(final Request request, final Target target, final String restriction) {
         final OrderStatus needed = requiredStatus(restriction);
         final OrderName name = target.name();
@@ -240,7 +242,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
         return ApiError.badRequest("CANCEL_REJECTED", "there is no such open order");
     }
 
-    /** That an order is closed or unknown is one and the same to the spot API's clients. */
+    /** Maps closed and unknown orders to one error, because the spot API does not distinguish them. */
     private static Throwable cancelFailure(final Throwable failure) {
         return Failures.hasCode(failure, "ORDER_CLOSED") || Failures.hasCode(failure, "UNKNOWN_ORDER")
                 ? rejected()

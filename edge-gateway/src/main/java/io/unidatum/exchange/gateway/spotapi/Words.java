@@ -12,7 +12,7 @@ import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
-/** The spot API's words for what orders and markets are. Stateless. */
+/** Maps order and market enums to and from their spot API names. Stateless. */
 public final class Words {
     private Words() {}
 
@@ -24,7 +24,7 @@ public final class Words {
         };
     }
 
-    /** How long an order lasts: what is not named here the spot API cannot say. */
+    /** Parses a time in force. The spot API supports only GTC, IOC and FOK. */
     static TimeInForce timeInForce(final String word) {
         return switch (word) {
             case "GTC" -> TimeInForce.GTC;
@@ -34,13 +34,13 @@ public final class Words {
         };
     }
 
-    /** The nearest word for how long an order lasts: one of the exchange's own API may have a word of its own. */
+    /** Returns the closest spot API time in force. Values without an equivalent are reported as GTC. */
     public static String timeInForce(final OrderType type, final TimeInForce timeInForce) {
         final boolean isShort = timeInForce == TimeInForce.IOC || timeInForce == TimeInForce.FOK;
         return isShort && type != OrderType.MARKET ? timeInForce.name() : "GTC";
     }
 
-    /** The type that a word names; a stop with a distance is a trailing one. */
+    /** Parses an order type. STOP_LOSS with a trailingDelta is a trailing stop. */
     static OrderType type(final String word, final boolean isTrailing) {
         for (final OrderType type : OrderTypes.ALL) {
             if (Term.TRAILING_DISTANCE.isOf(type) == isTrailing
@@ -85,7 +85,7 @@ public final class Words {
         };
     }
 
-    /** A trailing stop is a stop with a distance. */
+    /** Returns the name of an order type. Trailing stops are reported as STOP_LOSS. */
     public static String of(final OrderType type, final boolean postOnly) {
         return switch (type) {
             case LIMIT -> postOnly ? "LIMIT_MAKER" : "LIMIT";
@@ -95,7 +95,7 @@ public final class Words {
         };
     }
 
-    /** Where an order stands. One that its owner did not cancel has expired. */
+    /** Returns the order status. An order cancelled by the exchange rather than its owner is reported as expired. */
     public static String status(final OrderRecord order) {
         if (order.isPending()) {
             return "PENDING_NEW";
@@ -109,7 +109,7 @@ public final class Words {
         return OrderRecord.isByOwner(order.cancelReason()) ? "CANCELED" : "EXPIRED";
     }
 
-    /** The nearest word for why an order has expired. */
+    /** Returns the closest spot API expiry reason. */
     public static String expiryReason(final CancelReason reason) {
         return switch (reason) {
             case IOC_REMAINDER -> "UNFILLED_IOC_QUANTITY_EXPIRED";

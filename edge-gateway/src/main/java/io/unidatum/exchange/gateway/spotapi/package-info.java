@@ -1,8 +1,8 @@
 /**
- * The spot API that most trading programs speak, as a translation: the same accounts, keys, limits and commands as
- * the exchange's own API, in other words. What the exchange cannot say is refused with the spot API's own error.
+ * A compatibility layer for the spot API that most trading programs support. It uses the same accounts, keys, limits
+ * and commands as the native API. Unsupported features are rejected with the spot API's own errors.
  *
- * <p>{@link io.unidatum.exchange.gateway.spotapi.Operations} has all that can be asked; {@code rest} and {@code wsapi}
- * are two ways to ask it, {@code stream} sends market data. Nothing outside knows this package but what starts it.
+ * <p>{@link io.unidatum.exchange.gateway.spotapi.Operations} lists the operations, {@code rest} and {@code wsapi} are
+ * the transports, and {@code stream} publishes market data. Only the start-up code depends on this package.
  */
 package io.unidatum.exchange.gateway.spotapi;

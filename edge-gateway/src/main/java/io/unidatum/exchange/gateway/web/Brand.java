@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The face that an operator gives the pages. Not thread safe; not to be changed after the launch. */
+/** The operator's branding of the web pages. Not thread safe; do not modify it after launch. */
 public final class Brand {
     private static final int MAX_LOGO_BYTES = 100_000;
 
@@ -49,7 +49,7 @@ public final class Brand {
             text = "Links at the foot of the trading page")
     public Links links;
 
-    /** What the exchange is called. */
+    /** The display name of the exchange. */
     public record Name(String text) {
         public static Name of(final String text) {
             Checks.check(text.matches("\\P{Cc}{1,40}"), "not a name: " + text);
@@ -62,7 +62,7 @@ public final class Brand {
         }
     }
 
-    /** Addresses by their labels, in the operator's order. */
+    /** URLs by label, in the configured order. */
     public record Links(Map<String, String> byLabel) {
         public static Links of(final String text) {
             final Map<String, String> byLabel = new LinkedHashMap<>();
@@ -82,7 +82,7 @@ public final class Brand {
         }
     }
 
-    /** The operator's logo, which must be set. */
+    /** Loads the logo. {@link #logoFile} must be set. */
     PageFile logo() {
         final String file = logoFile.toString().toLowerCase(Locale.ROOT);
         Checks.check(file.endsWith(".svg") || file.endsWith(".png"), "BRAND_LOGO_FILE is not a .svg or .png file");

@@ -11,9 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Joins a module and all that it imports into one file: on a slow line, round trips cost more than bytes. The code
- * stays as it was written, each module in a function of its own. That is the same as loading them one by one as long
- * as modules import by name, export only constants, functions and classes, and form no cycle; all else is refused.
+ * Bundles a JavaScript module and its imports into one file, because round trips cost more than bytes on a slow
+ * connection.
+ *
+ * <p>Each module is wrapped in a function and otherwise left as written. This preserves module semantics provided that
+ * modules use named imports, export only constants, functions and classes, and form no cycle. Anything else is
+ * rejected.
  */
 final class Bundle {
     private static final Pattern IMPORT = Pattern.compile("(?m)^import \\{([^}]*)} from '([^']+)';$");
@@ -30,14 +33,14 @@ final class Bundle {
         this.source = source;
     }
 
-    /** The module and what it imports; {@code source} gives the text of a file by its name. */
+    /** Bundles a module with its imports. {@code source} maps a file name to its text. */
     static String script(final String name, final UnaryOperator<String> source) {
         final Bundle bundle = new Bundle(source);
         final String main = bundle.linked(name, source.apply(name));
         return bundle.script + main;
     }
 
-    /** The style sheet, with those that it imports in their places. */
+    /** Returns a style sheet with its imports inlined. */
     static String style(final String name, final UnaryOperator<String> source) {
         return STYLE_IMPORT
                 .matcher(source.apply(name))

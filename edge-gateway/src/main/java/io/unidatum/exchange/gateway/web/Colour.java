@@ -3,24 +3,24 @@ package io.unidatum.exchange.gateway.web;
 import java.util.Locale;
 
 /**
- * A colour of the operator's, which is made lighter or darker until text in it can be read.
+ * A brand colour that can be lightened or darkened to give text enough contrast.
  *
  * @param rgb eight bits each of red, green and blue.
  */
 public record Colour(int rgb) {
     static final String ALLOWED = "six hex digits, such as 9099ff";
 
-    /** The grounds of theme.css on which text is hardest to read. */
+    /** The backgrounds in theme.css with the lowest text contrast. */
     static final Colour DARK_GROUND = new Colour(0x222835);
 
     static final Colour LIGHT_GROUND = new Colour(0xe1e5ec);
 
-    /** What WCAG asks of text. */
+    /** The minimum contrast ratio that WCAG requires for text. */
     private static final double CONTRAST = 4.5;
 
     private static final int STEPS = 50;
 
-    /** Reads it with or without the # that begins a comment in a file of settings. */
+    /** Parses six hex digits. The leading # is optional, because it starts a comment in settings files. */
     public static Colour of(final String text) {
         if (!text.matches("#?\\p{XDigit}{6}")) {
             throw new IllegalArgumentException(text + " is not " + ALLOWED);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-/** A file as it goes over the wire. */
+/** A static file with its content type, in plain and gzip form. */
 record PageFile(String contentType, byte[] plain, byte[] compressed) {
     private static final Map<String, String> TYPES = Map.of(
             "html", "text/html; charset=utf-8",

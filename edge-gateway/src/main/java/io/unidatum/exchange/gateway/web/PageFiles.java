@@ -18,8 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The pages, and the files that they name or import. A browser may keep the files for ever, because their version is a
- * part of their path. {@code NAME.bundle.js} and {@code NAME.bundle.css} stand for a {@link Bundle}. Immutable.
+ * The pages, and the files that they reference or import. A browser may cache the files indefinitely, because their
+ * version is a part of their path. {@code NAME.bundle.js} and {@code NAME.bundle.css} stand for a {@link Bundle}.
+ * Immutable.
  */
 final class PageFiles {
     static final String TRADING = "index.html";
@@ -49,7 +50,7 @@ final class PageFiles {
     PageFiles(final Brand brand) {
         this.brand = brand;
         final PageFile logo = brand.logoFile == null ? file(ICON, resource(ICON)) : brand.logo();
-        // The manual's pages name the icon and the theme.
+        // The manual's pages reference the icon and the theme.
         files.put(ICON, logo);
         add(THEME);
         files.put(LOGO, logo);
@@ -137,7 +138,10 @@ final class PageFiles {
         return PageFile.of(name, text.getBytes(UTF_8));
     }
 
-    /** A WebJar's path has its version, which the POM alone decides. */
+    /**
+     * Reads a file from the uPlot WebJar. Its path contains the version, which is looked up so that only the POM
+     * defines it.
+     */
     private static String library(final String name) {
         final String descriptor = "/META-INF/maven/org.webjars.npm/uplot/pom.properties";
         final Properties properties = new Properties();
@@ -155,7 +159,7 @@ final class PageFiles {
             if (stream == null) {
                 throw new IllegalStateException("the page names a file that does not exist: " + name);
             }
-            // A checkout on Windows may have other line ends.
+            // A checkout on Windows may have CRLF line endings.
             return new String(stream.readAllBytes(), UTF_8).replace("\r\n", "\n");
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);

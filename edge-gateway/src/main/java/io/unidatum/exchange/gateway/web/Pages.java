@@ -13,12 +13,12 @@ public final class Pages {
     private static final String FOLDER = "/page/";
     private static final String FOR_EVER = "public, max-age=31536000, immutable";
 
-    /** Nothing from elsewhere, nothing inline, and no text that becomes markup. */
+    /** Forbids foreign resources, inline code and the conversion of strings to markup. */
     private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self';"
             + " img-src 'self'; connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none';"
             + " frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'";
 
-    /** Set by the trading page for whoever chooses a language there. */
+    /** Set by the trading page when the user selects a language. */
     private static final String LANGUAGE_COOKIE = "language";
 
     private final PageFiles files;
@@ -38,15 +38,12 @@ public final class Pages {
         add(router, "/proof", ctx -> translated(ctx, PageFiles.PROOF));
     }
 
-    /** Adds the page that shows operators how the exchange is, at {@code /operator} of the internal router. */
+    /** Adds the operators' health page at {@code /operator} of the internal router. */
     public void addOperator(final Router router) {
         add(router, "/operator", page(PageFiles.OPERATOR));
     }
 
-    /**
-     * Adds the page by which operators run the exchange, at {@code /}. No gateway serves it: it asks a process of its
-     * own.
-     */
+    /** Adds the operators' desk page at {@code /}. A separate process serves it, never a gateway. */
     public void addDesk(final Router router) {
         add(router, "/", page(PageFiles.DESK));
     }
@@ -70,7 +67,7 @@ public final class Pages {
         send(ctx, files.page(name, language), "\"" + files.version() + "-" + language + "\"");
     }
 
-    /** Sends a page under its policy, unless the browser has it. */
+    /** Sends a page with its security headers, or 304 if the browser's copy is current. */
     static void send(final RoutingContext ctx, final PageFile page, final String tag) {
         ctx.response()
                 .putHeader("Content-Security-Policy", CONTENT_SECURITY_POLICY)

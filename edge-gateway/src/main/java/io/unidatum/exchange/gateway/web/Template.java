@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Fills a page with the brand and one language, so that its first screen is right before any script has arrived. */
+/** Inserts the brand and translations into a page, so that it renders correctly before any script has loaded. */
 final class Template {
-    /** One of the names below, or a text to translate. */
+    /** Matches a placeholder, which holds a variable name or a text to translate. */
     private static final Pattern GAP = Pattern.compile("\\{\\{([^}]+)}}");
 
     private Template() {}
@@ -31,7 +31,7 @@ final class Template {
                         }));
     }
 
-    /** What a browser needs to install the page as an app. It is served two folders below the page. */
+    /** Builds the web app manifest. Its URLs are relative to its location, two levels below the page. */
     static String manifest(final Brand brand, final String logo, final String logoType) {
         return JsonObject.of(
                         "name", brand.name.text(),

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
 /**
- * The public pages' texts in each language, by their English wording. Immutable.
+ * The public pages' texts in each language, keyed by their English wording. Immutable.
  *
  * @param byLanguage English comes first.
  */
@@ -51,12 +51,12 @@ record Texts(Map<String, Map<String, String>> byLanguage) {
         return used;
     }
 
-    /** The language that somebody chose, else the best for an Accept-Language header; either may be null. */
+    /** Returns the user's chosen language, or else the best match for Accept-Language. Both arguments may be null. */
     String choose(final String chosen, final String accepted) {
         if (byLanguage.containsKey(chosen)) {
             return chosen;
         }
-        // Browsers name the languages in the order of their weights.
+        // Browsers list languages by descending weight.
         for (final String range : accepted == null ? new String[0] : accepted.split(",")) {
             final String language = range.strip().split("[-;]", -1)[0].toLowerCase(Locale.ROOT);
             if (byLanguage.containsKey(language)) {

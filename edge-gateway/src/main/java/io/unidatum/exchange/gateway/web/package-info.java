@@ -4,6 +4,6 @@
  * beginning with {@code index.html} and {@code operator.html}. The API's documentation comes from the module api-docs.
  * The operator's {@link io.unidatum.exchange.gateway.web.Brand} and the texts of one language are filled in here.
  *
- * <p>Knows nothing of accounts, markets or the other packages of the gateway.
+ * <p>Depends on no other gateway package.
  */
 package io.unidatum.exchange.gateway.web;

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Reads what an endpoint has not been sent yet from the ledger's tables, in the form that REST has. Stateless. */
+/** Reads a webhook's undelivered events from the ledger's tables, in REST's JSON format. Stateless. */
 final class AccountEvents {
     static final String WRITTEN = "SELECT coalesce(max(sequence), 0) FROM journal_position WHERE consumer = 'ledger'";
 
@@ -40,7 +40,7 @@ final class AccountEvents {
             SELECT d.*, encode(deposit_id, 'hex') AS id, name FROM deposits d JOIN assets USING (asset_id)
             WHERE account_id = ? AND d.sequence > ? ORDER BY d.sequence LIMIT ?""";
 
-    /** Each withdrawal twice: as it was when requested, and at its end. */
+    /** Selects each withdrawal twice: once for its request and once for its outcome. */
     private static final String WITHDRAWALS = """
             SELECT withdrawal_id, account_id, asset_id, name, amount, fee, address, requested_at, step.*
             FROM withdrawals JOIN assets USING (asset_id) CROSS JOIN LATERAL (VALUES
@@ -56,7 +56,7 @@ final class AccountEvents {
 
     private AccountEvents() {}
 
-    /** Something to tell; the position is that of {@link AccountChange}, and the trade id 0 unless it is a fill. */
+    /** An event to deliver. The position is as in {@link AccountChange}, and the trade id is 0 except for fills. */
     record Event(String type, long position, long timeNs, long tradeId, ObjectNode data) {
         long sequence() {
             return position / 2;
@@ -73,7 +73,8 @@ final class AccountEvents {
 
     static Page read(final Connection connection, final Webhook webhook, final AssetNetworks networks)
             throws SQLException {
-        // Read first: the tables go on growing between the statements, and only up to here do all have everything.
+        // Read the ledger's progress first. The tables grow between statements, and are only known to be complete up to
+        // this point.
         final long written = Sql.number(connection, WRITTEN);
         final long account = webhook.account();
         final long after = AccountChange.sequenceBefore(webhook.position());

@@ -18,17 +18,20 @@ import java.util.function.Supplier;
 
 /**
  * Leases endpoints to senders and records what they delivered. An endpoint has one lease at a time, by PostgreSQL's
- * clock, and a report on a stale lease changes nothing, whichever gateways the senders talk to. Thread safe.
+ * clock, and a report on a stale lease changes nothing, whichever gateways the senders use. Thread safe.
  */
 public final class Deliveries {
     private static final long LEASE_MS = 30_000;
     private static final int MAX_LEASES = 16;
-    /** After a look that found nothing: the orders of a market maker change its balances all the time. */
+    /**
+     * The pause after a poll without events. A market maker's orders change its balances constantly, which would
+     * otherwise cause continuous polling.
+     */
     private static final long REST_MS = 400;
-    /** With the delays of {@link #FAILED}, about three days. */
+    /** With the backoff of {@link #FAILED}, this disables an endpoint after about three days. */
     private static final int MAX_FAILURES = 80;
 
-    /** Every event changes a balance, so an account's balances show cheaply whether there may be news. */
+    /** Every event changes a balance, so an account's balances show cheaply whether there may be new events. */
     private static final String CLAIM = """
             WITH due AS MATERIALIZED (
               SELECT webhook_id FROM webhooks.endpoint e
@@ -53,7 +56,7 @@ public final class Deliveries {
               due_at = now() + ? * interval '1 ms'
             WHERE webhook_id = ? AND lease = ?""";
 
-    /** The delay doubles from 5 s to an hour, with jitter. A receiver can ask for a longer one, up to a day. */
+    /** The delay doubles from 5 s to an hour, with jitter. A receiver can request a longer one, up to a day. */
     private static final String FAILED = """
             UPDATE webhooks.endpoint SET lease = lease + 1, leased_until = '-infinity', failures = failures + 1,
               due_at = now() + interval '1 s'
@@ -94,7 +97,7 @@ public final class Deliveries {
                 try {
                     lease(connection, webhook, leases);
                 } catch (final SQLException ex) {
-                    // One account whose events take too long to read must not cost the others their turn.
+                    // A query timeout for one account must not fail the other leases.
                     fail(connection, webhook, "the exchange could not read the events: " + ex.getSQLState(), false);
                 }
             }
@@ -119,7 +122,7 @@ public final class Deliveries {
     private void lease(final Connection connection, final Webhook webhook, final ArrayNode leases) throws SQLException {
         final ApiKeyView key = keys.find(webhook.apiKeyId());
         if (webhook.apiKeyId() == 0 ? !hasTestAccounts : !isValid(key, webhook)) {
-            // A key that was made a moment ago may not have reached this gateway.
+            // A newly created key may not have reached this gateway.
             final boolean mayBeNew = key == null || key.generation() < webhook.keyGeneration();
             fail(connection, webhook, "its API key is no longer valid: resume it with another key", !mayBeNew);
             return;

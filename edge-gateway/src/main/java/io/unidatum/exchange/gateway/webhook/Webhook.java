@@ -38,7 +38,7 @@ record Webhook(
                 row.getLong("lease"));
     }
 
-    /** The row as its owner sees it. */
+    /** Renders a row for the customer API. */
     static ObjectNode toJson(final ResultSet row) throws SQLException {
         final Webhook webhook = of(row);
         final String status = row.getString("status");

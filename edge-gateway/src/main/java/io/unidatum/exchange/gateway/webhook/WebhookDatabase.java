@@ -32,7 +32,7 @@ public final class WebhookDatabase implements AutoCloseable {
     private volatile boolean isMigrated;
     private volatile boolean isFailing;
 
-    /** Statements on one connection; each commits by itself. */
+    /** Work on one connection, in auto-commit mode by default. */
     @FunctionalInterface
     interface Work<T> {
         T run(Connection connection) throws SQLException;
@@ -79,7 +79,7 @@ public final class WebhookDatabase implements AutoCloseable {
         }
     }
 
-    /** One at a time in a process: Flyway locks only once the schema exists. */
+    /** Synchronised within the process, because Flyway can lock only once the schema exists. */
     private static synchronized void migrate(final DataSource direct) {
         Flyway.configure()
                 .dataSource(direct)

@@ -13,7 +13,7 @@ public final class WebhookSecrets {
 
     private final List<byte[]> masters;
 
-    /** The old master secret is empty unless it is being replaced; until then messages carry both signatures. */
+    /** The old master secret is empty except during a rotation, when messages carry both signatures. */
     public WebhookSecrets(final byte[] master, final byte[] oldMaster) {
         masters = Stream.of(master, oldMaster).filter(bytes -> bytes.length > 0).toList();
     }
@@ -29,7 +29,7 @@ public final class WebhookSecrets {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Not by the id alone, which a database that was restored from a backup gives out again. */
+    /** Derives the secret from more than the id, because a database restored from a backup reuses ids. */
     private static byte[] secret(final byte[] master, final Webhook webhook) {
         final String name = "webhook:" + webhook.account() + ":" + webhook.id() + ":" + webhook.requestId();
         return Hmac.of(master, name.getBytes(StandardCharsets.US_ASCII));

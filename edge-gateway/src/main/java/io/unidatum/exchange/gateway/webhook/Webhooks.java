@@ -11,17 +11,20 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** What customers do with their webhooks. Each change returns the webhook as it is afterwards. Thread safe. */
+/** Manages customers' webhooks. Each change returns the updated webhook. Thread safe. */
 public final class Webhooks {
-    /** The types of events that an endpoint can ask for. */
+    /** The types of events that an endpoint can subscribe to. */
     public static final List<String> EVENTS = List.of("fill", "deposit", "withdrawal", "transfer");
 
-    /** For an endpoint that names no events. New types are opt-in, because receivers may not know them. */
+    /** The default event types. New types are opt-in, because receivers may not know them. */
     public static final List<String> DEFAULT_EVENTS = List.of("fill", "deposit", "withdrawal");
 
     private static final int MAX_PER_ACCOUNT = 5;
 
-    /** Just before a sequence, but never ahead of the ledger: a mistyped number must not silence the endpoint. */
+    /**
+     * The position just before a sequence, capped at the ledger's end so that a mistyped number cannot silence the
+     * endpoint.
+     */
     private static final String POSITION = "2 * least(?, (" + AccountEvents.WRITTEN + ") + 1) - 1";
 
     private static final String INSERT = """
@@ -91,7 +94,7 @@ public final class Webhooks {
         return update(caller, id, "status = 'paused'");
     }
 
-    /** Goes on where it stopped, and from now on depends on the caller's API key. */
+    /** Resumes delivery where it stopped, and binds the webhook to the caller's API key. */
     public CompletableFuture<ObjectNode> resume(final Caller caller, final long id) {
         return update(
                 caller,
@@ -102,7 +105,7 @@ public final class Webhooks {
                 generation(caller));
     }
 
-    /** Has a test message sent ahead of whatever waits. */
+    /** Schedules a test message ahead of any pending events. */
     public CompletableFuture<ObjectNode> test(final Caller caller, final long id) {
         return update(caller, id, "test_id = ?, due_at = now()", "test_" + UUID.randomUUID());
     }

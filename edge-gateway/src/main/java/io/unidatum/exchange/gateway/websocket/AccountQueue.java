@@ -8,11 +8,14 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What one client hears of its account, none of it left out. What happens before the snapshot is here waits for that,
- * and what the socket has no room for waits until the client reads on. On the server's event loop.
+ * Delivers account events to one client without loss. Events are buffered until the snapshot has been sent, and while
+ * the socket is full. Confined to the server's event loop.
  */
 final class AccountQueue {
-    /** Facts cannot be conflated: a client that is further behind takes a new snapshot when it comes back. */
+    /**
+     * Maximum backlog in bytes. Account events cannot be conflated, so a slower client is disconnected and must
+     * resynchronise.
+     */
     private static final long MAX_WAITING = 4 << 20;
 
     private static final long UNKNOWN = -1;
@@ -30,7 +33,7 @@ final class AccountQueue {
         this.connection = connection;
     }
 
-    /** Whether the client listens. */
+    /** Whether the client is subscribed. */
     boolean isOpen() {
         return open;
     }
@@ -51,11 +54,11 @@ final class AccountQueue {
     }
 
     /**
-     * Begins with what the client asked for, however long it is.
+     * Sends the initial messages, which are exempt from the backlog limit.
      *
-     * @param asked the snapshot, or what was missed.
-     * @param upTo sequence that it goes up to: messages above it follow.
-     * @param told the warning that it carries, null for none.
+     * @param asked the snapshot or the missed messages.
+     * @param upTo the last sequence that they cover.
+     * @param told the warning that they include, or null.
      */
     void begin(final List<AccountText> asked, final long upTo, final String told) {
         final List<AccountStreams.Message> later = List.copyOf(early);
@@ -68,7 +71,7 @@ final class AccountQueue {
         later.forEach(this::take);
     }
 
-    /** Something happened to the account. */
+    /** Sends or buffers an account event. */
     void take(final AccountStreams.Message message) {
         if (!connection.isOpen()) {
             return;
@@ -84,7 +87,7 @@ final class AccountQueue {
         }
     }
 
-    /** Tells the client when what it hears is late, and when it is not any more. */
+    /** Notifies the client when the stream becomes delayed, and when it recovers. */
     void warn(final String lateness) {
         if (sequence != UNKNOWN && !Objects.equals(lateness, warning)) {
             warning = lateness;
@@ -96,7 +99,7 @@ final class AccountQueue {
         }
     }
 
-    /** The socket has room again. */
+    /** Sends queued data now that the socket is writable again. */
     void onWritable() {
         while (!waiting.isEmpty() && connection.isWritable()) {
             final AccountText next = waiting.removeFirst();
@@ -108,7 +111,7 @@ final class AccountQueue {
         }
     }
 
-    /** What waits for the client, in bytes, roughly. */
+    /** Returns the approximate backlog in bytes. */
     long size() {
         return size;
     }

@@ -29,16 +29,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Writes what happens to accounts as messages, each frame's together, and keeps them for clients that were cut off. On
- * the view's thread; opening and closing is for any.
+ * Encodes account events as messages, batched per journal frame, and retains them for clients that reconnect. Confined
+ * to the read model's thread, except for opening and closing streams.
  */
 public final class AccountStreams implements AccountListener {
     private static final long KEPT_NS = TimeUnit.MINUTES.toNanos(2);
     private static final long KEPT_SIZE = 16 << 20;
-    /** Several libraries give up at messages of more than 1 MiB. */
+    /** Several client libraries reject messages above 1 MiB. */
     private static final int MAX_SNAPSHOT_LENGTH = 900_000;
 
-    /** Accounts that are followed for those who may come back, with the time at which the last one left. */
+    /** Accounts that are still followed in case a client reconnects, with the time at which the last one left. */
     private final Map<Long, Long> left = new HashMap<>();
 
     private final RecentMessages recent = new RecentMessages(KEPT_SIZE);
@@ -47,9 +47,9 @@ public final class AccountStreams implements AccountListener {
     private List<Message> frame = new ArrayList<>();
     private final Consumer<List<Message>> sink;
 
-    /** A message to everybody who listens to an account; a long snapshot has several texts. */
+    /** A message for all subscribers of an account. A large snapshot consists of several texts. */
     public record Message(long account, long sequence, List<AccountText> texts) {
-        /** What it takes in memory, in bytes, roughly. */
+        /** Returns the approximate memory footprint in bytes. */
         public int size() {
             int size = 0;
             for (final AccountText text : texts) {
@@ -59,7 +59,7 @@ public final class AccountStreams implements AccountListener {
         }
     }
 
-    /** Constructs with who takes what a journal frame caused, on the view's thread, without blocking. */
+    /** {@code sink} receives the messages of each journal frame on the read model's thread, and must not block. */
     public AccountStreams(
             final AccountFeed feed, final Supplier<AssetNetworks> networks, final Consumer<List<Message>> sink) {
         this.feed = feed;
@@ -68,19 +68,19 @@ public final class AccountStreams implements AccountListener {
     }
 
     /**
-     * What a client is sent first: a snapshot, or what it missed.
+     * The initial messages of a subscription: a snapshot or the missed messages.
      *
-     * @param sequence that they go up to: messages above it follow, and those up to it may come too.
-     * @param warning that holds now, null for none.
+     * @param sequence the last sequence covered; live messages up to it may still arrive as duplicates.
+     * @param warning the current staleness warning, or null.
      */
     record Beginning(List<AccountText> texts, long sequence, String warning) {}
 
     /**
-     * Begins to report on an account.
+     * Opens an account's stream.
      *
-     * @param from sequence of the last message that the client has, which comes again; 0 for a snapshot.
+     * @param from sequence of the last message that the client has, which is sent again; 0 for a snapshot.
      * @return fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 409 CANNOT_RESUME if this gateway no
-     *     longer has all of it.
+     *     longer has all missed messages.
      */
     CompletableFuture<Beginning> open(
             final ReadModel readModel, final long account, final long from, final Duration wait) {
@@ -122,7 +122,7 @@ public final class AccountStreams implements AccountListener {
         feed.follow(account, this);
     }
 
-    /** Ends the reports on an account that nobody listens to, after some time in which a client may come back. */
+    /** Schedules the end of an account's stream, after a grace period in which clients can resume. */
     public synchronized void close(final long account) {
         left.put(account, System.nanoTime());
     }

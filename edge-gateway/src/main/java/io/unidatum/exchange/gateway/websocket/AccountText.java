@@ -4,18 +4,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 
-/** JSON that an account's listeners are sent. Immutable. */
+/** A JSON message for an account's subscribers. Immutable. */
 public interface AccountText {
     String json();
 
-    /** What it takes in memory until it is sent, in bytes, roughly. */
+    /** Returns the approximate memory footprint in bytes. */
     int size();
 
     static AccountText of(final ObjectNode json) {
         return new Written(Json.text(json));
     }
 
-    /** A text that is there already. */
+    /** A message that is already serialised. */
     record Written(String json) implements AccountText {
         @Override
         public int size() {
@@ -23,7 +23,7 @@ public interface AccountText {
         }
     }
 
-    /** An order after an event. Each event repeats all of the order's fills, so it is written only when it is sent. */
+    /** An order event. It repeats all of the order's fills, so it is serialised only when sent. */
     record OfOrder(long sequence, OrderRecord order) implements AccountText {
         private static final int RECORD_BYTES = 400;
         private static final int REFERENCE_BYTES = 4;

@@ -16,14 +16,14 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * What a client asks for over WebSocket.
+ * A parsed WebSocket request.
  *
- * @param channels named, empty if none is needed.
- * @param symbols named, empty if none is needed.
+ * @param channels empty if the request needs none.
+ * @param symbols empty if the request needs none.
  * @param isSbe whether market data is wanted in SBE instead of JSON.
  * @param fromSequence of the last message of the private channel that the client has, 0 for a snapshot.
- * @param cancelOnDisconnect what an auth message asks to be watched, null if nothing.
- * @param id to be given back with the answer as it is, text or number; null if there is none.
+ * @param cancelOnDisconnect the options of an auth message; null if not requested.
+ * @param id a string or number to echo in the response; null if there is none.
  */
 record ClientMessage(
         Kind kind,
@@ -46,7 +46,7 @@ record ClientMessage(
     private static final int MAX_CONNECTION_ID_DIGITS =
             Long.toString(ProtocolLimits.MAX_CONNECTION_ID).length();
 
-    /** Each kind with all the fields that it has, beside type (or action) and id, which all have. */
+    /** The message types, each with the fields that it permits in addition to type, action and id. */
     enum Kind {
         SUBSCRIBE(
                 "channel",
@@ -58,7 +58,7 @@ record ClientMessage(
                 "interval",
                 "account",
                 "from_sequence"),
-        /** With the fields of a subscription, so that its message can be sent again with another type. */
+        /** Accepts all subscribe fields, so that clients can reuse that message with another type. */
         UNSUBSCRIBE(
                 "channel",
                 "channels",
@@ -69,7 +69,7 @@ record ClientMessage(
                 "interval",
                 "account",
                 "from_sequence"),
-        /** With the time of the server's own, so that one can be sent back as it is. */
+        /** Accepts a time field, so that clients can echo the server's heartbeat. */
         HEARTBEAT("time"),
         PING("time"),
         AUTH("api_key", "timestamp", "signature", "account", "cancel_on_disconnect", "connection_id", "grace_ms"),
@@ -82,10 +82,10 @@ record ClientMessage(
         }
     }
 
-    /** A connection whose orders are cancelled when it is lost; the id is 0 if it is to be given one. */
+    /** Cancel-on-disconnect options. A connection id of 0 makes the gateway assign one. */
     record CancelOnDisconnect(long connectionId, int graceMs) {}
 
-    /** Reads the id of a message, before the rest: errors in it have the id, too. Null if it has none. */
+    /** Returns the message id, or null. It is parsed first, so that error responses can include it. */
     static JsonNode idOf(final ObjectNode json) {
         return scalar(json, "id") == null ? null : json.get("id");
     }
@@ -113,7 +113,7 @@ record ClientMessage(
                 idOf(json));
     }
 
-    /** Reads what a message is called, in lower case; null if it does not say. */
+    /** Returns the message type in lower case, or null if absent. */
     static String typeOf(final ObjectNode json) {
         final String type = scalar(json, "type");
         final String action = scalar(json, "action");
@@ -192,7 +192,10 @@ record ClientMessage(
         return Long.parseLong(text);
     }
 
-    /** The two other fields without the switch would be a protection that is not there. */
+    /**
+     * Rejects connection_id and grace_ms without the flag, because the client would wrongly assume that it is
+     * protected.
+     */
     private static CancelOnDisconnect cancelOnDisconnect(final ObjectNode json) {
         final boolean isWanted = Fields.flag(json, "cancel_on_disconnect");
         final String connectionId = scalar(json, "connection_id");
@@ -239,7 +242,7 @@ record ClientMessage(
         }
     }
 
-    /** Text of a string or a whole number: ids and time stamps come as either. */
+    /** Returns a string or integer field as text, since ids and timestamps may be either. */
     static String scalar(final ObjectNode json, final String field) {
         final JsonNode node = json.get(field);
         if (node == null || node.isNull()) {

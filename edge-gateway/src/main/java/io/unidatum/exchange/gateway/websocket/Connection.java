@@ -17,7 +17,7 @@ import io.vertx.core.http.ServerWebSocket;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** One client: its socket, its subscriptions, whom it acts for. Lives on the server's event loop. */
+/** The socket, subscriptions and identity of one client. Confined to the server's event loop. */
 final class Connection extends ClientWebSocket implements MarketListener, ConnectionHolder {
     static final short SUPERSEDED = 4001;
     static final short NO_PONG = 4002;
@@ -34,7 +34,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
     private long fullSinceNs;
     private int commands;
 
-    /** What a subscription is known by; only candles have an interval. */
+    /** Identifies a subscription. The interval is null except for candles. */
     record Key(Channel channel, String symbol, CandleInterval interval) {}
 
     Connection(final String id, final String address, final ServerWebSocket socket) {
@@ -47,7 +47,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
         return id;
     }
 
-    /** Where the client is. */
+    /** Returns the client's IP address. */
     String address() {
         return address;
     }
@@ -80,12 +80,12 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
         close(SUPERSEDED, error.code());
     }
 
-    /** What the client hears of its account. */
+    /** Returns the queue of the client's account events. */
     AccountQueue account() {
         return account;
     }
 
-    /** Whether another order may wait for its answer. */
+    /** Reserves a slot for an in-flight command. Returns false at the limit. */
     boolean beginCommand() {
         if (commands == MAX_COMMANDS) {
             return false;
@@ -98,14 +98,14 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
         commands--;
     }
 
-    /** The client has read on: there is room for what waits. */
+    /** Sends queued data now that the socket is writable again. */
     void onWritable() {
         fullSinceNs = 0;
         account.onWritable();
         Subscription.catchUp(subscriptions.values().stream());
     }
 
-    /** How long the client has read nothing although the socket is full, in ns; 0 if there is room. */
+    /** Returns the time in ns for which the socket has been full, or 0 if it is writable. */
     long fullForNs(final long nowNs) {
         if (isWritable()) {
             fullSinceNs = 0;
@@ -117,7 +117,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
         return nowNs - fullSinceNs;
     }
 
-    /** Whether the client is gone although its socket is open, as after a loss of power or of the network. */
+    /** Whether the client has stopped responding to pings, as after a power or network failure. */
     boolean isSilent() {
         return unanswered() >= MAX_UNANSWERED;
     }
@@ -127,7 +127,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
         send(message.json());
     }
 
-    /** The same client as one that takes market data in SBE. Confirmations stay JSON, like its requests. */
+    /** Returns a listener that sends this client market data in SBE. Confirmations remain JSON, like requests. */
     MarketListener inSbe() {
         return new MarketListener() {
             @Override

@@ -26,14 +26,14 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Orders over WebSocket: reads whom and what a message is about, and leaves the rest to the service that REST uses. */
+/** Handles orders over WebSocket. Resolves the caller and target, then delegates to the service that REST uses. */
 final class OrderMessages {
     private static final Logger LOGGER = LoggerFactory.getLogger(OrderMessages.class);
 
     private final OrderService orders;
     private final Authenticator authenticator;
 
-    /** Each kind with all the fields that it has, beside those of all. */
+    /** The order message types, each with the fields that it permits in addition to the common ones. */
     enum Kind {
         PLACE("order"),
         PLACE_OCO("order"),
@@ -50,7 +50,7 @@ final class OrderMessages {
                     .and(own);
         }
 
-        /** The kind that a message's type names; null if the message is about something else. */
+        /** Returns the kind for a message type, or null if it is not an order message. */
         static Kind of(final String type) {
             return Arrays.stream(values())
                     .filter(kind -> kind.text().equals(type))
@@ -72,7 +72,7 @@ final class OrderMessages {
         this.authenticator = core.authenticator();
     }
 
-    /** Carries a message out, and answers it with its id, if it has one, when the cluster has committed it. */
+    /** Executes a request and responds once the cluster has committed it, echoing any id. */
     void onMessage(final Connection connection, final Kind kind, final ObjectNode json, final JsonNode id) {
         kind.fields.refuseOthers(json);
         final CommandOrigin origin = origin(connection, json);
@@ -116,14 +116,16 @@ final class OrderMessages {
         };
     }
 
-    /** Orders belong to the logical connection that their socket holds: that is what it is for. */
+    /**
+     * Builds the command origin. Orders are tied to the socket's logical connection, if it has one for their account.
+     */
     private CommandOrigin origin(final Connection connection, final ObjectNode json) {
         final Caller caller = callerOf(connection, ClientMessage.scalar(json, "account"));
         final String key = RequestId.checkKey(ClientMessage.scalar(json, "idempotency_key"));
         final LogicalConnection logical = connection.logical();
         return new CommandOrigin(
                 caller,
-                // One signature opens the socket for many orders, so it says nothing of any of them.
+                // One signature authenticates many orders on this socket, so it cannot serve as a request id.
                 key == null ? RequestId.random() : RequestId.of(caller, key),
                 logical != null && logical.account() == caller.account() ? logical.id() : 0);
     }

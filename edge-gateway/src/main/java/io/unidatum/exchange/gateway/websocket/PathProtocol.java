@@ -3,29 +3,31 @@ package io.unidatum.exchange.gateway.websocket;
 import io.vertx.core.http.ServerWebSocket;
 import java.util.function.Consumer;
 
-/** Other APIs on the same port, under paths of their own and within the same limits. On the server's event loop. */
+/**
+ * An additional protocol on the WebSocket port, with its own paths and the same limits. Called on the server's event
+ * loop.
+ */
 public interface PathProtocol {
-    /** Whether a path is one of its own. */
+    /** Whether this protocol handles a path. */
     boolean serves(String path);
 
     /**
-     * Takes over a client that has connected.
+     * Accepts a new client.
      *
-     * @param handBack gives the client back if it speaks the exchange's own protocol, with its first message, or null
-     *     if
-     *     it says nothing because it waits to be greeted.
+     * @param handBack returns the client to the native protocol, with its first message, or with null if it is waiting
+     *     for a welcome.
      */
     void onConnected(ServerWebSocket socket, String address, Consumer<String> handBack);
 
-    /** Takes over a client that was handed back, if it speaks this protocol after all. */
+    /** Reclaims a client that was handed back, if its message belongs to this protocol. Returns whether it did. */
     boolean takesOver(ServerWebSocket socket, String text, Consumer<String> handBack);
 
-    /** The number of clients that it serves, as of a moment ago. Any thread may ask. */
+    /** Returns the number of clients, which may be slightly stale. May be called from any thread. */
     int open();
 
-    /** Is called at each heartbeat of the server. */
+    /** Called at each server heartbeat. */
     void onHeartbeat();
 
-    /** The gateway closes: so must the clients' sockets. */
+    /** Closes all client sockets at shutdown. */
     void close();
 }

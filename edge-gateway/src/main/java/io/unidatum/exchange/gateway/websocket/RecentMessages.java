@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The latest messages of accounts, for clients that were cut off: up to a number for each account, and up to a size for
- * all. Busy accounts make room first. Lives on the view's thread.
+ * Retains recent account messages for clients that reconnect, bounded by count per account and by total size. The
+ * account with the most data is trimmed first. Confined to the read model's thread.
  */
 final class RecentMessages {
     static final int MAX_MESSAGES = 1_000;
@@ -38,8 +38,8 @@ final class RecentMessages {
     }
 
     /**
-     * Begins to keep an account's messages with its first snapshot. Of a later one, it keeps the orders that follow the
-     * first text: a client that is cut off among them already has the snapshot's sequence.
+     * Starts retaining an account's messages at its first snapshot. Of later snapshots, only the orders after the first
+     * text are retained: a client that disconnects among them already has the snapshot's sequence, and resumes from it.
      */
     void begin(final AccountStreams.Message snapshot) {
         Kept kept = accounts.get(snapshot.account());
@@ -72,7 +72,7 @@ final class RecentMessages {
             removeOldest(kept);
         }
         while (size > maxSize) {
-            // Half of what it has, so that the search is rare.
+            // Evict half of the largest account's messages, to amortise the search.
             final Kept largest = accounts.values().stream()
                     .max(Comparator.comparingLong(one -> one.size))
                     .orElseThrow();
@@ -96,7 +96,7 @@ final class RecentMessages {
         }
     }
 
-    /** What an account was told from a sequence on, that one included; null if some of it is not here. */
+    /** Returns an account's messages from a sequence (inclusive), or null if any are no longer retained. */
     List<AccountStreams.Message> from(final long account, final long sequence) {
         final Kept kept = accounts.get(account);
         return kept == null || sequence <= kept.missingUpTo

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Carries out what clients ask for: subscriptions to market data and to their own accounts. On the event loop. */
+/** Handles authentication and subscriptions to market data and account events. Confined to the event loop. */
 public final class Subscriptions {
     private static final byte[] NO_BODY = {};
     private static final Duration VIEW_WAIT = Duration.ofSeconds(3);
@@ -62,7 +62,7 @@ public final class Subscriptions {
         logicalConnections.onTimer(Vertx.currentContext());
         final String lateness = core.readModel().lateness();
         if (lateness == null) {
-            // What made it the present is on its way to this loop already, and comes first.
+            // Defer clearing the warning, so that the catch-up events already queued on this loop are sent first.
             Vertx.currentContext().runOnContext(done -> warn(null));
         } else {
             warn(lateness);
@@ -70,7 +70,7 @@ public final class Subscriptions {
         letSlowestGo();
     }
 
-    /** Clients that are behind must not take all of the gateway's memory together. */
+    /** Disconnects the slowest client if the combined backlog exceeds the memory limit. */
     private void letSlowestGo() {
         long size = 0;
         AccountQueue slowest = null;
@@ -139,7 +139,7 @@ public final class Subscriptions {
         if (connection.logical() != null) {
             throw new ApiException(409, "ALREADY_CONNECTED", "log out first: this socket holds a logical connection");
         }
-        // The connection's own id is signed, so that an overheard message is of no use on another connection.
+        // The signature covers the connection id, so a captured message cannot be replayed on another connection.
         final Caller caller = core.authenticator()
                 .authenticate(message.credentials().from(connection.address()), "AUTH", connection.id(), null, NO_BODY);
         if (!caller.mayRead()) {
@@ -197,7 +197,7 @@ public final class Subscriptions {
     }
 
     private void subscribe(final Connection connection, final ClientMessage message) {
-        // All that was asked for can be had, or nothing is done.
+        // Validate the whole request before subscribing to anything.
         final List<Instrument> wanted = instruments(message);
         final Set<Connection.Key> keys =
                 new HashSet<>(connection.subscriptions().keySet());
@@ -296,7 +296,7 @@ public final class Subscriptions {
     }
 
     /**
-     * Whom the private channel is about: who authenticated. In development mode nobody needs to, and may name an
+     * Returns the caller for the private channel. In development mode, an unauthenticated client may name a test
      * account.
      */
     private Caller callerOf(final Connection connection, final ClientMessage message) {
@@ -349,7 +349,7 @@ public final class Subscriptions {
         return AccountText.of(isResumed ? json.put("resumed", true) : json);
     }
 
-    /** Tells the client why if not. */
+    /** Returns whether the account stream is open, and sends the client the error if opening failed. */
     private boolean isAccountOpened(final Connection connection, final ClientMessage message, final Throwable failure) {
         if (!connection.account().isOpen()) {
             return false;

@@ -36,11 +36,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The WebSocket server: accepts clients up to the limit, greets them, keeps them alive, drops who never reads. */
+/** The WebSocket server. Accepts clients up to the limit, sends welcomes and heartbeats, and drops slow consumers. */
 public final class WebSocketVerticle extends VerticleBase {
     private static final Logger LOGGER = LoggerFactory.getLogger(WebSocketVerticle.class);
     private static final long MAX_FULL_NS = TimeUnit.SECONDS.toNanos(30);
-    /** Connections that have not asked for a WebSocket yet, or are being refused. */
+    /** Limit on HTTP connections that have not been upgraded, including those being rejected. */
     private static final int MAX_PLAIN_CONNECTIONS = 1_000;
 
     private static final int IDLE_HEARTBEATS = 4;
@@ -71,12 +71,12 @@ public final class WebSocketVerticle extends VerticleBase {
         this.orders = new OrderMessages(core);
     }
 
-    /** Serves another protocol beside this one, under paths of its own. */
+    /** Mounts an additional protocol under its own paths. */
     public void serve(final PathProtocol protocol) {
         other = protocol;
     }
 
-    /** The event loop that everything of WebSocket and market data lives on; null before it is deployed. */
+    /** Returns the event loop for WebSocket and market data, or null before deployment. */
     public Context loop() {
         return loop;
     }
@@ -85,7 +85,7 @@ public final class WebSocketVerticle extends VerticleBase {
         return port;
     }
 
-    /** The number of open connections. Any thread may ask. */
+    /** Returns the number of open connections. May be called from any thread. */
     public int openConnections() {
         return open + (other == null ? 0 : other.open());
     }
@@ -120,7 +120,10 @@ public final class WebSocketVerticle extends VerticleBase {
         return server == null ? Future.succeededFuture() : server.close();
     }
 
-    /** Serves a client that came by the port of REST, which is told when the connection is upgraded. Any thread. */
+    /**
+     * Accepts a client from the REST port, and runs {@code onUpgraded} after the upgrade. May be called from any
+     * thread.
+     */
     public void accept(final HttpServerRequest request, final Runnable onUpgraded) {
         if (!"websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
             askForUpgrade(request);
@@ -151,7 +154,7 @@ public final class WebSocketVerticle extends VerticleBase {
                         .toJson("none")));
     }
 
-    /** Passes on what happened to accounts. On the event loop. */
+    /** Dispatches account messages to subscribers. Must be called on the event loop. */
     public void onAccountMessages(final List<AccountStreams.Message> messages) {
         subscriptions.onAccountMessages(messages);
     }
@@ -170,7 +173,8 @@ public final class WebSocketVerticle extends VerticleBase {
         if (origin != null
                 && !Origins.allow(settings.origins(), origin)
                 && !new OwnOrigin(core.authenticator().isDevelopmentMode()).isOwn(origin, handshake.authority())) {
-            // A page in a browser must not act for whoever looks at it.
+            // Reject foreign origins. Where no credentials are required, any web page could otherwise trade through its
+            // visitor's browser.
             LOGGER.info("event=websocket_refused reason=origin origin={}", origin.replaceAll("[^!-~]", "?"));
             handshake.reject(403);
         } else if (openConnections() >= limits.maxWebSocketConnections) {
@@ -202,7 +206,7 @@ public final class WebSocketVerticle extends VerticleBase {
         random.nextBytes(id);
         final Connection connection = new Connection(HexFormat.of().formatHex(id), address, socket);
         socket.exceptionHandler(here(ex -> {
-            // Above all a message that is longer than the limit.
+            // The usual cause is a message above the size limit.
             LOGGER.debug("event=websocket_error connection={} reason={}", connection.id(), ex.toString());
             connection.close(TOO_LARGE, "MESSAGE_NOT_ACCEPTED");
         }));
@@ -215,7 +219,7 @@ public final class WebSocketVerticle extends VerticleBase {
         socket.textMessageHandler(here(text -> {
             connection.onSign();
             if (text.length() > limits.maxWebSocketFrameBytes) {
-                // The port of REST lets longer ones in.
+                // Sockets upgraded on the REST port have a higher frame limit, so check here too.
                 connection.close(TOO_LARGE, "MESSAGE_NOT_ACCEPTED");
                 return;
             }
@@ -225,7 +229,7 @@ public final class WebSocketVerticle extends VerticleBase {
             }
             onText(connection, text);
             if (socket.writeQueueFull()) {
-                // Who asks and does not read the answers is not asked on.
+                // Apply back pressure: stop reading requests until the client reads its responses.
                 socket.pause();
             }
         }));
@@ -235,7 +239,7 @@ public final class WebSocketVerticle extends VerticleBase {
         open = connections.size();
         connection.send(welcome(connection));
         if (socket.isClosed()) {
-            // One that came by another port may have gone on its way here.
+            // A socket from the REST port may have closed during the handover.
             onClosed(connection);
         }
         return connection;
@@ -247,7 +251,7 @@ public final class WebSocketVerticle extends VerticleBase {
         subscriptions.onClosed(connection);
     }
 
-    /** A socket that came by another port has another event loop. */
+    /** Wraps a handler to run on this loop, because sockets from the REST port belong to another one. */
     private <T> Handler<T> here(final Handler<T> handler) {
         return event -> loop.runOnContext(done -> handler.handle(event));
     }
@@ -314,7 +318,8 @@ public final class WebSocketVerticle extends VerticleBase {
     private void onHeartbeat() {
         final long nowNs = System.nanoTime();
         if (nowNs - heartbeatNs < limits.heartbeatInterval.toNanos() / 2) {
-            // This process stood still, and the timer makes up for it: clients had no time to answer.
+            // The timer is catching up after a process pause. Skip this tick, because clients have had no time to
+            // respond.
             return;
         }
         heartbeatNs = nowNs;
@@ -334,7 +339,7 @@ public final class WebSocketVerticle extends VerticleBase {
         }
     }
 
-    /** Gives up what the connection holds at once: a client that is gone does not answer a close either. */
+    /** Releases the connection's resources immediately, because a dead client never completes the close handshake. */
     private void drop(final Connection connection, final short status, final String reason) {
         LOGGER.info(
                 "event=websocket_dropped reason={} connection={}", reason.toLowerCase(Locale.ROOT), connection.id());

@@ -1,5 +1,5 @@
 /**
- * WebSocket: market data for everybody, an account's own events for its owner. All of it lives on one event loop. Start
- * with {@link io.unidatum.exchange.gateway.websocket.WebSocketVerticle}.
+ * The WebSocket API: public market data, private account events and order entry. Everything runs on one event loop.
+ * Start with {@link io.unidatum.exchange.gateway.websocket.WebSocketVerticle}.
  */
 package io.unidatum.exchange.gateway.websocket;

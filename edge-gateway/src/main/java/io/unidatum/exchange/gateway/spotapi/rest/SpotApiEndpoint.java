@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Serves all of {@code /api/v3/}, and says of {@code /sapi/} what there is. Thread safe. */
+/** Serves {@code /api/v3/} and the supported parts of {@code /sapi/}. Thread safe. */
 public final class SpotApiEndpoint implements MountedApi {
     private final Core core;
     private final Operations operations;
@@ -88,7 +88,7 @@ public final class SpotApiEndpoint implements MountedApi {
         return new Reply(refusal.status(), refusal.toJson(), false, refusal.retryAfterSeconds());
     }
 
-    /** Some clients sign what is public, too. */
+    /** Discards the signing parameters, which some clients also send with public requests. */
     private static Signatures.Signed unsigned(final Parameters parameters) {
         parameters.text("signature");
         parameters.text("timestamp");
@@ -96,7 +96,7 @@ public final class SpotApiEndpoint implements MountedApi {
         return null;
     }
 
-    /** Query and body as they were sent, one behind the other, but for the signature itself. */
+    /** Concatenates the raw query and body, without the signature parameter. */
     static String signedText(final String query, final String form) {
         return (query == null ? "" : withoutSignature(query)).concat(withoutSignature(form));
     }

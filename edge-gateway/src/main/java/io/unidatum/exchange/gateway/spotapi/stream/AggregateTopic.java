@@ -7,7 +7,8 @@ import io.unidatum.exchange.gateway.spotapi.TradeJson;
 import io.unidatum.exchange.gateway.view.Instrument;
 
 /**
- * What each order took at a price. The feed tells of all trades of an order before its book changes: then it is whole.
+ * Streams aggregate trades. The feed sends all trades of an order before its book update, which therefore completes the
+ * aggregate.
  */
 final class AggregateTopic extends Topic {
     private final Instrument instrument;

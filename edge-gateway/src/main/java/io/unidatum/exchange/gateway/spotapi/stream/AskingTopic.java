@@ -4,9 +4,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A stream of what the history says, asked every so often and never twice at once. On the event loop. */
+/** A stream that polls the history periodically, with at most one query in flight. Confined to the event loop. */
 abstract class AskingTopic<T> extends Topic {
-    /** Everybody's questions to the history wait in one queue: however many streams there are, they leave it room. */
+    /** Limit across all streams, so that they cannot fill the history queue that other requests share. */
     private static final int MOST_AT_ONCE = 16;
 
     private static final AtomicInteger UNDER_WAY = new AtomicInteger();
@@ -45,7 +45,7 @@ abstract class AskingTopic<T> extends Topic {
                             (answer, failure) -> {
                                 isAsking = false;
                                 UNDER_WAY.decrementAndGet();
-                                // While the tables are away there is nothing to tell; the next answer makes up for it.
+                                // Ignore failures during a database outage. The next successful poll catches up.
                                 if (failure == null) {
                                     onAnswer(answer);
                                 }

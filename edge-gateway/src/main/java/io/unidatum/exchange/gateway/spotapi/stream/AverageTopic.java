@@ -11,7 +11,7 @@ import io.unidatum.exchange.gateway.view.Instrument;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The average price of the last minutes, each time that it changes. */
+/** Streams the rolling average price whenever it changes. */
 final class AverageTopic extends AskingTopic<Long> {
     private final Instrument instrument;
     private final Market market;

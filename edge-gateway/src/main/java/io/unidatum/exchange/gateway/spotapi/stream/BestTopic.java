@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.market.Market;
 import io.unidatum.exchange.gateway.spotapi.MarketJson;
 import io.unidatum.exchange.gateway.view.Instrument;
 
-/** The best prices of a market, each time that one of them or its quantity changes. */
+/** Streams the best bid and ask whenever a price or quantity changes. */
 final class BestTopic extends Topic {
     private final Instrument instrument;
     private final Market market;

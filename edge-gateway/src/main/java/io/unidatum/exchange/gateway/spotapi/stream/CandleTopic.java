@@ -12,7 +12,7 @@ import io.unidatum.exchange.gateway.view.Instrument;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The running candle of a market, and each that has closed, as REST tells them. */
+/** Streams the current candle and each closed candle, from the same source as REST. */
 final class CandleTopic extends AskingTopic<List<Candle>> {
     private final Instrument instrument;
     private final CandleInterval interval;
@@ -38,7 +38,7 @@ final class CandleTopic extends AskingTopic<List<Candle>> {
         }
     }
 
-    /** From the last one that was told on: an answer may come late, and each candle's end is told. */
+    /** Reads from the last published candle onwards, so that no candle's close is missed after a delay. */
     @Override
     CompletableFuture<List<Candle>> question() {
         return told == null

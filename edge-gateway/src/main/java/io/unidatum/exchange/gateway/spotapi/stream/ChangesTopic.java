@@ -10,7 +10,7 @@ import io.unidatum.exchange.gateway.spotapi.Decimals;
 import io.unidatum.exchange.gateway.view.Instrument;
 import java.util.Map;
 
-/** The levels of a whole book that have changed, every so often. */
+/** Periodically streams the changed levels of the full book. */
 final class ChangesTopic extends Topic {
     private final Instrument instrument;
     private final Market market;
@@ -25,7 +25,10 @@ final class ChangesTopic extends Topic {
         this.changes = market.book().collect();
     }
 
-    /** Clients ask for the book when they have heard of it: that must not wait until a quiet market moves. */
+    /**
+     * Sends an initial no-op update. Clients fetch the snapshot only after their first update, which could take long in
+     * a quiet market.
+     */
     @Override
     void onJoined(final Listener listener) {
         if (market.book().isKnown()) {
@@ -37,7 +40,10 @@ final class ChangesTopic extends Topic {
         }
     }
 
-    /** An event that changes no level is told as well: clients compare their book's number with REST's. */
+    /**
+     * Publishes whenever the sequence advances, even without level changes, because clients compare it with the REST
+     * snapshot's.
+     */
     @Override
     void onTick(final long tick) {
         if (tick % ticks == 0 && market.book().isKnown() && market.book().sequence() >= changes.firstSequence()) {
@@ -59,7 +65,7 @@ final class ChangesTopic extends Topic {
         market.book().forget(changes);
     }
 
-    /** Some clients take an update without any level for an error: it has one that is as it was. */
+    /** Repeats one unchanged level, because some clients treat an empty update as an error. */
     private void repeatLevel(final ArrayNode bids, final ArrayNode asks) {
         if (!repeatLevel(bids, market.book().bids(), changes.bids())) {
             repeatLevel(asks, market.book().asks(), changes.asks());

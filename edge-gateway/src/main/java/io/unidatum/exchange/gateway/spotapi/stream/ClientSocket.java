@@ -7,14 +7,17 @@ import io.unidatum.exchange.gateway.spotapi.Timestamp;
 import io.vertx.core.http.ServerWebSocket;
 import java.util.function.Consumer;
 
-/** One client's socket: it is sent everything in order, or closed if it does not keep up. On the event loop. */
+/**
+ * A spot API client's socket. It delivers every message in order, and closes if the client falls behind. Confined to
+ * the event loop.
+ */
 public final class ClientSocket extends ClientWebSocket {
     private static final int MAX_UNANSWERED = 3;
     private static final int QUEUE_BYTES = 1024 * 1024;
 
     private final boolean inMicroseconds;
 
-    /** Constructs with a socket that nobody else uses. Its address may ask for another unit of time. */
+    /** Takes ownership of a socket. Its URL may select the time unit. */
     public ClientSocket(final ServerWebSocket socket, final Consumer<String> onText, final Runnable onClosed) {
         super(socket);
         inMicroseconds = Timestamp.isMicroseconds(parameter(socket, "timeUnit"));
@@ -35,7 +38,7 @@ public final class ClientSocket extends ClientWebSocket {
     @Override
     public void send(final String text) {
         if (isOpen() && !isWritable()) {
-            // What is left out here would be missing for ever: the client starts anew when it comes back.
+            // A dropped message could not be recovered, so make the client reconnect and resynchronise.
             close(TRY_AGAIN_LATER, "SLOW_CONSUMER");
         } else {
             super.send(text);
@@ -51,7 +54,7 @@ public final class ClientSocket extends ClientWebSocket {
         return inMicroseconds;
     }
 
-    /** The first value of a parameter in a client's address, as it was sent; null if there is none. */
+    /** Returns the first raw value of a URL query parameter, or null if absent. */
     public static String parameter(final ServerWebSocket socket, final String name) {
         for (final String part :
                 socket.query() == null ? new String[0] : socket.query().split("&")) {
@@ -62,7 +65,7 @@ public final class ClientSocket extends ClientWebSocket {
         return null;
     }
 
-    /** Asks the client for a sign of life, and closes the socket of one that has given none for long. */
+    /** Sends a ping, or closes the socket after too many missed pongs. */
     @Override
     public void ping() {
         if (unanswered() >= MAX_UNANSWERED) {

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.spotapi.stream;
 import io.unidatum.exchange.gateway.market.Market;
 import io.unidatum.exchange.gateway.spotapi.MarketJson;
 
-/** The best levels of a book, every so often if they may have changed. */
+/** Periodically streams the top levels of a book, if its sequence has advanced. */
 final class DepthTopic extends Topic {
     private static final long NOTHING = -1;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.spotapi.Timestamp;
 
-/** One message for many clients. Each of its wordings is written once, when the first client needs it. */
+/** A message shared by many clients. Its JSON is serialised lazily, once per time unit. */
 public final class Message {
     private final String stream;
     private final JsonNode json;
@@ -12,7 +12,7 @@ public final class Message {
     private String inMicroseconds;
     private String combined;
 
-    /** Constructs with what happened, which is not changed any more, and the stream that tells it; null for none. */
+    /** The JSON must not be modified afterwards. The stream name may be null. */
     public Message(final String stream, final JsonNode json) {
         this.stream = stream;
         this.json = json;
@@ -31,7 +31,7 @@ public final class Message {
         return text;
     }
 
-    /** The message with its stream's name around it. */
+    /** Wraps the message with its stream name, for combined streams. */
     String combined(final boolean wantsMicroseconds) {
         if (wantsMicroseconds) {
             return wrapped(text(true));

@@ -12,7 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A client that listens to streams, and says which. On the event loop. */
+/** Manages the stream subscriptions of one client. Confined to the event loop. */
 final class StreamClient implements Topic.Listener {
     private static final int UNKNOWN_PROPERTY = 0;
     private static final int INVALID_REQUEST = 2;
@@ -38,7 +38,7 @@ final class StreamClient implements Topic.Listener {
         return socket;
     }
 
-    /** Whether nothing is known of it yet: it has named no stream and said nothing. */
+    /** Whether the client has neither named a stream nor sent a message. */
     boolean isSilent() {
         return !hasSpoken && names.isEmpty();
     }
@@ -54,7 +54,7 @@ final class StreamClient implements Topic.Listener {
         names.clear();
     }
 
-    /** Subscribes to what the address names. */
+    /** Subscribes to the streams named in the URL. */
     void subscribe(final List<String> wanted) {
         final String problem = problemOf(wanted);
         if (problem != null) {
@@ -120,8 +120,8 @@ final class StreamClient implements Topic.Listener {
     }
 
     /**
-     * Returns null if any of the streams can be had, or else the reason why not; the caller then changes nothing. A
-     * program that wants one stream more than there are gets the others.
+     * Returns the reason for rejecting a subscription, or null if it is acceptable. Unknown streams are ignored as long
+     * as one requested stream exists.
      */
     private String problemOf(final List<String> wanted) {
         if (!wanted.isEmpty() && wanted.stream().noneMatch(streams::has)) {

@@ -13,16 +13,19 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Serves the clients of streams: {@code /ws} sends what they ask for as it is, {@code /stream} with its name. */
+/** Serves stream clients. {@code /ws} sends raw payloads, and {@code /stream} wraps them with the stream name. */
 public final class StreamClients {
     private static final String RAW = "/ws";
     private static final String COMBINED = "/stream";
     private static final String METHOD = "\"method\"";
 
-    /** Some clients number their connections so. */
+    /** Some clients put a connection number in the path, which is ignored. */
     private static final String NUMBER = "[0-9]+";
 
-    /** On {@code /ws} the spot API's clients speak at once; the exchange's own wait for its greeting. */
+    /**
+     * On {@code /ws}, spot API clients send first, whereas native clients wait for a welcome. A client that is silent
+     * this long is treated as native.
+     */
     private static final long SILENCE_MS = 2_000;
 
     private final Streams streams;
@@ -36,7 +39,7 @@ public final class StreamClients {
         return isCombined(path) || normal(path).equals(RAW) || normal(path).startsWith(RAW + "/");
     }
 
-    /** Takes over a client that has connected; who speaks the exchange's own protocol is handed back. */
+    /** Accepts a new client, and hands it back if it turns out to use the native protocol. */
     public void onConnected(final ServerWebSocket socket, final Consumer<String> handBack) {
         final StreamClient client = open(socket, handBack);
         if (client.isSilent() && !isCombined(socket.path())) {
@@ -48,7 +51,7 @@ public final class StreamClients {
         }
     }
 
-    /** Takes over a client that was handed back, if it speaks the spot API after all. */
+    /** Reclaims a client that was handed back, if its message belongs to this protocol. Returns whether it did. */
     public boolean takesOver(final ServerWebSocket socket, final String text, final Consumer<String> handBack) {
         final boolean isMine = serves(socket.path()) && text.contains(METHOD);
         if (isMine) {
@@ -84,12 +87,12 @@ public final class StreamClients {
         return clients.size();
     }
 
-    /** Asks all for a sign of life. */
+    /** Pings all clients. */
     public void ping() {
         List.copyOf(clients).forEach(client -> client.socket().ping());
     }
 
-    /** Tells all that the gateway stops, and closes their sockets. */
+    /** Sends a shutdown notice to all clients and closes their sockets. */
     public void close() {
         final Message message = new Message("!serverShutdown", shutdown());
         for (final StreamClient client : List.copyOf(clients)) {
@@ -98,12 +101,12 @@ public final class StreamClients {
         }
     }
 
-    /** What clients are told before the gateway stops: some connect again only then. */
+    /** Builds the shutdown notice, without which some clients do not reconnect. */
     public static ObjectNode shutdown() {
         return Json.object().put("e", "serverShutdown").set("E", Timestamp.now());
     }
 
-    /** The exchange's own messages have a type, or an action; the spot API's have a method. */
+    /** Native messages have a {@code type} or {@code action} field; spot API messages have {@code method}. */
     private static boolean isOwn(final String text) {
         return !text.contains(METHOD) && (text.contains("\"type\"") || text.contains("\"action\""));
     }
@@ -112,7 +115,9 @@ public final class StreamClients {
         return path.equals(COMBINED) || path.equals(COMBINED + "/");
     }
 
-    /** Some clients look for the word stream in the address of what they take raw. */
+    /**
+     * Treats {@code /stream/ws} as {@code /ws}, because some clients require "stream" in the URL even for raw streams.
+     */
     private static String normal(final String path) {
         return path.startsWith(COMBINED + RAW) ? path.substring(COMBINED.length()) : path;
     }

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All streams that somebody listens to. On the event loop, where its clock runs only while there are any. */
+/** The streams that have subscribers. Their timer runs only while there is at least one. Confined to the event loop. */
 public final class Streams {
     private final TopicFactory factory;
     private final Map<String, Topic> topics = new HashMap<>();
@@ -20,7 +20,7 @@ public final class Streams {
         core.markets().hub().listen(this::onMessage);
     }
 
-    /** Whether there is such a stream; the name as {@link TopicFactory#normal} writes it. */
+    /** Whether a stream exists. The name must have been normalised by {@link TopicFactory#normal}. */
     boolean has(final String name) {
         if (topics.containsKey(name)) {
             return true;
@@ -32,7 +32,7 @@ public final class Streams {
         return topic != null;
     }
 
-    /** Listens to a stream that there is. */
+    /** Subscribes a listener to a stream, whose name must be valid. */
     void add(final String name, final Topic.Listener listener) {
         if (topics.isEmpty()) {
             timer = Vertx.currentContext().owner().setPeriodic(Topic.TICK_MS, id -> onTick());

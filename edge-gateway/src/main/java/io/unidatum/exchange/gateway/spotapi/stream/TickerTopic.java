@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The last 24 hours of one market, or of all that have changed, every second. */
+/** Streams changed 24-hour tickers once a second, for one market or for all. */
 final class TickerTopic extends Topic {
     private final Supplier<List<Instrument>> instruments;
     private final MarketHub markets;

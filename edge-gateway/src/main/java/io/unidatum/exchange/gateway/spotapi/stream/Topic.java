@@ -12,9 +12,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** One stream, for all who listen to it. On the event loop. */
+/** A stream and its subscribers. Confined to the event loop. */
 abstract class Topic {
-    /** How often {@link #onTick} is called. */
+    /** The interval between calls of {@link #onTick}. */
     static final long TICK_MS = 100;
 
     static final int TICKS_A_SECOND = 10;
@@ -32,13 +32,13 @@ abstract class Topic {
         }
     }
 
-    /** {@return true if nobody listens any more} */
+    /** Removes a listener, and returns true if none remain. */
     final boolean remove(final Listener listener) {
         listeners.remove(listener);
         return listeners.isEmpty();
     }
 
-    /** Tells all who listen. */
+    /** Sends a message to all listeners. */
     final void publish(final JsonNode json) {
         final Message message = new Message(name, json);
         // Sending may close a socket, and so end its subscriptions.
@@ -51,16 +51,16 @@ abstract class Topic {
         listener.send(new Message(name, json));
     }
 
-    /** Somebody listens from now on. */
+    /** Called when a listener subscribes. */
     void onJoined(final Listener listener) {}
 
-    /** A market has taken a message in. */
+    /** Called after a feed message has been applied to a market. */
     void onMessage(final Market market, final FeedMessage message) {}
 
-    /** A tenth of a second has passed. */
+    /** Called every {@link #TICK_MS} ms. */
     void onTick(final long tick) {}
 
-    /** Nobody listens any more. */
+    /** Releases the topic's resources once it has no listeners. */
     void close() {}
 
     static ObjectNode event(final String type, final Instrument instrument) {
@@ -70,7 +70,7 @@ abstract class Topic {
                 .put("s", MarketNames.joined(instrument.symbol()));
     }
 
-    /** Who can be sent a stream's messages. */
+    /** A recipient of a stream's messages. */
     interface Listener {
         void send(Message message);
     }

@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import java.util.List;
 import java.util.Locale;
 
-/** Makes the streams that names stand for. On the event loop. */
+/** Creates topics from stream names. Confined to the event loop. */
 final class TopicFactory {
     private static final int FAST = 1;
     private static final String ALL_MINI = "!miniTicker@arr";
@@ -23,7 +23,7 @@ final class TopicFactory {
         this.markets = core.markets().hub();
     }
 
-    /** The one spelling of a name: markets may be in either case, but {@code 1m} and {@code 1M} differ. */
+    /** Normalises a stream name. Only the symbol is lower-cased, because {@code 1m} and {@code 1M} differ. */
     static String normal(final String name) {
         if (name.equalsIgnoreCase(ALL_MINI)) {
             return ALL_MINI;
@@ -32,7 +32,7 @@ final class TopicFactory {
         return at < 0 ? name : name.substring(0, at).toLowerCase(Locale.ROOT) + name.substring(at);
     }
 
-    /** {@return null if there is no such stream} */
+    /** Creates a topic, or returns null for an unknown stream. */
     Topic make(final String name) {
         final String[] parts = name.split("@", -1);
         if (parts.length < 2 || parts.length > 3) {
@@ -76,7 +76,7 @@ final class TopicFactory {
         };
     }
 
-    /** The changes of the whole book, or its best levels; every second, or ten times as often. */
+    /** Creates a diff or partial depth stream, with an interval of 1000 ms or 100 ms. */
     private Topic depth(final String name, final Instrument instrument, final String[] parts) {
         final int ticks;
         if (parts.length == 2 || parts[2].equals("1000ms")) {

@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.spotapi.Timestamp;
 import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.sbe.common.Side;
 
-/** Each trade of a market. */
+/** Streams each trade of a market. */
 final class TradeTopic extends Topic {
     private final Instrument instrument;
 

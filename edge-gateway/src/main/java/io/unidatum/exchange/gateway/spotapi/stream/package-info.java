@@ -1,5 +1,5 @@
 /**
- * The spot API's market data streams. {@link io.unidatum.exchange.gateway.spotapi.stream.Streams} knows who listens to
- * what; each kind of stream is a {@code Topic}. All lives on the event loop of WebSocket and market data.
+ * The spot API's market data streams. {@link io.unidatum.exchange.gateway.spotapi.stream.Streams} tracks the
+ * subscriptions; each kind of stream is a {@code Topic}. All run on the market hub's event loop.
  */
 package io.unidatum.exchange.gateway.spotapi.stream;

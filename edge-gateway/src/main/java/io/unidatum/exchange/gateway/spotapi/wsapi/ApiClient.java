@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** One client: whom it acts for, and the accounts that it listens to. On the event loop. */
+/** The session and account subscriptions of one WebSocket API client. Confined to the event loop. */
 final class ApiClient {
     private final Map<Integer, Caller> subscriptions = new LinkedHashMap<>();
     private final Set<Integer> sessionSubscriptions = new HashSet<>();
@@ -38,7 +38,7 @@ final class ApiClient {
         return address;
     }
 
-    /** Whether answers tell how far limits are used, unless a request says otherwise. */
+    /** Whether responses include rate limit usage by default. */
     boolean returnsLimits() {
         return returnsLimits;
     }
@@ -51,7 +51,7 @@ final class ApiClient {
         return socket;
     }
 
-    /** Who has logged on; null if nobody has. */
+    /** Returns the logged-on caller, or null. */
     Caller session() {
         return session;
     }
@@ -61,7 +61,7 @@ final class ApiClient {
         authorized = Timestamp.now();
     }
 
-    /** Accounts that it listens to, by the subscription's id. */
+    /** Returns the subscribed accounts by subscription id. */
     Map<Integer, Caller> subscriptions() {
         return subscriptions;
     }
@@ -75,7 +75,7 @@ final class ApiClient {
         return nextSubscription++;
     }
 
-    /** Those that end when it logs out: one for each account that it has logged on as. */
+    /** Returns the ids of the subscriptions that were made through a logon and end at logout. */
     Set<Integer> sessionSubscriptions() {
         return sessionSubscriptions;
     }

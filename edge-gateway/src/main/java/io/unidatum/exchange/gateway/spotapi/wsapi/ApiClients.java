@@ -29,7 +29,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves the WebSocket API's clients. On the event loop. */
+/** Serves the WebSocket API's clients. Confined to the event loop. */
 public final class ApiClients {
     private static final Logger LOGGER = LoggerFactory.getLogger(ApiClients.class);
     private static final String VERSION = "v3/";
@@ -64,7 +64,7 @@ public final class ApiClients {
         return clients.size();
     }
 
-    /** Asks all for a sign of life, and closes those whose key has changed. */
+    /** Pings all clients, and disconnects those whose subscription key has changed. */
     void ping() {
         for (final ApiClient client : List.copyOf(clients)) {
             if (client.subscriptions().values().stream().allMatch(core.authenticator()::isUnchanged)) {
@@ -75,7 +75,7 @@ public final class ApiClients {
         }
     }
 
-    /** Tells all that the gateway stops, and closes their sockets. */
+    /** Sends a shutdown notice to all clients and closes their sockets. */
     void close() {
         for (final ApiClient client : List.copyOf(clients)) {
             client.socket().send(Json.object().<ObjectNode>set("event", StreamClients.shutdown()));
@@ -166,7 +166,10 @@ public final class ApiClients {
         client.refuse(question, refusal != null ? refusal : Refusal.of(ApiError.INTERNAL));
     }
 
-    /** Who signed the request, or who logged on; then the request has an id of its own all the same. */
+    /**
+     * Authenticates by signature or by the logged-on session. Session requests get a random signature, and thus a
+     * unique request id.
+     */
     private Signatures.Signed callerOf(final ApiClient client, final Parameters parameters, final ObjectNode given) {
         if (given.has("signature") || client.session() == null) {
             return signed(client, parameters, given);
@@ -237,7 +240,7 @@ public final class ApiClients {
                 if (event.message() != null) {
                     client.onEvent(event.account(), event.message());
                 } else if (client.listensTo(event.account())) {
-                    // Something may be missing: who comes back asks for what there is.
+                    // Events may have been skipped. Disconnect, so that the client reloads its state.
                     client.socket().close(ClientSocket.TRY_AGAIN_LATER, "EVENTS_MISSING");
                 }
             }

@@ -12,12 +12,12 @@ import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
 
-/** What has happened to an order. On the view's thread. */
+/** Builds executionReport events. Confined to the read model's thread. */
 final class ExecutionReport {
 
     private ExecutionReport() {}
 
-    /** It was accepted; by now it may have traded already. */
+    /** Reports an order as it was on acceptance, even if it has traded since. */
     static ObjectNode ofNew(final OrderRecord order) {
         return report(order, "NEW", order.isPending() ? "PENDING_NEW" : "NEW", 0, 0, null, order.createdNs())
                 .put("w", !OrderTypes.isConditional(order.type()) && !order.isPending());
@@ -28,14 +28,14 @@ final class ExecutionReport {
                 .put("w", order.isOpen());
     }
 
-    /** Self-trade prevention took a part off it, and the rest is still open. */
+    /** Reports that self-trade prevention has reduced an order, which stays open. */
     static ObjectNode ofReduction(final OrderRecord order, final long quantity) {
         return report(order, "TRADE_PREVENTION", order.status().name(), null, order.updatedNs())
                 .put("w", !order.details().waiting())
                 .put("B", Decimals.text(quantity));
     }
 
-    /** It was triggered or woken up, changed or closed. */
+    /** Reports that an order was triggered, activated, amended or closed. */
     static ObjectNode ofChange(final OrderRecord order, final boolean isTriggered) {
         final String status = Words.status(order);
         final String type;

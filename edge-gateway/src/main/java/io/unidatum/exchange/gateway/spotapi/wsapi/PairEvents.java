@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 
-/** Tells when an order list is placed and when it is done. On the view's thread. */
+/** Builds listStatus events when an order list starts or ends. Confined to the read model's thread. */
 final class PairEvents {
     private final Map<Long, OrderRecord> changed = new LinkedHashMap<>();
     private final AccountFeed feed;
@@ -27,7 +27,7 @@ final class PairEvents {
         this.operations = operations;
     }
 
-    /** Takes in an order that has changed, its terms known. */
+    /** Records a changed order. Its terms must be complete. */
     void on(final OrderRecord order) {
         if (order.list().id() != 0) {
             changed.put(order.list().id(), order);
@@ -38,10 +38,10 @@ final class PairEvents {
         changed.clear();
     }
 
-    /** Tells of the lists that a command began or ended, now that it is over. */
+    /** Emits events for the lists that the finished command has started or ended. */
     void flush(final BiConsumer<Long, ObjectNode> teller) {
         changed.forEach((id, order) -> {
-            // An entry that was filled long ago may be forgotten.
+            // An entry that filled long ago may have been evicted from the read model.
             final List<OrderRecord> list = LongStream.range(
                             id, id + order.list().size())
                     .mapToObj(feed::order)
@@ -50,7 +50,7 @@ final class PairEvents {
             if (list.isEmpty()) {
                 return;
             }
-            // Each command has a time of its own.
+            // Command timestamps are unique, so equal times mean that this command created the list.
             if (order.createdNs() == feed.timeNs()) {
                 teller.accept(order.account(), status(list, "EXEC_STARTED", "EXECUTING"));
             }

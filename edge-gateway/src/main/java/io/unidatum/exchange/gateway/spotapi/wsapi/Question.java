@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.spotapi.Rules;
 
-/** What an answer must repeat of its request. It counts among the orders of an account, 0 for none. */
+/** The request details needed to build a response. {@code traderId} is the account charged for an order, or 0. */
 record Question(JsonNode id, boolean wantsLimits, long traderId) {
     Question by(final long account) {
         return new Question(id, wantsLimits, account);
@@ -19,7 +19,7 @@ record Question(JsonNode id, boolean wantsLimits, long traderId) {
         return json.put("status", status);
     }
 
-    /** Adds the limits that the request counted for: only orders are limited. */
+    /** Adds the rate limits that applied to the request. Only orders are limited. */
     void putLimits(final ObjectNode answer, final Core core) {
         if (!wantsLimits) {
             return;

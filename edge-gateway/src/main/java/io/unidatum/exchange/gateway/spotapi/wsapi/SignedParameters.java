@@ -8,14 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What clients sign of a request's parameters: all but the signature, by name. Stateless. */
+/** Builds the signed text of a request: all parameters except the signature, sorted by name. Stateless. */
 final class SignedParameters {
     private SignedParameters() {}
 
-    /**
-     * The texts that a client may have signed: with the values as they are, and with the values encoded as in an
-     * address. There is only one if the two are the same.
-     */
+    /** Returns the texts that a client may have signed: with raw values and, if different, with URL-encoded values. */
     static List<String> texts(final ObjectNode parameters) {
         final Map<String, String> sorted = new TreeMap<>();
         parameters.properties().forEach(field -> {

@@ -7,7 +7,9 @@ import io.unidatum.exchange.gateway.websocket.PathProtocol;
 import io.vertx.core.http.ServerWebSocket;
 import java.util.function.Consumer;
 
-/** The spot API's part of the WebSocket port: streams, and the API under {@code /ws-api/v3}. On the event loop. */
+/**
+ * The spot API's part of the WebSocket port: streams, and the API under {@code /ws-api/v3}. Confined to the event loop.
+ */
 public record SpotApiSockets(StreamClients streams, ApiClients api) implements PathProtocol {
     private static final String API = "/ws-api/v3";
 

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Writes what happens to accounts as user data events: orders and fills as they come, balances behind them. */
+/** Converts account events to user data events. Orders and fills come first, and balances at the end of each frame. */
 final class UserEvents implements AccountListener {
     private final Map<Long, Map<Integer, Balance>> balances = new LinkedHashMap<>();
     private final AccountFeed feed;
@@ -28,10 +28,10 @@ final class UserEvents implements AccountListener {
     private final Consumer<List<Event>> sink;
     private List<Event> events = new ArrayList<>();
 
-    /** Something that happened; the message is null if something may have been missed. */
+    /** An event for an account. A null message signals that events may have been missed. */
     record Event(long account, Message message) {}
 
-    /** Constructs with who takes what a journal frame caused, on the view's thread, without blocking. */
+    /** {@code sink} receives the messages of each journal frame on the read model's thread, and must not block. */
     UserEvents(final AccountFeed feed, final Operations operations, final Consumer<List<Event>> sink) {
         this.feed = feed;
         this.pairs = new PairEvents(feed, operations);
@@ -52,7 +52,7 @@ final class UserEvents implements AccountListener {
             case NEW -> add(latest.account(), ExecutionReport.ofNew(latest));
             case TRADE -> add(latest.account(), ExecutionReport.ofFill(latest, execution.fill()));
             case RESTATED -> {
-                // Written already, with the quantity.
+                // Already reported by onReduced, which has the quantity.
             }
             default ->
                 add(latest.account(), ExecutionReport.ofChange(latest, execution.kind() == Execution.Kind.TRIGGERED));
@@ -114,7 +114,7 @@ final class UserEvents implements AccountListener {
 
     private void add(final long account, final ObjectNode json) {
         final Message message = new Message(null, json);
-        // Nearly all want it so: it is written here, not on the event loop.
+        // Serialise the common millisecond form here, to keep that work off the event loop.
         message.text(false);
         events.add(new Event(account, message));
     }

@@ -1,5 +1,5 @@
 /**
- * The spot API over WebSocket: the same operations as over REST, and what happens to accounts. Start with {@link
- * io.unidatum.exchange.gateway.spotapi.wsapi.ApiClients}.
+ * The spot API over WebSocket: the same operations as over REST, and user data streams. Start with
+ * {@link io.unidatum.exchange.gateway.spotapi.wsapi.ApiClients}.
  */
 package io.unidatum.exchange.gateway.spotapi.wsapi;
