@@ -71,10 +71,10 @@ public final class EdgeGateway implements AutoCloseable {
     }
 
     /**
-     * Starts a gateway: returns when REST and WebSocket accept connections, whether or not the cluster is there yet.
+     * Starts a gateway. Returns once REST and WebSocket accept connections, even if the cluster is not reachable yet.
      *
      * @throws IllegalArgumentException if a setting is wrong.
-     * @throws IllegalStateException if a port is taken; the message says which and what to set.
+     * @throws IllegalStateException if a port is in use; the message names the port and its setting.
      */
     public static EdgeGateway launch(final GatewayContext ctx) {
         ctx.conclude();
@@ -96,12 +96,12 @@ public final class EdgeGateway implements AutoCloseable {
         return webSocket.port();
     }
 
-    /** The port that the binary protocol is served on; -1 if it is not served. */
+    /** Returns the port of the binary protocol, or -1 if it is disabled. */
     public int binaryPort() {
         return binary == null ? -1 : binary.port();
     }
 
-    /** The port that FIX is served on; -1 if it is not. */
+    /** Returns the port of a FIX service, or -1 if it is not open. */
     public int fixPort(final FixPurpose purpose) {
         return fix.port(purpose);
     }
@@ -115,7 +115,7 @@ public final class EdgeGateway implements AutoCloseable {
         return parts.isClosed();
     }
 
-    /** For tests that wait for the view or hold it up. */
+    /** Exposed for tests that wait for the read model or stall it. */
     ReadModel readModel() {
         return views.readModel();
     }

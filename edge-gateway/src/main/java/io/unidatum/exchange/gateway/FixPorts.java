@@ -32,7 +32,7 @@ final class FixPorts {
         this.ctx = ctx;
     }
 
-    /** Whether there are FIX ports; a closed one that is wanted is warned of. */
+    /** Whether the settings allow the FIX ports to open. FIX also requires PostgreSQL. */
     static boolean isServed(final GatewayContext ctx) {
         return ctx.fix.isServed(ctx.testAccounts, ctx.bindHost) && !ctx.neighbours.postgresUrl.isEmpty();
     }
@@ -62,7 +62,8 @@ final class FixPorts {
                 parts.deploySessionPort(vertx, port, "FIX", ctx.fix.port + purpose.ordinal(), "FIX_PORT");
                 ports.put(purpose, port);
             } catch (final StartedParts.PortTakenException ex) {
-                // Settings from before there was FIX give two gateways of one machine the same ports.
+                // Tolerate the clash unless TLS was set up for FIX: configurations that predate FIX give two gateways
+                // on one host the same default ports.
                 if (ctx.fix.isSecured()) {
                     throw ex;
                 }
@@ -77,7 +78,7 @@ final class FixPorts {
                 ports.values().stream().map(FixVerticle::port).toList());
     }
 
-    /** The port that is served for a purpose; -1 if there is none. */
+    /** Returns the port of a FIX service, or -1 if it is not open. */
     int port(final FixPurpose purpose) {
         final FixVerticle port = ports.get(purpose);
         return port == null ? -1 : port.port();

@@ -22,12 +22,12 @@ import java.util.Map;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** What an {@link EdgeGateway} needs to know. Not thread safe; not to be changed after the launch. */
+/** Configuration of an {@link EdgeGateway}. Not thread safe; do not modify it after launch. */
 public final class GatewayContext extends ComponentContext {
     private static final int MIN_MASTER_SECRET_LENGTH = 16;
     public static final int MIN_WEBHOOK_SECRET_LENGTH = 32;
 
-    /** For tests 0, for any free port, as the next. */
+    /** Tests may set this and {@link #webSocketPort} to 0 for an ephemeral port. */
     @Setting(name = "REST_PORT", text = "Port of the REST API")
     public int restPort = 8_000;
 
@@ -58,7 +58,7 @@ public final class GatewayContext extends ComponentContext {
             text = "Origins whose pages may call REST and WebSocket from a browser")
     public String corsOrigins = "none";
 
-    /** Where {@link #key} is kept; read by whoever sets it. */
+    /** The caller must load this file into {@link #key}; the gateway does not read it. */
     @Setting(name = "GATEWAY_KEY_FILE", text = "Ed25519 key with which the gateway authenticates to the cluster")
     public Path keyFile = Path.of("DATA_DIR/secrets/gateway.key");
 
@@ -68,28 +68,28 @@ public final class GatewayContext extends ComponentContext {
     /** The first test account, which is the default one in development mode. */
     public long firstTestAccount = 1001;
 
-    /** The number of test accounts, from the first on. */
+    /** The number of consecutive test accounts. */
     public int testAccountCount = 100;
 
     /** The master secret that the API keys' secrets derive from; if it is empty, API keys cannot be used. */
     public byte[] apiMasterSecret = new byte[0];
 
-    /** The master secret before, whose API keys are still good; empty if there is none. */
+    /** The previous master secret, still accepted during a rotation; empty if there is none. */
     public byte[] oldApiMasterSecret = new byte[0];
 
-    /** What webhook senders show; if it is empty, webhooks are off. */
+    /** The secret with which webhook senders authenticate; empty disables webhooks. */
     public String webhookSecret = "";
 
     /** The number of event loops that serve REST. */
     public int restEventLoops = 1;
 
-    /** The version that /health names. */
+    /** The version reported by {@code /health}. */
     public String version = "development";
 
     /** The certificate of REST and WebSocket. */
     public TlsFiles tls = TlsFiles.NONE;
 
-    /** Whether a proxy in front of the gateway speaks TLS with clients, and tells where they are. */
+    /** Whether a trusted proxy terminates TLS and forwards client addresses. */
     public boolean tlsByProxy;
 
     /** The port of /health and /metrics for internal use; it is served only if there is a certificate. */
@@ -104,7 +104,7 @@ public final class GatewayContext extends ComponentContext {
 
     public Neighbours neighbours = new Neighbours();
 
-    /** Off unless set, as the next. */
+    /** The binary and FIX ports are disabled unless a port is set. */
     public BinaryContext binary = new BinaryContext();
 
     public FixContext fix = new FixContext();
@@ -117,9 +117,9 @@ public final class GatewayContext extends ComponentContext {
     }
 
     /**
-     * Validates.
+     * Validates the configuration.
      *
-     * @throws IllegalArgumentException if a setting is missing or wrong; the message says which and what to set.
+     * @throws IllegalArgumentException if a setting is missing or invalid; the message names it.
      */
     public void conclude() {
         checkSettings();
@@ -144,7 +144,7 @@ public final class GatewayContext extends ComponentContext {
         checkInterfaces();
     }
 
-    /** Checks the ports, their certificates and their limits, which needs no secret and no other process. */
+    /** Validates the ports, certificates and limits. Requires no secrets and no other process. */
     public void checkInterfaces() {
         Checks.distinctPorts(ports());
         corsOrigins()
@@ -167,7 +167,7 @@ public final class GatewayContext extends ComponentContext {
         return corsOrigins.equals("none") ? List.of() : List.of(corsOrigins.split(","));
     }
 
-    /** The number of orders a second that one account can send through this gateway. */
+    /** Returns the maximum orders per second that one account can send through this gateway. */
     int ordersPerSecondOfAnAccount() {
         return maxOrdersPerSecondPerAccount == 0
                 ? maxOrdersPerSecond

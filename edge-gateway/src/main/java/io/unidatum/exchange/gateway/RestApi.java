@@ -33,7 +33,9 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.util.function.Consumer;
 
-/** Everything that a gateway serves over HTTP: the API, its documentation, the pages; and the port for the inside. */
+/**
+ * Assembles the gateway's HTTP services: the REST API, its documentation, the web pages and the internal status port.
+ */
 final class RestApi {
 
     private final GatewayContext ctx;
@@ -69,7 +71,7 @@ final class RestApi {
                                 near.postgresUrl, near.postgresUser, near.postgresPassword, "edge-gateway-status")));
     }
 
-    /** Brings the endpoints together, and another API that is served beside them. */
+    /** Assembles the REST endpoints, with a second API mounted alongside them. */
     Endpoints endpoints(
             final Core core,
             final LedgerClient ledger,
@@ -91,7 +93,7 @@ final class RestApi {
             return WebhookEndpoints.OFF;
         }
         final WebhookSecrets secrets = new WebhookSecrets(ctx.apiMasterSecret, ctx.oldApiMasterSecret);
-        // Apart, so that no flood of customers' requests holds up deliveries.
+        // Use separate pools, so that a flood of customer requests cannot delay deliveries.
         final WebhookDatabase customers =
                 parts.keep(new WebhookDatabase(ctx.neighbours, "gateway-webhooks", monitor::isLedgerHistoryLost));
         final WebhookDatabase senders =
@@ -103,7 +105,7 @@ final class RestApi {
                 ctx.testAccounts);
     }
 
-    /** Opens the port for operators and metrics, which REST's port serves itself if it has no certificate. */
+    /** Opens the internal port for operators and metrics. Without a certificate, the REST port serves these instead. */
     void openInside() {
         if (!ctx.tls.isPresent()) {
             return;
@@ -119,7 +121,7 @@ final class RestApi {
                 "GATEWAY_STATUS_PORT");
     }
 
-    /** Opens REST's port on one event loop after the other, and returns the first loop's verticle. */
+    /** Opens the REST port on each event loop in turn, and returns the first loop's verticle. */
     RestVerticle open(
             final Trading trading,
             final ReadModel readModel,

@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a gateway has started, closed in the opposite order. Only the closing methods are thread safe. */
+/**
+ * Tracks the components that a gateway has started and closes them in reverse order. Only the closing methods are
+ * thread safe.
+ */
 final class StartedParts implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(StartedParts.class);
     private static final long START_SECONDS = 20;
@@ -25,7 +28,7 @@ final class StartedParts implements AutoCloseable {
     private final Deque<Runnable> sessionPorts = new ConcurrentLinkedDeque<>();
     private final String host;
 
-    /** Another process listens there; the message says which port it is and what to set. */
+    /** Thrown when a port cannot be bound. The message names the port and its setting. */
     static final class PortTakenException extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 
@@ -49,9 +52,9 @@ final class StartedParts implements AutoCloseable {
     }
 
     /**
-     * Deploys a verticle that listens, and waits until it does.
+     * Deploys a verticle and waits until it is listening.
      *
-     * @return closes the port ahead of the other parts; only the first call has an effect.
+     * @return an idempotent action that closes the port ahead of the other components.
      * @throws PortTakenException if the port is taken.
      */
     Runnable deploy(

@@ -17,10 +17,10 @@ import io.unidatum.exchange.gateway.orders.RoundTrips;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 
 /**
- * The way of an order, from who sends it to the cluster; every public face of the gateway shares it.
+ * The order entry path shared by all protocols, from authentication to submission to the cluster.
  *
- * @param connections that take their orders with them when they end.
- * @param orders in JSON: the service that parses, checks and places them.
+ * @param connections logical connections, for cancel on disconnect.
+ * @param orders parses, validates and places JSON orders.
  */
 record Trading(
         KeyCheck keys,

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The account feed, which on its way keeps the directories of keys, instruments and connections. */
+/** An account feed that also maintains the directories of API keys, instruments and connections. */
 final class ViewListener extends AccountFeed {
     private final List<ConnectionView> frameConnections = new ArrayList<>();
     private final InstrumentDirectory instruments;
@@ -39,12 +39,15 @@ final class ViewListener extends AccountFeed {
         this.smallest = smallest;
     }
 
-    /** Sets who is told of logical connections, on the view's thread; it must not block. Before that thread starts. */
+    /**
+     * Sets the listener for logical connections. Call before the read model's thread starts; the listener runs on that
+     * thread and must not block.
+     */
     void connectionSink(final Consumer<ConnectionView> consumer) {
         connectionSink = consumer;
     }
 
-    /** Sets who is told of all trades; before the view's thread starts. */
+    /** Sets the listener for all trades. Call before the read model's thread starts. */
     void shortcut(final TradeShortcut trades) {
         shortcut = trades;
     }
@@ -103,7 +106,7 @@ final class ViewListener extends AccountFeed {
         smallest.encodingVersion(view().encodingVersion());
         shortcut.onFrameEnd();
         super.onFrameEnd(lastSequence, lastOfCommand);
-        // Behind what listeners are told: whoever is superseded hears of it first.
+        // Run after the account listeners, so that a superseded session receives the event before it is closed.
         frameConnections.forEach(connectionSink);
         frameConnections.clear();
     }

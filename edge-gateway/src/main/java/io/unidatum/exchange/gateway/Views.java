@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * What the gateway knows of the exchange: followed in the journal, and in PostgreSQL what the journal has forgotten.
+ * The gateway's read side: current state from the journal, and older data from PostgreSQL.
  *
- * @param smallest order, while gateways judge it.
- * @param history in PostgreSQL, null without one.
- * @param feed of what happens to accounts, for those who tell clients of it.
+ * @param smallest enforces the minimum order value on behalf of older clusters.
+ * @param history null if PostgreSQL is not configured.
+ * @param feed account events for the private streams.
  */
 record Views(
         ReadModelAgent agent,
@@ -34,7 +34,7 @@ record Views(
         ViewListener feed) {
     private static final long JOURNAL_END_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Prepares them all; they fill up once the agent runs. */
+    /** Creates empty views, which are populated once the agent runs. */
     static Views of(
             final GatewayContext ctx, final ClientDriver driver, final ClusterClient client, final StartedParts parts) {
         final InstrumentDirectory instruments = new InstrumentDirectory();

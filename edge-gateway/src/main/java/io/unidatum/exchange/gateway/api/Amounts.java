@@ -8,13 +8,13 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.regex.Pattern;
 
-/** Amounts between JSON and units of 10<sup>-8</sup>, exactly. Stateless and thread safe. */
+/** Converts amounts exactly between JSON and units of 10<sup>-8</sup>. Stateless and thread safe. */
 public final class Amounts {
     private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,30}(\\.[0-9]{1,30})?([eE][+-]?[0-9]{1,3})?");
     private static final int MAX_TEXT_LENGTH = 40;
     private static final int MAX_PLAIN_LENGTH = 17;
 
-    /** A double has so many digits that can be relied on: what is behind them comes from computing. */
+    /** The reliable precision of a double. Further digits are floating-point noise. */
     private static final MathContext MEANT = new MathContext(15, RoundingMode.HALF_EVEN);
 
     private Amounts() {}
@@ -23,10 +23,10 @@ public final class Amounts {
      * Reads an amount that may be a JSON number or a string.
      *
      * @param node the value; null or JSON null if it was not given.
-     * @param code of the error if it cannot be read.
+     * @param code the error code for an invalid value.
      * @param absent value if it was not given.
      * @return units of 10<sup>-8</sup>.
-     * @throws ApiException 400 if it is no decimal, has more than 8 decimals or does not fit.
+     * @throws ApiException 400 if it is not a decimal, has more than 8 decimals or does not fit.
      */
     public static long parse(final JsonNode node, final String field, final String code, final long absent) {
         if (node == null || node.isNull() || node.isMissingNode()) {
@@ -49,8 +49,7 @@ public final class Amounts {
     }
 
     /**
-     * Converts an amount. A number that a program computed in floating point, such as {@code 99.85000000000001}, is
-     * taken as meant.
+     * Converts a decimal to base units. Floating-point noise, as in {@code 99.85000000000001}, is rounded away.
      *
      * @return units of 10<sup>-8</sup>.
      * @throws ArithmeticException if it has more than 8 decimals or does not fit.
@@ -62,24 +61,27 @@ public final class Amounts {
                         : value);
     }
 
-    /** Units of 10<sup>-8</sup> as plain decimal text without needless zeros. */
+    /** Formats units of 10<sup>-8</sup> as a plain decimal without trailing zeros. */
     public static String text(final long value) {
         return Decimal8.format(value);
     }
 
-    /** The same for a sum that may exceed 64 bits. */
+    /** Formats an amount that may exceed 64 bits. */
     public static String text(final BigInteger value) {
         return value.bitLength() < Long.SIZE
                 ? text(value.longValue())
                 : new BigDecimal(value, Decimal8.DECIMALS).stripTrailingZeros().toPlainString();
     }
 
-    /** Average price of fills, from units of 10<sup>-8</sup>, rounded half up to 8 decimals; null without any. */
+    /**
+     * Formats the average fill price, rounded half up to 8 decimals, or returns null if the quantity is 0. Arguments
+     * are in units of 10<sup>-8</sup>.
+     */
     public static String averagePrice(final long notional, final long quantity) {
         return quantity == 0 ? null : average(BigInteger.valueOf(notional), BigInteger.valueOf(quantity));
     }
 
-    /** The same for sums that may exceed 64 bits; the quantity must not be 0. */
+    /** Formats the average price of sums that may exceed 64 bits. The quantity must not be 0. */
     public static String average(final BigInteger notional, final BigInteger quantity) {
         return text(new BigDecimal(notional)
                 .divide(new BigDecimal(quantity), Decimal8.DECIMALS, RoundingMode.HALF_UP)
@@ -93,7 +95,7 @@ public final class Amounts {
                 .divide(BigInteger.valueOf(Decimal8.ONE)));
     }
 
-    /** Reads digits with one point at most, as nearly all amounts are written; returns -1 for anything else. */
+    /** Fast path for the common form: digits with at most one decimal point. Returns -1 for anything else. */
     public static long plain(final String text) {
         if (text.isEmpty() || text.length() > MAX_PLAIN_LENGTH) {
             return -1;
@@ -129,7 +131,7 @@ public final class Amounts {
         if (plain >= 0 && !text.endsWith(".")) {
             return plain;
         }
-        // BigDecimal itself takes digits of any script and a leading plus: the pattern does not.
+        // The pattern excludes non-ASCII digits and a leading plus, which BigDecimal would accept.
         if (text.length() > MAX_TEXT_LENGTH || !DECIMAL.matcher(text).matches()) {
             throw new NumberFormatException();
         }

@@ -3,15 +3,15 @@ package io.unidatum.exchange.gateway.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * What a client is told when a request had no effect, or may have had one. Immutable.
+ * The error response to a request that failed or whose outcome is unknown. Immutable.
  *
- * @param code stable, upper case; programs decide by it.
- * @param message says what to do; people read it.
+ * @param code a stable, upper-case code for programs.
+ * @param message a human-readable explanation with a remedy.
  * @param retryAfterSeconds value of the Retry-After header, 0 for none.
- * @param clientOrderId to ask for when the outcome is in doubt, null otherwise.
+ * @param clientOrderId the id to look up if the outcome is in doubt; otherwise null.
  */
 public record ApiError(int status, String code, String message, int retryAfterSeconds, String clientOrderId) {
-    /** A fault of the gateway's own. */
+    /** An unexpected failure in the gateway. */
     public static final ApiError INTERNAL =
             new ApiError(500, "INTERNAL", "an internal error occurred: tell the operator");
 
@@ -22,12 +22,12 @@ public record ApiError(int status, String code, String message, int retryAfterSe
         this(status, code, message, 0, null);
     }
 
-    /** The request itself is wrong: status 400. */
+    /** Creates a 400 error for an invalid request. */
     public static ApiException badRequest(final String code, final String message) {
         return new ApiException(400, code, message);
     }
 
-    /** The gateway cannot serve this now: status 503 with Retry-After. */
+    /** Creates a 503 error with Retry-After. */
     public static ApiException unavailable(final String code, final String message) {
         return new ApiException(new ApiError(503, code, message, 1, null));
     }
@@ -39,12 +39,12 @@ public record ApiError(int status, String code, String message, int retryAfterSe
                 "this service has stopped because its data does not match the cluster's: try again later");
     }
 
-    /** A field or parameter must be there, and is not. */
+    /** Creates the error for a missing required field or parameter. */
     public static ApiException missing(final String name) {
         return badRequest("MISSING_FIELD", name + " is missing");
     }
 
-    /** What is asked for is understood, but not offered. */
+    /** Creates the error for a well-formed request that uses an unsupported feature. */
     public static ApiException unsupported(final String message) {
         return badRequest("UNSUPPORTED", message);
     }
@@ -53,7 +53,7 @@ public record ApiError(int status, String code, String message, int retryAfterSe
         return new ApiException(this);
     }
 
-    /** The body of an answer: {@code {"error":{"code":…,"message":…,"request_id":…,"documentation":…}}}. */
+    /** Renders the response body: {@code {"error":{"code":…,"message":…,"request_id":…,"documentation":…}}}. */
     public ObjectNode toJson(final String requestId) {
         final ObjectNode root = Json.object();
         final ObjectNode error = root.putObject("error");

@@ -1,6 +1,9 @@
 package io.unidatum.exchange.gateway.api;
 
-/** Carries an {@link ApiError} to where it is answered. Without a stack trace: it is an answer, not a fault. */
+/**
+ * Carries an {@link ApiError} to the code that sends the response. It has no stack trace, because it is an expected
+ * outcome.
+ */
 public final class ApiException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.gateway.api;
 
-/** Whole numbers as clients write them. */
+/** Parses non-negative integers in client input. */
 public final class Digits {
     private Digits() {}
 
-    /** Reads 1 to so many ASCII digits; -1 for null, for anything else, and for what does not fit. */
+    /** Parses 1 to {@code maxDigits} ASCII digits. Returns -1 for null, invalid input or overflow. */
     public static long parse(final String text, final int maxDigits) {
         try {
             return areOnly(text, maxDigits) ? Long.parseLong(text) : -1;
@@ -13,7 +13,7 @@ public final class Digits {
         }
     }
 
-    /** Whether a text, which may be null, is 1 to so many ASCII digits. */
+    /** Whether the text consists of 1 to {@code maxDigits} ASCII digits; false for null. */
     public static boolean areOnly(final String text, final int maxDigits) {
         if (text == null || text.isEmpty() || text.length() > maxDigits) {
             return false;

@@ -4,27 +4,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
-/** What futures fail with: an {@link ApiException} is an answer, anything else a fault. Stateless. */
+/**
+ * Helpers for failed futures. An {@link ApiException} is an expected error response; anything else is an internal
+ * fault. Stateless.
+ */
 public final class Failures {
     private Failures() {}
 
-    /** A failure without the wrapper that a later stage of a future puts around it; null for none. */
+    /** Unwraps a {@link CompletionException}. Returns null for null. */
     public static Throwable cause(final Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
-    /** The answer that a failure is; the given one, which may be null, if it is a fault. */
+    /** Returns the failure's API error, or the fallback (which may be null) if it has none. */
     public static ApiError errorOr(final Throwable failure, final ApiError ofFault) {
         return cause(failure) instanceof ApiException known ? known.error() : ofFault;
     }
 
-    /** Whether a failure is the answer with this code. */
+    /** Whether the failure is an API error with the given code. */
     public static boolean hasCode(final Throwable failure, final String code) {
         return cause(failure) instanceof ApiException known
                 && known.error().code().equals(code);
     }
 
-    /** Begins something; what that throws at once becomes the failure of its future. */
+    /** Starts an asynchronous operation, converting a synchronous exception into a failed future. */
     public static <T> CompletableFuture<T> attempt(final Supplier<CompletableFuture<T>> begin) {
         try {
             return begin.get();

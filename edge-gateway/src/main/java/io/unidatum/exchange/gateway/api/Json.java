@@ -17,12 +17,12 @@ import java.util.Collection;
 import java.util.function.Function;
 
 /**
- * JSON as the gateway reads and writes it. Input is strict and small: no number passes through a double, numbers,
- * strings, names and nesting are bounded, a name given twice or anything behind the document is an error. Thread safe.
+ * Reads and writes JSON. Client input is parsed strictly: numbers never pass through a double, lengths and nesting are
+ * bounded, and duplicate keys and trailing content are errors. Thread safe.
  */
 public final class Json {
     private static final int MAX_NUMBER_LENGTH = 40;
-    /** A passkey's id of 1,023 bytes in Base64, with what is signed about it. */
+    /** Large enough for a passkey id of 1,023 bytes and its signed data, in Base64. */
     private static final int MAX_STRING_LENGTH = 4096;
 
     private static final int MAX_NAME_LENGTH = 64;
@@ -51,7 +51,7 @@ public final class Json {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    /** A new object that says whose it is. */
+    /** Creates an object with an {@code account} field. */
     public static ObjectNode ofAccount(final long account) {
         return object().put("account", Long.toUnsignedString(account));
     }

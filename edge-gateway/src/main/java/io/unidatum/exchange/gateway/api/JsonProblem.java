@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Says what is wrong with a client's JSON, and where. The parser's own messages are for who programs it. */
+/** Describes a JSON syntax error and its location for API clients, without Jackson's configuration hints. */
 final class JsonProblem {
     private static final Pattern NOT_A_NUMBER = Pattern.compile("Non-standard token '([^']*)'.*");
     private static final Pattern FOR_PROGRAMMERS =

@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The names that one kind of request has, of its parameters or its fields. Any other is refused by name: a request that
- * is carried out but for a part of it is the wrong one, such as a cancel of all orders instead of one. Immutable.
+ * The parameter or field names that a request accepts. Unknown names are rejected, because ignoring one can change the
+ * meaning of a request: a mistyped filter could cancel all orders instead of one. Immutable.
  */
 public final class KnownNames {
     private static final int MAX_SHOWN = 40;
@@ -25,7 +25,7 @@ public final class KnownNames {
         return new KnownNames(Set.of(names));
     }
 
-    /** These and some more. */
+    /** Returns a copy with additional names. */
     public KnownNames and(final String... more) {
         return of(Stream.concat(names.stream(), Stream.of(more)).toArray(String[]::new));
     }
@@ -40,7 +40,7 @@ public final class KnownNames {
     }
 
     /**
-     * Refuses an object that has a field that is not among these.
+     * Rejects an object that has an unknown field.
      *
      * @throws ApiException 400 UNKNOWN_FIELD with the field's name.
      */
@@ -53,7 +53,7 @@ public final class KnownNames {
         }
     }
 
-    /** Refuses a name that is not among these. */
+    /** Creates the error for an unknown name. */
     public ApiException unknown(final String code, final String name) {
         return ApiError.badRequest(
                 code,
@@ -61,7 +61,7 @@ public final class KnownNames {
                         + (names.isEmpty() ? "leave it out" : "use one of " + list));
     }
 
-    /** Shortens a client's word for a message. */
+    /** Truncates client input for use in an error message. */
     public static String shown(final String word) {
         return word.length() > MAX_SHOWN ? word.substring(0, MAX_SHOWN) + "..." : word;
     }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.api;
 
-/** Names of markets as other protocols have them, without a separator. Stateless. */
+/** Converts market symbols for protocols that use no separator. Stateless. */
 public final class MarketNames {
     private MarketNames() {}
 
@@ -10,7 +10,7 @@ public final class MarketNames {
         return slash < 0 ? symbol : symbol.substring(0, slash).concat(symbol.substring(slash + 1));
     }
 
-    /** The quote asset, in which fees are paid, too. */
+    /** Returns the quote asset, which is also the fee asset. */
     public static String quote(final String symbol) {
         return symbol.substring(symbol.indexOf('/') + 1);
     }

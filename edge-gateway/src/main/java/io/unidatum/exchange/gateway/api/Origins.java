@@ -3,9 +3,9 @@ package io.unidatum.exchange.gateway.api;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Which pages may call from a browser. Stateless. */
+/** Validates and matches CORS origins. Stateless. */
 public final class Origins {
-    /** Stands for all of them. */
+    /** The wildcard that matches every origin. */
     public static final String ALL = "*";
 
     private static final Pattern ORIGIN = Pattern.compile("https?://[a-z0-9.-]+(:[0-9]{1,5})?");
@@ -17,7 +17,7 @@ public final class Origins {
         return text.equals(ALL) || ORIGIN.matcher(text).matches();
     }
 
-    /** Whether pages of an origin may call. */
+    /** Whether the list allows an origin. */
     public static boolean allow(final List<String> allowed, final String origin) {
         return allowed.contains(ALL) || allowed.contains(origin);
     }

@@ -4,13 +4,16 @@ import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** What the cluster's rejects are in HTTP: the codes are the schema's own names. Stateless and thread safe. */
+/**
+ * Maps the cluster's reject reasons to HTTP errors. The error codes are the names in the SBE schema. Stateless and
+ * thread safe.
+ */
 public final class RejectTable {
     private static final int SUSPENSION_RETRY_SECONDS = 30;
 
     private RejectTable() {}
 
-    /** The status, the code, and what to do. */
+    /** Returns the HTTP status, code and message for a reject reason. */
     public static ApiError of(final RejectReason reason) {
         return switch (reason) {
             case MALFORMED, UNKNOWN_ENUM_VALUE ->
@@ -193,12 +196,12 @@ public final class RejectTable {
                         422,
                         reason,
                         "your market-maker protection has frozen your quotes in this symbol: wait, or set it again");
-            // Rejects of administration, which no request of a client's is.
+            // The remaining reasons apply to admin commands, which clients cannot send.
             default -> of(422, reason, "the exchange refused the request: contact its operator");
         };
     }
 
-    /** The same for a withdrawal. */
+    /** Maps the reject reason of a withdrawal. */
     public static ApiError ofWithdrawal(final RejectReason reason) {
         return reason == RejectReason.INSUFFICIENT_BALANCE
                 ? of(
@@ -209,7 +212,7 @@ public final class RejectTable {
                 : of(reason);
     }
 
-    /** The same for transfers and market-maker protection. */
+    /** Maps the reject reason of a firm-wide command, a transfer or a market-maker protection. */
     public static ApiError ofFirm(final RejectReason reason) {
         return switch (reason) {
             case UNSUPPORTED -> of(422, reason, "this exchange has not switched this feature on: contact its operator");
@@ -219,7 +222,7 @@ public final class RejectTable {
         };
     }
 
-    /** The same for changes of sub-accounts. */
+    /** Maps the reject reason of a change to a sub-account. */
     public static ApiError ofManagement(final RejectReason reason) {
         return reason == RejectReason.SPENDING_LIMIT
                 ? of(422, reason, "an API key with spending limits cannot manage sub-accounts: use another")

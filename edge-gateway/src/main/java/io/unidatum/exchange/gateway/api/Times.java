@@ -8,7 +8,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.regex.Pattern;
 
-/** Times in text: ISO 8601, UTC, microseconds. Thread safe. */
+/** Parses and formats timestamps. Output is ISO 8601 in UTC, with microsecond precision. Thread safe. */
 public final class Times {
     private static final long NS_PER_SECOND = 1_000_000_000L;
     private static final long NS_PER_MS = 1_000_000L;
@@ -21,7 +21,7 @@ public final class Times {
 
     /** Formats nanoseconds since the epoch, such as {@code 2026-01-31T12:00:00.123456Z}. */
     public static String text(final long epochNs) {
-        // Without a formatter, which is slow: a page of trades has a thousand times.
+        // DateTimeFormatter is too slow here: a page of trades has up to a thousand timestamps.
         final long seconds = Math.floorDiv(epochNs, NS_PER_SECOND);
         final LocalDate day = LocalDate.ofEpochDay(Math.floorDiv(seconds, SECONDS_PER_DAY));
         final int second = (int) Math.floorMod(seconds, SECONDS_PER_DAY);
@@ -36,7 +36,7 @@ public final class Times {
         return new String(text, StandardCharsets.ISO_8859_1);
     }
 
-    /** Writes a number before a position. */
+    /** Writes a number right-aligned, ending just before index {@code end}. */
     private static void write(final byte[] text, final int end, final int number) {
         int at = end;
         for (int rest = number; rest > 0; rest /= 10) {
@@ -72,7 +72,7 @@ public final class Times {
         return value < 0 || value > Long.MAX_VALUE / factor ? -1 : value * factor;
     }
 
-    /** This machine's time, written as {@link #text} writes it. */
+    /** Formats the current system time. */
     public static String now() {
         final Instant now = Instant.now();
         return text(now.getEpochSecond() * NS_PER_SECOND + now.getNano());

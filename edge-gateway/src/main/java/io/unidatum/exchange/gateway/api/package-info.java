@@ -1,7 +1,8 @@
 /**
- * What every public face of the gateway shares: JSON read exactly, amounts and times in text, errors with stable codes.
+ * Utilities shared by all protocols: strict JSON parsing, formatting of amounts and times, and errors with stable
+ * codes.
  *
- * <p>Depends on Jackson and the schemas; knows nothing of Vert.x. Start with {@link
- * io.unidatum.exchange.gateway.api.ApiError}.
+ * <p>Depends on Jackson and the schemas, but not on Vert.x. Start with
+ * {@link io.unidatum.exchange.gateway.api.ApiError}.
  */
 package io.unidatum.exchange.gateway.api;

@@ -3,9 +3,9 @@ package io.unidatum.exchange.gateway.auth;
 import io.unidatum.exchange.gateway.api.ApiException;
 import java.util.function.Predicate;
 
-/** What a request does, and so what its caller must be permitted. */
+/** The kind of access that a request needs, which determines the required permission. */
 public enum Access {
-    /** Reads what everybody may know. */
+    /** Reads public data. */
     PUBLIC("", caller -> true),
     /** Reads an account. */
     READ("read", Caller::mayRead),
@@ -13,7 +13,7 @@ public enum Access {
     CANCEL("trade", Caller::mayTrade),
     /** Places or changes orders. */
     TRADE("trade", Caller::mayTrade),
-    /** Takes funds out. */
+    /** Withdraws funds. */
     WITHDRAW("withdraw", Caller::mayWithdraw);
 
     private final String permission;
@@ -24,13 +24,13 @@ public enum Access {
         this.isGiven = isGiven;
     }
 
-    /** Whether a caller is permitted this; it may be null if everybody is. */
+    /** Whether the caller has this access. The caller may be null for {@link #PUBLIC}. */
     public boolean isGivenTo(final Caller caller) {
         return isGiven.test(caller);
     }
 
     /**
-     * Makes sure that a caller is permitted this.
+     * Checks that the caller has this access.
      *
      * @throws io.unidatum.exchange.gateway.api.ApiException 403 if not.
      */

@@ -5,10 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 
-/**
- * Secrets of API keys, derived from the gateways' master secret so that none is stored, and the signatures they make.
- * Thread safe.
- */
+/** Derives the secrets of API keys from the gateways' master secret, so that they need not be stored. Thread safe. */
 public final class ApiSecrets {
 
     private final byte[] masterSecret;
@@ -20,10 +17,10 @@ public final class ApiSecrets {
     }
 
     /**
-     * Constructs while the master secret is being replaced.
+     * Creates an instance that supports rotation of the master secret.
      *
      * @param masterSecret shared by all gateways; empty if there is none.
-     * @param oldMasterSecret the one before, as long as signatures by it are still good; else empty.
+     * @param oldMasterSecret the previous secret while it is still accepted; otherwise empty.
      */
     public ApiSecrets(final byte[] masterSecret, final byte[] oldMasterSecret) {
         this.masterSecret = masterSecret.clone();
@@ -38,15 +35,13 @@ public final class ApiSecrets {
     /**
      * The secret of an API key: HMAC-SHA256(master secret, {@code "api-key:" + id + ":" + generation}).
      *
-     * @return 32 bytes; their owner was given them as 64 hex digits.
+     * @return 32 bytes, which the key's owner receives as 64 hex digits.
      */
     public byte[] secretOf(final long apiKeyId, final int generation) {
         return secretOf(masterSecret, apiKeyId, generation);
     }
 
-    /**
-     * The secrets that a key's owner may sign by: today's; while the master secret is replaced, also the one before.
-     */
+    /** Returns a key's valid secrets: the current one and, during a master secret rotation, the previous one. */
     public List<byte[]> secretsOf(final long apiKeyId, final int generation) {
         final byte[] secret = secretOf(apiKeyId, generation);
         return oldMasterSecret.length == 0
@@ -59,7 +54,7 @@ public final class ApiSecrets {
         return Hmac.of(masterSecret, name.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** A secret as the text that its owner was given, which some programs sign with. */
+    /** Returns a secret's hex text as ASCII bytes, which some clients use as the HMAC key. */
     public static byte[] asText(final byte[] secret) {
         return HexFormat.of().formatHex(secret).getBytes(StandardCharsets.US_ASCII);
     }
@@ -69,7 +64,7 @@ public final class ApiSecrets {
         return "ApiSecrets{" + (isConfigured() ? "configured" : "none") + "}";
     }
 
-    /** Reads a signature of 64 hex digits; null if it is something else. */
+    /** Parses a signature of 64 hex digits, or returns null if it is malformed. */
     public static byte[] parseSignature(final String text) {
         if (text.length() != 64) {
             return null;

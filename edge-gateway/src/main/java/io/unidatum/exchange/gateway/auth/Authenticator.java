@@ -10,12 +10,12 @@ import java.security.MessageDigest;
 import java.util.function.LongSupplier;
 
 /**
- * Decides whom a request acts for. The signature is HMAC-SHA256, by the API key's secret, over
- * {@code timestamp \n METHOD \n path-with-query \n body}; a request with an Idempotency-Key has the key and a line feed
- * before the body, so that nobody can add, change or take away the key of a request that was overheard. Thread safe.
+ * Authenticates requests. The signature is the HMAC-SHA256, under the API key's secret, of
+ * {@code timestamp \n METHOD \n path-with-query \n body}. An Idempotency-Key, if present, precedes the body on a line
+ * of its own, so that it cannot be added, changed or removed in a captured request. Thread safe.
  */
 public final class Authenticator {
-    /** How far a time stamp may be from this machine's clock, ms, either way. */
+    /** Maximum difference between a request's timestamp and the local clock, in either direction. */
     public static final long WINDOW_MS = 10_000;
 
     private static final int MAX_DIGITS = 20;
@@ -35,13 +35,13 @@ public final class Authenticator {
         this.sessions = new SessionTokens(keys);
     }
 
-    /** Says whether a proxy of the exchange's own tells where clients are. To be called before the first request. */
+    /** Sets whether a trusted proxy forwards client addresses. Must be called before the first request. */
     public Authenticator behindProxy(final boolean value) {
         isBehindProxy = value;
         return this;
     }
 
-    /** Whether a proxy tells where clients are. */
+    /** Whether a trusted proxy forwards client addresses. */
     public boolean isBehindProxy() {
         return isBehindProxy;
     }
@@ -54,22 +54,23 @@ public final class Authenticator {
         return testAccounts;
     }
 
-    /** What checks the sessions of people who have logged in. */
+    /** Returns the verifier of browser sessions. */
     public SessionTokens sessions() {
         return sessions;
     }
 
-    /** Whether requests without credentials are carried out, for test accounts. */
+    /** Whether test accounts can be used without credentials. */
     public boolean isDevelopmentMode() {
         return testAccounts.enabled();
     }
 
     /**
-     * Decides.
+     * Verifies the credentials and returns the caller.
      *
      * @param idempotencyKey null if there is none.
      * @param body as it was sent; empty if there is none.
-     * @throws ApiException 401 if the credentials are missing or wrong, 503 if that is not known yet.
+     * @throws ApiException 401 if the credentials are missing or invalid, 403 if they are not allowed for this address
+     *     or account, 503 if the keys are still loading.
      */
     public Caller authenticate(
             final Credentials credentials,
@@ -129,7 +130,9 @@ public final class Authenticator {
                 : sessions.require(credentials.session());
     }
 
-    /** False if a caller's key has since been switched off, renewed or given other permissions. */
+    /**
+     * Returns false if the caller's key has expired or been revoked, rotated or otherwise changed since authentication.
+     */
     public boolean isUnchanged(final Caller caller) {
         return keys.isUnchanged(caller);
     }
@@ -149,7 +152,10 @@ public final class Authenticator {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The key may have been made, switched on or given another secret since what is known of it. */
+    /**
+     * Returns 503 instead of 401 while the keys are loading, because the key may have been created, enabled or rotated
+     * in the meantime.
+     */
     private ApiException refusedKey(final String code, final String message) {
         return keys.isComplete()
                 ? refused(code, message)

@@ -3,28 +3,28 @@ package io.unidatum.exchange.gateway.auth;
 import io.unidatum.exchange.client.view.ApiKeyView;
 
 /**
- * Whom a request acts for. Immutable but for the array, which nobody changes.
+ * The authenticated identity of a request. Immutable, provided that the array is not modified.
  *
- * @param key that signed it, as it was then; null for a test account's request without credentials.
- * @param signature the 32 bytes that signed it, null without credentials.
+ * @param key the API key as of authentication; null for a test account without credentials.
+ * @param signature the request's 32-byte signature; null without credentials.
  */
 public record Caller(long account, ApiKeyView key, byte[] signature) {
-    /** A test account of the development mode, which may do everything. */
+    /** Creates a caller for a development test account, with all permissions. */
     public static Caller ofTestAccount(final long account) {
         return new Caller(account, null, null);
     }
 
-    /** Who made a signature of 32 bytes with an API key, and may do what the key may. */
+    /** Creates a caller with the permissions of the API key that produced the 32-byte signature. */
     public static Caller ofKey(final ApiKeyView key, final byte[] signature) {
         return new Caller(key.account(), key, signature);
     }
 
-    /** The same caller with another request, which has an id of its own by this signature. */
+    /** Returns this caller with another signature, and therefore another request id. */
     public Caller with(final byte[] otherSignature) {
         return new Caller(account, key, otherSignature);
     }
 
-    /** A master, with its own key, as one of its sub-accounts. */
+    /** Returns a caller that acts on a sub-account with the master's key. */
     public Caller actingFor(final long subAccount) {
         return new Caller(subAccount, key, signature);
     }
@@ -44,7 +44,7 @@ public record Caller(long account, ApiKeyView key, byte[] signature) {
         return key == null || key.mayTrade();
     }
 
-    /** Whether the caller may ask for withdrawals. */
+    /** Whether the caller may request withdrawals. */
     public boolean mayWithdraw() {
         return key == null || key.mayWithdraw();
     }

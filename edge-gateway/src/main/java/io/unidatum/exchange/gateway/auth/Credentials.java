@@ -1,19 +1,18 @@
 package io.unidatum.exchange.gateway.auth;
 
 /**
- * What a request says about who sends it; each is null if it was not given.
+ * The unverified credentials of a request. Absent values are null.
  *
  * @param timestamp milliseconds since the epoch, decimal.
  * @param signature 64 hex digits.
- * @param testAccount account to act for in development mode or, with a session, that of the session; decimal.
- * @param address that the client has; a key that is good from some addresses only needs it.
+ * @param testAccount the decimal id of a test account or, with a session, of the session's account.
+ * @param address the client's IP address, needed for keys with an allowlist.
  */
 public record Credentials(
         String apiKey, String timestamp, String signature, String testAccount, String session, String address) {
-    /** Nothing given. */
     public static final Credentials NONE = new Credentials(null, null, null, null);
 
-    /** What a program says: a decimal timestamp in ms since the epoch, and a signature of 64 hex digits. */
+    /** Creates credentials without a browser session or client address. */
     public Credentials(final String apiKey, final String timestamp, final String signature, final String testAccount) {
         this(apiKey, timestamp, signature, testAccount, null, null);
     }

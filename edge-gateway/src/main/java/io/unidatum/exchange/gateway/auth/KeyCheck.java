@@ -5,7 +5,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
-/** Decides for all protocols which API keys are good now and from where. How they sign is theirs. Thread safe. */
+/**
+ * Checks the validity and IP allowlist of API keys for all protocols. Each protocol supplies its own signature scheme.
+ * Thread safe.
+ */
 public final class KeyCheck {
     private static final int FIRM_SESSIONS_FACTOR = 3;
 
@@ -20,16 +23,16 @@ public final class KeyCheck {
         this.clockMs = clockMs;
     }
 
-    /** Who signed, and the key's secret of 32 bytes that was used. */
+    /** An authenticated caller and the 32-byte secret that matched its signature. */
     public record Signer(Caller caller, byte[] secret) {}
 
     /**
-     * Finds who signed. For a key that does not exist it takes as long.
+     * Verifies a signature. The HMAC is computed for unknown keys too, so that timing does not reveal which keys exist.
      *
-     * @param apiKeyId as its owner wrote it: an unsigned number.
+     * @param apiKeyId the key id as an unsigned decimal.
      * @param address of the client as text; null if it is not known.
-     * @param isSignedBy whether the signature is one by a secret.
-     * @return null if it is none of the key's owner, or the key is not good now and from there.
+     * @param isSignedBy tests the signature against a candidate secret.
+     * @return null if the signature is wrong, or the key is invalid or not allowed from this address.
      */
     public Signer signer(
             final String apiKeyId, final String address, final byte[] signature, final Predicate<byte[]> isSignedBy) {
@@ -41,13 +44,13 @@ public final class KeyCheck {
                 : null;
     }
 
-    /** Whether there is a key that is good now and from an address, whoever signs with it. */
+    /** Whether a key is currently valid and allowed from an address. No signature is checked. */
     public boolean isGood(final String apiKeyId, final String address) {
         final ApiKeyView key = find(number(apiKeyId));
         return key != null && isAllowedFrom(key, address);
     }
 
-    /** No key has the number 0, which stands for what is none. */
+    /** Parses a key id. Invalid input yields 0, which matches no key. */
     private static long number(final String apiKeyId) {
         try {
             return Long.parseUnsignedLong(apiKeyId);
@@ -56,7 +59,7 @@ public final class KeyCheck {
         }
     }
 
-    /** Finds a key that may be good from some addresses only. */
+    /** Returns the key if it is currently valid, otherwise null. The IP allowlist is not checked. */
     ApiKeyView find(final long apiKeyId) {
         final ApiKeyView key = keys.find(apiKeyId);
         return secrets.isConfigured() && key != null && key.isValidAt(clockMs.getAsLong()) ? key : null;
@@ -70,7 +73,7 @@ public final class KeyCheck {
         return secretOf(key.apiKeyId(), key.generation(), isSignedBy) != null;
     }
 
-    /** The secret by which a key's owner signed; null if it is none of the key's. */
+    /** Returns the key's secret that matches the signature, or null if none does. */
     private byte[] secretOf(final long apiKeyId, final int generation, final Predicate<byte[]> isSignedBy) {
         return secrets.isConfigured()
                 ? secrets.secretsOf(apiKeyId, generation).stream()
@@ -80,23 +83,25 @@ public final class KeyCheck {
                 : null;
     }
 
-    /** Today's secret of a key. */
+    /** Returns a key's current 32-byte secret. */
     byte[] secretOf(final long apiKeyId, final int generation) {
         return secrets.secretOf(apiKeyId, generation);
     }
 
-    /** Whether one more session fits an account's firm, which may have three times as many as one account. */
+    /** Whether the account's firm may open another session. A firm's limit is three times that of one account. */
     public boolean hasRoomInFirm(final long account, final LongStream sessionAccounts, final int perAccount) {
         final long firm = keys.firmOf(account);
         return sessionAccounts.filter(other -> keys.firmOf(other) == firm).count() < FIRM_SESSIONS_FACTOR * perAccount;
     }
 
-    /** Whether the keys are what the journal says now; if not, one may be missing or have changed since. */
+    /** Whether the keys are up to date with the journal. If not, a key may be missing or stale. */
     public boolean isComplete() {
         return keys.isComplete();
     }
 
-    /** Whether the key of a caller that stays is still what it was: {@link ApiKeyDirectory#isUnchanged}. */
+    /**
+     * Returns false if the caller's key has expired or been revoked, rotated or otherwise changed since authentication.
+     */
     public boolean isUnchanged(final Caller caller) {
         return keys.isUnchanged(caller);
     }

@@ -12,8 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sessions of people who logged in: {@code KEY.CHECK.TOKEN}. The key is one of the cluster's state, the check shows
- * that a gateway gave the session out, and the token tells the process that serves people who it is. Thread safe.
+ * Issues and verifies browser session tokens of the form {@code KEY.CHECK.TOKEN}. KEY is the id of an API key in the
+ * cluster, CHECK is an HMAC proving that a gateway issued the session, and TOKEN identifies the user to the accounts
+ * service. Thread safe.
  */
 public final class SessionTokens {
     private static final Pattern FORMAT = Pattern.compile("(\\d{1,19})\\.([0-9a-f]{64})\\.([A-Za-z0-9_-]{1,64})");
@@ -27,24 +28,24 @@ public final class SessionTokens {
         this.keys = keys;
     }
 
-    /** A session that was checked. */
+    /** A verified session. */
     public record Session(ApiKeyView key, String token) {}
 
-    /** The secret, 32 bytes, by which a key's owner signs. */
+    /** Returns a key's current 32-byte secret. */
     public byte[] secretOf(final long apiKeyId, final int generation) {
         return keys.secretOf(apiKeyId, generation);
     }
 
-    /** The text that a client shows for a session. */
+    /** Builds the token that a client presents for a session. */
     public String text(final long apiKeyId, final int generation, final String token) {
         return apiKeyId + "." + check(keys.secretOf(apiKeyId, generation)) + "." + token;
     }
 
     /**
-     * Checks a session.
+     * Verifies a session token.
      *
-     * @return null if there is no such session any more.
-     * @throws io.unidatum.exchange.gateway.api.ApiException if that is not known yet.
+     * @return null if the token is invalid or the session has ended.
+     * @throws io.unidatum.exchange.gateway.api.ApiException 503 if the keys are still loading.
      */
     public Session find(final String text) {
         final Matcher parts = FORMAT.matcher(text);
@@ -64,7 +65,7 @@ public final class SessionTokens {
                         secret -> MessageDigest.isEqual(check(secret).getBytes(StandardCharsets.US_ASCII), given))) {
             return new Session(key, parts.group(3));
         }
-        // An ended session's key is used again for a new one.
+        // Keys of ended sessions are reused, so a stale directory can fail to verify a valid token.
         if (!keys.isComplete()) {
             throw ApiError.unavailable(
                     "STARTING", "the gateway is still starting and does not know all sessions: try again");
@@ -80,7 +81,7 @@ public final class SessionTokens {
         return session;
     }
 
-    /** Whom a session acts for, if it is for the account that the page thinks it is. */
+    /** Returns the session's caller, after checking that it is the account that the page expects. */
     Caller caller(final String text, final String account) {
         final Session session = require(text);
         if (!Long.toString(session.key().account()).equals(account)) {
@@ -89,7 +90,7 @@ public final class SessionTokens {
                     "OTHER_SESSION",
                     "somebody else has logged in with this browser: nothing was done, reload the page");
         }
-        // Stands for a signature, by which a request is known again: each is one of its own.
+        // Request ids derive from the signature. A random one makes each request distinct.
         final byte[] signature = new byte[SIGNATURE_BYTES];
         random.nextBytes(signature);
         return Caller.ofKey(session.key(), signature);

@@ -4,16 +4,16 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Digits;
 
 /**
- * The accounts that anybody may act for in development mode. Immutable.
+ * The accounts that can be used without credentials in development mode. Immutable.
  *
- * @param enabled false outside the development mode: there are none then.
- * @param first of the accounts, the one that a request acts for if it names none.
+ * @param enabled true only in development mode.
+ * @param first the lowest account id, which is also the default account.
  */
 public record TestAccounts(boolean enabled, long first, int count) {
     /**
-     * Whom a request without credentials acts for.
+     * Returns the caller of a request without credentials.
      *
-     * @param named account, decimal; null if none was named.
+     * @param named the decimal account id, or null for the default.
      * @throws io.unidatum.exchange.gateway.api.ApiException 401 outside the development mode, 403 for another account.
      */
     public Caller caller(final String named) {

@@ -1,6 +1,6 @@
 /**
- * Who asks: API keys, HMAC-SHA256 signatures, test accounts of the development mode. Start with {@link
- * io.unidatum.exchange.gateway.auth.Authenticator}.
+ * Authentication: API keys, HMAC-SHA256 signatures, browser sessions and development test accounts. Start with
+ * {@link io.unidatum.exchange.gateway.auth.Authenticator}.
  *
  * <p>Nothing here logs or prints a secret or a signature.
  */

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The parts of the gateway that protocols are translations of. Thread safe. */
+/** The protocol-independent services on which each protocol adapter is built. Thread safe. */
 public record Core(
         Authenticator authenticator,
         InstrumentDirectory instruments,
@@ -30,7 +30,7 @@ public record Core(
         OrderService orders,
         AccountCommands commands,
         OrderRateLimit rateLimit) {
-    /** Asks something of an account, as {@link AccountFacts#ask} does. */
+    /** Queries an account; see {@link AccountFacts#ask}. */
     public <T> CompletableFuture<T> account(
             final long account, final long minSequence, final Function<AccountFacts, T> question) {
         return AccountFacts.ask(readModel, account, minSequence, readWait, question);

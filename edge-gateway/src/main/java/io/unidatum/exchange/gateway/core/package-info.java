@@ -1,5 +1,5 @@
 /**
- * What the gateway can do, whatever it is asked in. Each protocol's package is a translation of {@link
- * io.unidatum.exchange.gateway.core.Core}, and knows neither the cluster client nor another protocol.
+ * The gateway's protocol-independent services. Each protocol package adapts
+ * {@link io.unidatum.exchange.gateway.core.Core}, and depends on neither the cluster client nor another protocol.
  */
 package io.unidatum.exchange.gateway.core;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.health;
 
 import java.util.concurrent.TimeUnit;
 
-/** Whether a consumer of the journal keeps up. Not thread safe. */
+/** Detects whether a journal consumer is lagging. Not thread safe. */
 final class ConsumerLag {
     private static final long MOST_NS = TimeUnit.SECONDS.toNanos(3);
 
@@ -11,12 +11,12 @@ final class ConsumerLag {
     private boolean isLate;
 
     /**
-     * Takes note.
+     * Records a sample of the consumer's progress.
      *
-     * @param consumed last event that the consumer has dealt with, -1 if not known.
-     * @param written last event that is in the journal.
+     * @param consumed the last sequence processed, or -1 if unknown.
+     * @param written the last sequence in the journal.
      * @param nowNs on the clock of {@link System#nanoTime()}.
-     * @return true if it took longer, or takes longer already, than 3 s to get to where the journal once was.
+     * @return true if the consumer needs more than 3 s to reach a previously sampled end of the journal.
      */
     boolean isLate(final long consumed, final long written, final long nowNs) {
         final boolean takesLong = wanted >= 0 && nowNs - wantedSinceNs > MOST_NS;

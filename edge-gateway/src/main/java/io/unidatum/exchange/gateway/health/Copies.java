@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The copies of one part, of which one speaks for all: the active one; where there is none, one that is well, then one
- * that can be reached. Thread safe.
+ * Probes the instances of one component. The best instance represents them all: an active one is preferred, then a
+ * healthy one, then a reachable one. Thread safe.
  */
 final class Copies {
     private static final String ACTIVE = "ACTIVE";
@@ -14,7 +14,7 @@ final class Copies {
 
     private final List<Probe> probes;
 
-    /** Takes a probe of each copy: one at least, which may be of something that is not configured. */
+    /** Takes one probe per instance. At least one is required, even if the component is not configured. */
     Copies(final List<Probe> probes) {
         this.probes = List.copyOf(probes);
     }
@@ -23,7 +23,7 @@ final class Copies {
         probes.forEach(Probe::ask);
     }
 
-    /** The last answer of the copy that speaks for all. */
+    /** Returns the latest result of the best instance. */
     ProbeResult result() {
         ProbeResult best = probes.get(0).result();
         for (final Probe probe : probes) {
@@ -45,7 +45,10 @@ final class Copies {
                 .anyMatch(probe -> probe.result().facts().path(flag).asBoolean());
     }
 
-    /** Adds how each copy is, and that not all are well; nothing if there is one only. */
+    /**
+     * Adds the status of each instance, and reports DEGRADED if some are unreachable. Does nothing for a single
+     * instance.
+     */
     void describe(final ObjectNode json) {
         if (probes.size() == 1) {
             return;

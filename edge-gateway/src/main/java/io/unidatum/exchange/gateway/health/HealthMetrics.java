@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** The gateway's gauges: what its {@code /health} says, in numbers. The report is made once a scrape. Thread safe. */
+/**
+ * Exposes the {@code /health} report as gauges. The report is cached briefly, so that a scrape builds it once. Thread
+ * safe.
+ */
 public final class HealthMetrics {
     private static final List<String> COMPONENTS =
             List.of("cluster", "gateway", "market_data", "ledger", "postgres", "redis", "decoin");

@@ -19,8 +19,8 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * Asks the components and composes the report. {@link #ask()} belongs to one thread and is called every second or so;
- * {@link #report()} may be called from any.
+ * Probes the components and builds the health report. One thread calls {@link #ask()} about once a second; any thread
+ * may call {@link #report()}.
  */
 public final class HealthMonitor {
     private static final long ANSWER_AGE_NS = TimeUnit.SECONDS.toNanos(3);
@@ -43,7 +43,10 @@ public final class HealthMonitor {
     private volatile boolean ledgerLate;
     private volatile boolean viewLate;
 
-    /** What the gateway knows by itself, at once and for any thread. Sessions are -1 if the binary port is closed. */
+    /**
+     * Non-blocking, thread-safe suppliers of the gateway's own state. {@code binarySessions} is -1 if that port is
+     * closed.
+     */
     public record Sources(
             Supplier<ClusterClientStatus> cluster,
             Supplier<ReadModelStatus> readModel,
@@ -70,7 +73,7 @@ public final class HealthMonitor {
         this.version = version;
     }
 
-    /** Asks every component that is not being asked already. */
+    /** Probes every component that has no probe in flight. */
     public void ask() {
         nodes.forEach(Probe::ask);
         probes.ask();
@@ -134,7 +137,7 @@ public final class HealthMonitor {
         return probes.accounts().result().isUp() && !isLedgerHistoryLost();
     }
 
-    /** For operators only; -1 where nobody has answered. The disk is the fullest node's. */
+    /** The ledger's lag and the disk usage of the fullest node, or -1 if unknown. For operators only. */
     public record Figures(long ledgerLagMs, long diskPercent) {}
 
     public Figures figures() {
@@ -162,7 +165,8 @@ public final class HealthMonitor {
         if (instruments.isEmpty()) {
             return Obstacle.NO_INSTRUMENTS;
         }
-        // Later on, a view that falls behind answers with what it knows, or waits: that is no reason to leave.
+        // Only the initial load counts. If the view lags later, reads are stale or wait, but the gateway stays in
+        // service.
         if (!view.loaded()) {
             return Obstacle.STARTING;
         }
@@ -207,7 +211,7 @@ public final class HealthMonitor {
                     member.set(snakeCase(fact), node.facts().get(fact));
                 }
             }
-            // A leader that was cut off may not know yet that there is a new one: the higher term is right.
+            // A partitioned leader may not know that it has been replaced, so the highest term wins.
             if (isLeader(node) && node.number("term") >= term) {
                 leader = members.get(i).memberId();
                 term = node.number("term");
@@ -307,7 +311,7 @@ public final class HealthMonitor {
         return reported(probes.ledger().result().facts().path("postgres"));
     }
 
-    /** The ledger adapters' word: they alone talk to the DeCoin node, which gateways may not even reach. */
+    /** Reports DeCoin's status as seen by the ledger adapters, since gateways may have no route to the DeCoin node. */
     private ObjectNode decoin() {
         final ProbeResult ledger = probes.ledger().result();
         final var settlement = ledger.facts().path("decoin");
@@ -347,7 +351,7 @@ public final class HealthMonitor {
         return json;
     }
 
-    /** Last event of the journal, as far as anybody has said. */
+    /** Returns the highest journal sequence reported by any source. */
     private long written() {
         long sequence = Math.max(
                 sources.cluster().get().lastSequence(),
@@ -362,7 +366,7 @@ public final class HealthMonitor {
         return name.replaceAll("([A-Z])", "_$1").toLowerCase(java.util.Locale.ROOT);
     }
 
-    /** The probes of everything but the nodes. */
+    /** The probes of all components except the cluster nodes. */
     record Probes(Copies marketData, Copies ledger, Copies accounts, Probe postgres, Probe redis) {
         void ask() {
             marketData.ask();

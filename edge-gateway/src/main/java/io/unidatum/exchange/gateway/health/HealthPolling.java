@@ -7,7 +7,7 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sets up the probes from the settings and asks them at an interval. */
+/** Creates the configured probes and runs them periodically. */
 public final class HealthPolling implements AutoCloseable {
     private final Vertx vertx;
     private final RedisQuestion redis;
@@ -23,7 +23,7 @@ public final class HealthPolling implements AutoCloseable {
         this.timer = vertx.setPeriodic(intervalMs, id -> monitor.ask());
     }
 
-    /** Starts to ask; the history is null without a database. */
+    /** Starts polling. {@code history} is null if no database is configured. */
     public static HealthPolling launch(
             final Vertx vertx,
             final List<MemberEndpoints> members,
@@ -56,7 +56,6 @@ public final class HealthPolling implements AutoCloseable {
         return new HealthPolling(vertx, redis, monitor, neighbours.healthInterval.toMillis());
     }
 
-    /** The monitor that knows what the components answered. */
     public HealthMonitor monitor() {
         return monitor;
     }

@@ -3,13 +3,13 @@ package io.unidatum.exchange.gateway.health;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * How the exchange is.
+ * The health of the exchange as seen by this gateway.
  *
- * @param acceptingOrders false if orders sent to this gateway cannot be carried out.
- * @param serving false if clients should use another gateway: load balancers ask for it.
+ * @param acceptingOrders false if orders sent to this gateway cannot be executed.
+ * @param serving false if load balancers should route clients to another gateway.
  */
 public record HealthReport(boolean acceptingOrders, boolean serving, ObjectNode json) {
-    /** The report for those who are not operators; in development, where everybody is, the whole one. */
+    /** Returns the redacted report for the public, or the full report in development mode. */
     public ObjectNode publicJson() {
         return json.path("development_mode").asBoolean() ? json : PublicReport.of(json);
     }

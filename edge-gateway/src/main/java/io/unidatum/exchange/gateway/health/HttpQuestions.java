@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Asks components over HTTP. Thread safe. */
+/** Probes components over HTTP. Thread safe. */
 final class HttpQuestions {
     private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
 
-    /** Longer than a {@link Probe} waits, which therefore decides how silence counts. */
+    /** Longer than the timeout of a {@link Probe}, so that the probe decides how a timeout is counted. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** Where the exchange's processes say what is wrong, the most telling first. */
+    /** The fields in which the exchange's processes report problems, most informative first. */
     private static final List<String> PROBLEMS =
             List.of("error", "problem", "message", "postgresProblem", "journalProblem");
 
@@ -35,7 +35,7 @@ final class HttpQuestions {
                 MAX_RESPONSE_BYTES);
     }
 
-    /** Asks one of the exchange's own processes, which answers in JSON with a status, whatever the HTTP status. */
+    /** Creates a check of an exchange process. The status comes from the JSON body; the HTTP status is ignored. */
     Supplier<CompletionStage<ProbeResult>> ownProcess(final String url) {
         return () -> get(url).compose(body -> {
                     try {

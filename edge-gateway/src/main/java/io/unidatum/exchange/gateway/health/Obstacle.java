@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.health;
 
 /**
- * What keeps this gateway from accepting orders. Only what another gateway may not suffer from takes this one out of
- * service: while markets are halted everywhere, cancels and reads go on.
+ * The reasons why a gateway is not fully ready. Only conditions that another gateway might not share take it out of
+ * service: when all markets are halted, for example, it still serves cancels and reads.
  */
 enum Obstacle {
     NONE(true, true, ""),

@@ -9,8 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks one component how it is, again and again, one question at a time. A refused connection counts at once; silence
- * counts the second time, because a busy machine is not a dead one. Asked from one thread, read from any.
+ * Checks the health of one component, with at most one request in flight. A refused connection marks it as down
+ * immediately. Other failures must occur twice in a row, because the host may only be busy. Run by one thread; readable
+ * from any.
  */
 final class Probe {
     private static final Logger LOGGER = LoggerFactory.getLogger(Probe.class);
@@ -27,7 +28,7 @@ final class Probe {
         this.question = question;
     }
 
-    /** A probe of something that is not there to be asked, which says so. */
+    /** Creates a probe that always reports NOT_CONFIGURED. */
     static Probe notConfigured(final String name) {
         final Probe probe = new Probe(name, null);
         probe.result = ProbeResult.NOT_CONFIGURED;

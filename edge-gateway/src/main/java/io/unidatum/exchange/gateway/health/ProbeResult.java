@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 
 /**
- * What a component answered last. Immutable by convention: nobody changes the facts.
+ * The result of a health probe. The JSON node must not be modified.
  *
- * @param status {@code UP}, {@code DEGRADED}, {@code DOWN}, {@code UNKNOWN} before the first answer or {@code
- *     NOT_CONFIGURED}.
- * @param facts its own words; empty if it has none.
- * @param problem why it is not up, in words; empty if it is.
+ * @param status {@code UP}, {@code DEGRADED}, {@code DOWN}, {@code NOT_CONFIGURED}, or {@code UNKNOWN} before the first
+ *     response.
+ * @param facts the component's response body; may be empty.
+ * @param problem a description of the failure; empty if the component is up.
  */
 record ProbeResult(String status, ObjectNode facts, String problem) {
     static final ProbeResult UNKNOWN = new ProbeResult("UNKNOWN", Json.object(), "not asked yet");
@@ -28,12 +28,12 @@ record ProbeResult(String status, ObjectNode facts, String problem) {
         return isUp() || "DEGRADED".equals(status);
     }
 
-    /** A number among the facts; -1 if it is not there. */
+    /** Returns a numeric field of the response, or -1 if absent. */
     long number(final String name) {
         return facts.path(name).asLong(-1);
     }
 
-    /** A text among the facts; empty if it is not there. */
+    /** Returns a text field of the response, or an empty string if absent. */
     String text(final String name) {
         return facts.path(name).asText("");
     }

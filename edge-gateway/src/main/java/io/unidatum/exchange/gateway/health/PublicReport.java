@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Set;
 
 /**
- * The report as the world gets it: how everything is, in figures and fixed words. What components say in words of their
- * own names hosts, wallets and transactions, and is for operators.
+ * Redacts the health report for the public. Numbers and known status fields are kept. Free text is removed, because it
+ * can name hosts, wallets and transactions.
  */
 final class PublicReport {
     private static final Set<String> FIXED_WORDS = Set.of(

@@ -12,12 +12,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Pings Redis over a connection that comes back by itself. Asked from one thread at a time. */
+/** Pings Redis over a connection that reconnects automatically. Only one thread at a time may use it. */
 final class RedisQuestion implements AutoCloseable {
     private static final int MIN_THREADS = 2;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    /** A busy machine needs seconds for TLS. The probe has a shorter timeout of its own for each answer. */
+    /** A TLS handshake can take seconds on a busy machine. The probe applies its own, shorter timeout. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private final ClientResources resources;
@@ -39,7 +39,7 @@ final class RedisQuestion implements AutoCloseable {
     }
 
     CompletionStage<ProbeResult> ask() {
-        // One attempt at a time: each further handshake would slow down those under way.
+        // Allow one attempt at a time, because concurrent handshakes would slow each other down.
         if (connection == null || connection.isCompletedExceptionally()) {
             connection = client.connectAsync(StringCodec.UTF8, uri).toCompletableFuture();
         }

@@ -12,8 +12,8 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 import java.util.List;
 
 /**
- * Orders as a command left them: by the read model if it has them by then, else by the request and its outcome alone,
- * without fills. Stateless.
+ * Builds the state of an order directly after a command. It uses the read model if available, and otherwise only the
+ * request and its outcome, without fills. Stateless.
  */
 final class AcceptedOrders {
     private AcceptedOrders() {}
@@ -22,12 +22,12 @@ final class AcceptedOrders {
         return leftBy(asked(request, result.orderId(), OrderListing.NONE, result), result);
     }
 
-    /** A pair's stop order, of which the outcome tells only that it was accepted. */
+    /** Builds the stop leg of an OCO pair from the request, since the outcome has no details about it. */
     static OrderRecord stopLegOf(final OcoRequest request, final CommandResult result) {
         return asked(request.stopLeg(result.orderId()), result.orderId() + 1, OrderListing.NONE, result);
     }
 
-    /** An order of a list, of which the outcome tells only if it is the first. */
+    /** Builds one order of a list. The outcome describes only the first. */
     static OrderRecord ofList(final OrderListRequest list, final int index, final CommandResult result) {
         final OrderListing listing =
                 new OrderListing(result.orderId(), list.type(), list.orders().size(), list.clientListId());
@@ -73,7 +73,7 @@ final class AcceptedOrders {
                 result.time());
     }
 
-    /** A changed order, without its terms. */
+    /** Builds an amended or cancelled order from the outcome alone, which lacks the order's terms. */
     static OrderRecord ofChange(final CommandResult result) {
         final long quantity = result.filledQuantity() + result.leavesQuantity();
         return new OrderRecord(
@@ -101,9 +101,9 @@ final class AcceptedOrders {
     }
 
     /**
-     * An order of the read model, though it may have gone on since. Its sequence is the command's last event, so a
-     * reader that waits for it sees all that the command did. If nothing has happened to the order since, it is as it
-     * stands here: what the command triggered is in it, of which the outcome tells from encoding version 6 on only.
+     * Returns an order from the read model as of a command's last event, so that a client that waits for the returned
+     * sequence sees all of the command's effects. If the order has not changed since, the read model's state is used:
+     * it includes the effects of triggered orders, which outcomes report only from encoding version 6.
      */
     static OrderRecord asOf(final OrderRecord found, final CommandResult result) {
         return found.sequence() <= result.lastSequence() || OrderTypes.isConditional(found.type())

@@ -36,7 +36,7 @@ public final class AccountCommands {
         this.readModel = readModel;
     }
 
-    /** What an account quotes in an instrument; incomplete, without orders, if the read model was too late. */
+    /** An account's quotes in an instrument. Empty and incomplete if the read model did not catch up in time. */
     public record Quotes(List<OrderRecord> orders, boolean complete, Receipt receipt) {}
 
     /** Cancels open orders; instrument 0 and side NULL_VAL stand for all. */
@@ -48,12 +48,12 @@ public final class AccountCommands {
                 : send(Command.massCancel(header, instrumentId, side));
     }
 
-    /** How many orders a mass cancel has cancelled: its events are its cancels. */
+    /** Returns the number of orders that a mass cancel removed, which equals its event count. */
     public static long cancelledBy(final Receipt receipt) {
         return receipt.events();
     }
 
-    /** Replaces all quotes in an instrument, and gives those that are open then. */
+    /** Replaces all quotes in an instrument, and returns the resulting open quotes. */
     public CompletableFuture<Quotes> massQuote(final CommandOrigin origin, final QuoteRequest quote) {
         final Command.Header header = quote.levels().isEmpty()
                 ? sender.header(origin, Access.CANCEL, 0)
@@ -69,7 +69,10 @@ public final class AccountCommands {
         return send(Command.killSwitch(sender.header(origin, Access.TRADE, 0), reason));
     }
 
-    /** Holds an amount and its fee until it has been paid, or cannot be. The receipt has the withdrawal's id. */
+    /**
+     * Requests a withdrawal. The amount and fee are held until it completes or fails. The receipt has the withdrawal
+     * id.
+     */
     public CompletableFuture<Receipt> withdraw(
             final CommandOrigin origin, final int assetId, final WithdrawalRequest withdrawal) {
         return send(
@@ -78,7 +81,7 @@ public final class AccountCommands {
     }
 
     /**
-     * Starts the dead-man timer anew. Admitted as a cancel is: a timer that cannot be put off cancels everything.
+     * Restarts the dead-man timer. It needs only cancel access, because a refused renewal would cancel all orders.
      *
      * @param timeoutNs after which all the account's orders are cancelled, 0 to switch it off.
      */
@@ -90,7 +93,7 @@ public final class AccountCommands {
                 : send(Command.deadManTimer(header, timeoutNs));
     }
 
-    /** Sets or ends market-maker protection in one instrument, and ends a freeze. */
+    /** Sets or disables market-maker protection in one instrument, and lifts any freeze. */
     CompletableFuture<Receipt> protect(final CommandOrigin origin, final ProtectionView protection) {
         return send(Command.protection(sender.header(origin, Access.TRADE, 1), protection), RejectTable::ofFirm);
     }
@@ -100,7 +103,10 @@ public final class AccountCommands {
         return send(Command.subAccount(change(origin.account(), origin), subAccount, name), RejectTable::ofManagement);
     }
 
-    /** Replaces a sub-account's limits. Only the caller knows, and must have checked, that the origin is its master. */
+    /**
+     * Replaces a sub-account's limits. The caller must have verified that the origin is its master; this is not checked
+     * again.
+     */
     public CompletableFuture<Receipt> limits(
             final CommandOrigin origin, final long subAccount, final FirmRequests.Limits limits) {
         final CommandOrigin forSubAccount =
@@ -116,7 +122,7 @@ public final class AccountCommands {
         return sender.header(origin, Access.TRADE, 1);
     }
 
-    /** Moves funds within the origin's firm; what both accounts read from now on here has that in it. */
+    /** Transfers funds within the origin's firm. Later reads of either account on this gateway reflect the transfer. */
     public CompletableFuture<Receipt> transfer(
             final CommandOrigin origin, final int assetId, final FirmRequests.Transfer transfer) {
         return send(Command.transfer(sender.header(origin, Access.TRADE, 1), assetId, transfer), RejectTable::ofFirm)
@@ -127,13 +133,13 @@ public final class AccountCommands {
                 });
     }
 
-    /** Tells the cluster how a logical connection stands. */
+    /** Reports the state of a logical connection to the cluster. */
     public CompletableFuture<Receipt> connection(
             final CommandOrigin origin, final long sessionId, final long gracePeriodNs, final ConnectionState state) {
         return send(Command.connection(sender.header(origin, Access.PUBLIC, 0), sessionId, gracePeriodNs, state));
     }
 
-    /** Sends; what the account reads from now on here has the command in it. */
+    /** Sends a command. Later reads of the account on this gateway reflect its effects. */
     private CompletableFuture<Receipt> send(final Command command) {
         return send(command, RejectTable::of);
     }

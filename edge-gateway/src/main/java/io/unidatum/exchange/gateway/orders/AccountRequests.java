@@ -19,16 +19,16 @@ public final class AccountRequests {
     /**
      * Reads a side.
      *
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if it is neither.
+     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if it is neither buy nor sell.
      */
     public static Side side(final String text) {
         return OrderWords.side(text);
     }
 
     /**
-     * Reads a dead-man timer.
+     * Parses a dead-man timer request.
      *
-     * @return ms, 0 to switch it off.
+     * @return the timeout in ms; 0 disables the timer.
      * @throws io.unidatum.exchange.gateway.api.ApiException 400 if it is not 0 or 1 s to 1 day.
      */
     public static long timeoutMs(final ObjectNode json) {
@@ -44,10 +44,10 @@ public final class AccountRequests {
     }
 
     /**
-     * Reads a kill switch.
+     * Parses the reason of a kill switch request.
      *
      * @param json the client's object, may be empty.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if the reason cannot be kept.
+     * @throws io.unidatum.exchange.gateway.api.ApiException 400 unless it is 1 to 64 printable ASCII characters.
      */
     public static String killReason(final ObjectNode json) {
         BodyFields.KILL_SWITCH.refuseOthers(json);

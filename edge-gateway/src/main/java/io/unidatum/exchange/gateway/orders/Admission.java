@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.auth.Caller;
 import org.agrona.concurrent.NanoClock;
 
-/** Decides for all protocols who may do what now, and how often. Thread safe. */
+/** Enforces permissions and order rate limits for all protocols. Thread safe. */
 public final class Admission {
     private final ApiKeyDirectory keys;
     private final OrderRateLimit rateLimit;
@@ -21,22 +21,22 @@ public final class Admission {
         this.recent = new RecentRequests(clock);
     }
 
-    /** Why commands were not sent. */
+    /** The reasons for refusing to send commands. */
     public enum Refusal {
         /** The caller may not trade. */
         NOT_PERMITTED,
-        /** There were too many orders within a second. */
+        /** The order rate limit is exceeded. */
         RATE_LIMITED,
-        /** Too many commands are under way. */
+        /** Too many commands are in flight. */
         OVERLOADED
     }
 
     /**
-     * Makes sure that a caller may do something, with a key that is good now. A cancel does not wait until this gateway
-     * knows that: the key may have been switched off or changed since what is known of it.
+     * Checks the caller's permission. Orders and withdrawals also need an up-to-date key directory, because the key may
+     * have been revoked; cancels do not.
      *
-     * @throws io.unidatum.exchange.gateway.api.ApiException 403 if not, 503 while this gateway catches up with the
-     *     journal.
+     * @throws io.unidatum.exchange.gateway.api.ApiException 403 if the permission is missing, or 503 while this gateway
+     *     catches up with the journal.
      */
     void permit(final Caller caller, final Access access) {
         access.require(caller);
@@ -49,10 +49,10 @@ public final class Admission {
     }
 
     /**
-     * Makes sure that a caller may do something, and counts it.
+     * Checks the caller's permission and charges the rate limit.
      *
-     * @param orders that it counts as.
-     * @throws io.unidatum.exchange.gateway.api.ApiException as {@link #permit} does, and 429 if there are too many.
+     * @param orders the number of orders to charge.
+     * @throws io.unidatum.exchange.gateway.api.ApiException as {@link #permit} does, or 429 if the limit is exceeded.
      */
     void admit(final Caller caller, final Access access, final int orders) {
         permit(caller, access);
@@ -62,7 +62,7 @@ public final class Admission {
     /**
      * Admits a command. The retry of an admitted one may exceed the rate limit: the cluster will not execute it again.
      *
-     * @param fingerprint identifies the request ids of all orders that it counts as.
+     * @param fingerprint identifies the request ids of the command's orders.
      */
     void admit(final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
         permit(origin.caller(), access);
@@ -89,16 +89,16 @@ public final class Admission {
         return recent.contains(requestId.fingerprint());
     }
 
-    /** Tests of orders load the cluster too, but must not use up the limit of real ones. */
+    /** Charges a test order to a separate limit: tests load the cluster too, but must not displace real orders. */
     void admitTest(final Caller caller) {
         permit(caller, Access.TRADE);
         testLimit.admit(caller.account(), 1);
     }
 
     /**
-     * Judges commands of a session whose key is watched. Allocates nothing.
+     * Admits commands of a session that monitors its own key for changes. Does not allocate.
      *
-     * @return null if they may be sent; they are counted then.
+     * @return null if they were admitted and charged to the rate limit, otherwise the reason.
      */
     Refusal judge(final Caller caller, final int orders) {
         if (!Access.TRADE.isGivenTo(caller)) {

@@ -3,8 +3,8 @@ package io.unidatum.exchange.gateway.orders;
 /**
  * New terms of an open order.
  *
- * @param price units of 10<sup>-8</sup>, 0 to leave it.
- * @param quantity new total, filled part included, units of 10<sup>-8</sup>, 0 to leave it.
- * @param stopPrice of an order that waits for its trigger, units of 10<sup>-8</sup>, 0 to leave it.
+ * @param price units of 10<sup>-8</sup>, 0 if unchanged.
+ * @param quantity new total, filled part included, units of 10<sup>-8</sup>, 0 if unchanged.
+ * @param stopPrice of an untriggered order, units of 10<sup>-8</sup>, 0 if unchanged.
  */
 public record AmendRequest(long price, long quantity, long stopPrice) {}

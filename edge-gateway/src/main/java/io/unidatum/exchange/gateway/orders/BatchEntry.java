@@ -7,7 +7,7 @@ public sealed interface BatchEntry {
     /** A new order. */
     record Place(NewOrderRequest order) implements BatchEntry {}
 
-    /** A pair of orders. */
+    /** An OCO pair. */
     record PlaceOco(OcoRequest orders) implements BatchEntry {}
 
     /** A cancel. */
@@ -16,10 +16,10 @@ public sealed interface BatchEntry {
     /** An amendment. */
     record Amend(OrderName target, AmendRequest terms) implements BatchEntry {}
 
-    /** One that cannot be read: it is not sent, the others are. */
+    /** An invalid entry. It is skipped, and the rest of the batch is sent. */
     record Unreadable(ApiError error) implements BatchEntry {}
 
-    /** Whether the entry counts against the rate of orders, as new and amended orders do. */
+    /** Whether the entry counts against the order rate limit, as new and amended orders do. */
     default boolean isOrder() {
         return this instanceof Place || this instanceof PlaceOco || this instanceof Amend;
     }

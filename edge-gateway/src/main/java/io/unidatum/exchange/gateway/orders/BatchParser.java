@@ -17,10 +17,10 @@ public final class BatchParser {
     }
 
     /**
-     * Reads a batch. An entry that cannot be read has its own error and does not concern the others.
+     * Parses a batch. An invalid entry gets its own error and does not affect the others.
      *
      * @return 1 to {@link CommandRules#MAX_BATCH_COMMANDS} entries in the client's order.
-     * @throws ApiException 400 if it is not a list of so many objects.
+     * @throws ApiException 400 if {@code orders} is not an array of that size.
      */
     public List<BatchEntry> parse(final ObjectNode json) {
         BodyFields.BATCH.refuseOthers(json);

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.orders;
 
 import io.unidatum.exchange.gateway.api.KnownNames;
 
-/** The fields of every body that REST takes: all that there are. */
+/** The permitted fields of REST request bodies. */
 public final class BodyFields {
     public static final KnownNames ORDER = KnownNames.of(
             "symbol",
@@ -28,7 +28,6 @@ public final class BodyFields {
             "take_profit",
             "stop_loss");
 
-    /** Of a pair of orders of which one cancels the other. */
     public static final KnownNames OCO = KnownNames.of(
             "symbol",
             "side",
@@ -47,14 +46,12 @@ public final class BodyFields {
             "persistent",
             "keep_on_disconnect");
 
-    /** Of new terms of an order. */
     public static final KnownNames AMENDMENT = KnownNames.of("price", "quantity", "stop_price");
 
     public static final KnownNames BATCH = KnownNames.of("orders");
 
     public static final KnownNames QUOTE = KnownNames.of("bids", "asks", "post_only", "self_trade_prevention");
 
-    /** Of a dead-man timer. */
     public static final KnownNames TIMER = KnownNames.of("timeout_ms");
 
     public static final KnownNames KILL_SWITCH = KnownNames.of("reason");
@@ -66,7 +63,6 @@ public final class BodyFields {
 
     public static final KnownNames SUB_ACCOUNT = KnownNames.of("name");
 
-    /** Of a sub-account's risk limits. */
     public static final KnownNames LIMITS =
             KnownNames.of("symbol", "max_order_quantity", "max_order_notional", "max_position");
 

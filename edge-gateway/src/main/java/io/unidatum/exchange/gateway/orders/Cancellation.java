@@ -5,6 +5,6 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 /**
  * The order that a replacement cancels.
  *
- * @param requiredStatus that it must have; NULL_VAL for any.
+ * @param requiredStatus the status that the order must have; NULL_VAL for any.
  */
 public record Cancellation(OrderName order, OrderStatus requiredStatus) {}

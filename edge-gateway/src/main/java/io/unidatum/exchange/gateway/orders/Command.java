@@ -14,14 +14,14 @@ import io.unidatum.exchange.sbe.order.ReplaceOrderEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** An encoded command, so many bytes from index 0 of the buffer on. */
+/** An encoded command that occupies the first {@code length} bytes of the buffer. */
 record Command(DirectBuffer buffer, int length) {
     private static final int CAPACITY = CommandRules.MAX_FIXED_LENGTH;
     private static final int GROUP_CAPACITY = CommandRules.MAX_LENGTH;
 
     /** The header of every command, with the cluster time after which it must have no effect. */
     record Header(CommandOrigin origin, long validUntilNs) {
-        /** The header of a part of the request, whose id is the same each time. */
+        /** Returns the header of a batch entry, with a deterministically derived request id. */
         Header part(final int index) {
             return new Header(
                     new CommandOrigin(origin.caller(), origin.requestId().part(index), origin.connectionId()),
@@ -140,7 +140,7 @@ record Command(DirectBuffer buffer, int length) {
         return of(command);
     }
 
-    /** Cancels what fits; instrument 0 is every one, NULL_VAL both sides. */
+    /** Encodes a mass cancel. Instrument 0 matches all instruments, and NULL_VAL both sides. */
     static Command massCancel(final Header header, final int instrumentId, final Side side) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.massCancel().instrumentId(instrumentId).side(side);

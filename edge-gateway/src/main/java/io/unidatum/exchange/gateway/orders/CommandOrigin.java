@@ -3,12 +3,12 @@ package io.unidatum.exchange.gateway.orders;
 import io.unidatum.exchange.gateway.auth.Caller;
 
 /**
- * Where a command comes from.
+ * The caller, request id and connection of a command.
  *
  * @param connectionId logical connection whose loss cancels the command's orders, 0 for none.
  * @param isCounted whether its order has been counted by {@link OrderEntry#reserve}.
- * @param isReplayOnly whether the command only asks for the outcome of an earlier attempt. It is never executed: if the
- *     cluster remembers no outcome, it is rejected as EXPIRED_COMMAND.
+ * @param isReplayOnly whether the command only retrieves the outcome of an earlier attempt. It is never executed: if
+ *     the cluster remembers no outcome, it is rejected as EXPIRED_COMMAND.
  */
 public record CommandOrigin(
         Caller caller, RequestId requestId, long connectionId, boolean isCounted, boolean isReplayOnly) {
@@ -17,7 +17,7 @@ public record CommandOrigin(
         this(caller, requestId, connectionId, isCounted, false);
     }
 
-    /** Where a request's first command comes from. */
+    /** Creates an origin that has not been charged to the rate limit yet. */
     public CommandOrigin(final Caller caller, final RequestId requestId, final long connectionId) {
         this(caller, requestId, connectionId, false);
     }

@@ -27,7 +27,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends every write of every protocol to the cluster, which executes a {@link RequestId} once and replays its outcome
- * to retries. A write ends with an outcome, with an error that says it was not sent, or as IN_DOUBT. Thread safe.
+ * to retries. A write ends with an outcome, with an error confirming that it was not sent, or as IN_DOUBT. Thread safe.
  */
 public final class CommandSender {
     private static final long MIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
@@ -41,11 +41,11 @@ public final class CommandSender {
     private final MinNotionalRule smallest;
 
     /**
-     * Constructs the way to the cluster.
+     * Creates a sender.
      *
-     * @param timeout until a command without an answer is in doubt.
-     * @param leaderTimeout how long without any answer of the cluster until commands are refused at once.
-     * @param roundTrips is told of each outcome.
+     * @param timeout the time after which a command without a response is in doubt.
+     * @param leaderTimeout the time without any response from the cluster after which commands fail fast.
+     * @param roundTrips records the latency of each outcome.
      */
     public CommandSender(
             final ClusterClient client,
@@ -63,16 +63,16 @@ public final class CommandSender {
     }
 
     /**
-     * The header of a command that is sent now: there is none without admission.
+     * Admits a command and returns its header, so that no command can be encoded without admission.
      *
-     * @param orders that the command counts as.
+     * @param orders the number of orders to charge to the rate limit.
      * @throws ApiException if its caller may not send it.
      */
     Command.Header header(final CommandOrigin origin, final Access access, final int orders) {
         return header(origin, access, orders, origin.requestId().fingerprint());
     }
 
-    /** The same for a batch, whose fingerprint covers the request ids of its orders. */
+    /** Admits a batch and returns its header. The fingerprint covers the request ids of its orders. */
     Command.Header header(final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
         admission.admit(origin, access, orders, fingerprint);
         return new Command.Header(
@@ -85,8 +85,8 @@ public final class CommandSender {
     /**
      * Sends a command.
      *
-     * @param clientOrderId of a new order, to be asked for if there is no answer; null or empty if there is none.
-     * @return its outcome, a reject included; fails with an {@link ApiException} if there is none.
+     * @param clientOrderId included in an IN_DOUBT error; may be null or empty.
+     * @return the outcome, which may be a reject; fails with an {@link ApiException} if there is none.
      */
     CompletableFuture<CommandResult> send(final Command command, final String clientOrderId) {
         if (smallest.refuses(command.buffer(), 0)) {
@@ -103,7 +103,9 @@ public final class CommandSender {
         return outcome.future;
     }
 
-    /** Asks whether the cluster would accept a command; fails with an {@link ApiException} if it does not say. */
+    /**
+     * Checks whether the cluster would accept a command. Fails with an {@link ApiException} if there is no response.
+     */
     CompletableFuture<OrderVerdict> test(final Caller caller, final Function<Command.Header, Command> encoding) {
         final Command.Header header = header(new CommandOrigin(caller, RequestId.random(), 0), Access.TRADE, 0);
         final Command command = encoding.apply(header);
@@ -120,7 +122,9 @@ public final class CommandSender {
         });
     }
 
-    /** Sends at most a batch of commands in one message; their outcomes are as {@link #send} gives them, in order. */
+    /**
+     * Sends up to one batch of commands in a single message. Returns their outcomes in order, as {@link #send} does.
+     */
     List<CompletableFuture<CommandResult>> sendAll(final List<Command> commands) {
         if (commands.stream().anyMatch(command -> smallest.refuses(command.buffer(), 0))) {
             return commands.stream().map(command -> send(command, null)).toList();
@@ -152,13 +156,13 @@ public final class CommandSender {
     }
 
     /**
-     * Sends commands as their caller encoded them. Allocates nothing for a single one.
+     * Sends pre-encoded commands. Does not allocate for a single command.
      *
-     * @param commands each from its message header on, one directly behind the other.
-     * @param orders that they count as.
-     * @param validUntilNs cluster time after which the last of them has no effect.
-     * @param listeners of which the first are told of the outcomes.
-     * @return null if they are on their way, else why nothing was sent.
+     * @param commands contiguous commands, each starting with its message header.
+     * @param orders the number of orders to charge to the rate limit.
+     * @param validUntilNs the latest expiry among the commands, in cluster time.
+     * @param listeners the first {@code count} elements receive the outcomes.
+     * @return null if the commands were submitted, otherwise the reason why none was.
      */
     public Admission.Refusal send(
             final Caller caller,
@@ -181,17 +185,17 @@ public final class CommandSender {
         return isSent ? null : Admission.Refusal.OVERLOADED;
     }
 
-    /** The cluster's time as far as it is known here, ns. */
+    /** Returns the estimated cluster time, in ns. */
     public long clusterTimeNs() {
         return client.clusterTimeNs();
     }
 
-    /** Whether the cluster takes order lists and spending limits, and refuses stops that would trigger at once. */
+    /** Whether the cluster supports order lists and spending limits, and refuses stops that would trigger at once. */
     public boolean knowsLists() {
         return smallest.encodingVersion() >= EncodingVersions.LISTS_AND_LIMITS;
     }
 
-    /** Whether the cluster takes the options of exits, and amendments of linked exits. */
+    /** Whether the cluster supports exit options and amendments of linked exits. */
     boolean knowsLastingStops() {
         return smallest.encodingVersion() >= EncodingVersions.LASTING_STOPS;
     }
@@ -205,7 +209,7 @@ public final class CommandSender {
         return client.status().connected();
     }
 
-    /** Sequence of the last event that the cluster has told of. */
+    /** Returns the last event sequence reported by the cluster. */
     public long lastSequence() {
         return client.status().lastSequence();
     }

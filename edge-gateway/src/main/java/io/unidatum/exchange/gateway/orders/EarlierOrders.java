@@ -60,8 +60,8 @@ public final class EarlierOrders {
     }
 
     /**
-     * Finds the newest order of a name, and the rest of its list if the request is a list. A lookup that fails is
-     * IN_DOUBT, because clients take any other error to mean that nothing was placed.
+     * Finds the newest order with the given id, and the rest of its list if the request is a list. A lookup that fails
+     * is IN_DOUBT, because clients take any other error to mean that nothing was placed.
      */
     CompletableFuture<List<OrderRecord>> newest(final long account, final Placement placement, final OrderName name) {
         return finder.latest(account, name.orderId(), name.clientOrderId())
@@ -71,7 +71,7 @@ public final class EarlierOrders {
                 });
     }
 
-    /** Finds orders like the request's that are open or were placed within the retry window. */
+    /** Finds orders matching the request that are open or were placed within the retry window. */
     CompletableFuture<List<OrderRecord>> recent(final long account, final Placement placement) {
         if (placement.clientOrderId().isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
@@ -102,7 +102,8 @@ public final class EarlierOrders {
     private CompletableFuture<OrderRecord> closedBefore(final OrderRecord later, final String clientOrderId) {
         final OrderFilter filter =
                 new OrderFilter(later.account(), 0, OrderFilter.CLOSED, clientOrderId, later.orderId(), 1);
-        // The read model nearly always has it, whereas the finder would also ask PostgreSQL for older namesakes.
+        // Try the read model first. It nearly always has the order, and the finder would also query PostgreSQL for
+        // older ones with the same id.
         return readModel
                 .orders(filter, later.sequence(), OrderEntry.VIEW_WAIT)
                 .thenCompose(known -> known.orders().isEmpty()

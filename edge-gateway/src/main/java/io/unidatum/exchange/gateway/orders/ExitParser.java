@@ -14,7 +14,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads the take profit and the stop-loss that an order brings along. Stateless. */
+/** Parses the take-profit and stop-loss exits attached to an order. Stateless. */
 final class ExitParser {
     private static final String TAKE_PROFIT = "take_profit";
     private static final String STOP_LOSS = "stop_loss";
@@ -25,7 +25,7 @@ final class ExitParser {
         return Fields.isGiven(order, TAKE_PROFIT) || Fields.isGiven(order, STOP_LOSS);
     }
 
-    /** The exits of an entry that was read from the same object: none, one or both. */
+    /** Returns the zero, one or two exits of an entry that was parsed from the same JSON object. */
     static List<NewOrderRequest> parse(final ObjectNode order, final NewOrderRequest entry) {
         return Stream.of(TAKE_PROFIT, STOP_LOSS)
                 .filter(field -> Fields.isGiven(order, field))
@@ -51,7 +51,7 @@ final class ExitParser {
                     field + " must be an object such as {\"" + needed + "\": \"100\"}");
         }
         final SelfTradePrevention prevention = OrderWords.prevention(json);
-        // An entry that outlives its connection would still end with its exits.
+        // Exits inherit this flag, because cancelling them on disconnect would also cancel the entry.
         final boolean keepOnDisconnect =
                 Fields.flag(json, "keep_on_disconnect") || entry.exitOptions().keepOnDisconnect();
         return new NewOrderRequest(

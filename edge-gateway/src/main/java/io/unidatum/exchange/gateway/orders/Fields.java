@@ -9,8 +9,8 @@ import io.unidatum.exchange.gateway.api.Times;
 import java.math.BigDecimal;
 
 /**
- * Reads fields of a client's object, strictly. A field that is JSON null is as if it were not there, and so is an
- * amount or a time of 0 that may be left out: many clients fill in all fields. Stateless.
+ * Parses the fields of a JSON request strictly. Null counts as absent, as does 0 for optional amounts and times,
+ * because many clients send every field. Stateless.
  */
 public final class Fields {
     private Fields() {}
@@ -28,7 +28,7 @@ public final class Fields {
         return text;
     }
 
-    /** A text; null if it is not there. */
+    /** Returns a string field, or null if absent. */
     static String text(final ObjectNode json, final String field) {
         if (!isGiven(json, field)) {
             return null;
@@ -51,7 +51,7 @@ public final class Fields {
         return node.booleanValue();
     }
 
-    /** An amount that must be there and above 0. */
+    /** Returns a required positive amount. */
     static long requiredAmount(final ObjectNode json, final String field, final String code) {
         if (!isGiven(json, field)) {
             throw ApiError.missing(field);
@@ -59,13 +59,13 @@ public final class Fields {
         return above0(Amounts.parse(json.get(field), field, code, 0), field, code);
     }
 
-    /** An amount above 0 that may be left out; 0 if it is not there. */
+    /** Returns an optional positive amount, or 0 if absent. */
     static long amount(final ObjectNode json, final String field, final String code) {
         final long value = Amounts.parse(json.get(field), field, code, 0);
         return value == 0 ? 0 : above0(value, field, code);
     }
 
-    /** An amount that must be there for some orders, and must not be there for the others. */
+    /** Returns an amount that is required if {@code mayBe} is true, and forbidden otherwise. */
     static long requiredAmount(
             final ObjectNode json, final String field, final String code, final boolean mayBe, final String whyNot) {
         if (mayBe) {
@@ -75,7 +75,7 @@ public final class Fields {
         return 0;
     }
 
-    /** An amount that may be there for some orders, and must not be there for the others. */
+    /** Returns an amount that is optional if {@code mayBe} is true, and forbidden otherwise. */
     static long amount(
             final ObjectNode json, final String field, final String code, final boolean mayBe, final String whyNot) {
         if (mayBe) {
@@ -92,7 +92,7 @@ public final class Fields {
         return value;
     }
 
-    /** Refuses an amount where there must be none. */
+    /** Rejects the request if the field holds a non-zero amount. */
     static void rejectAmount(final ObjectNode json, final String field, final String code, final String why) {
         if (Amounts.parse(json.get(field), field, code, 0) != 0) {
             throw ApiError.badRequest(code, why);
@@ -110,7 +110,7 @@ public final class Fields {
         return OrderParser.checkClientOrderId(node.textValue());
     }
 
-    /** An order's id, a text or a number above 0; 0 if it is not there. */
+    /** Returns a positive order id given as a string or number, or 0 if absent. */
     public static long orderId(final ObjectNode json, final String field) {
         if (!isGiven(json, field)) {
             return 0;
@@ -124,7 +124,7 @@ public final class Fields {
         return id;
     }
 
-    /** A time, in ISO 8601 or milliseconds since 1970, as cluster time in ns; 0 if it is not there. */
+    /** Parses ISO 8601 or epoch milliseconds into epoch nanoseconds. Returns 0 if absent. */
     static long time(final ObjectNode json, final String field, final String code) {
         if (!isGiven(json, field)) {
             return 0;
@@ -142,13 +142,13 @@ public final class Fields {
         return time;
     }
 
-    /** A whole number within bounds. */
+    /** Returns an integer within inclusive bounds. */
     static long number(
             final ObjectNode json, final String field, final long absent, final long least, final long most) {
         return number(json, field, absent, least, most, "INVALID_FIELD");
     }
 
-    /** The same with an error code of its own. */
+    /** Returns an integer within inclusive bounds, or fails with the given error code. */
     public static long number(
             final ObjectNode json,
             final String field,

@@ -9,16 +9,16 @@ import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Reads what a master asks of its firm; all methods throw 400 for what is wrong. Stateless. */
+/** Parses requests for sub-accounts, limits and transfers. Invalid input fails with 400. Stateless. */
 public final class FirmRequests {
     private static final int MAX_DIGITS = 19;
 
     private FirmRequests() {}
 
-    /** An amount in units of 10<sup>-8</sup> of an asset, which is named in upper case. */
+    /** A transfer request. The asset is in upper case, and the amount in units of 10<sup>-8</sup>. */
     public record Transfer(long from, long to, String asset, long amount) {}
 
-    /** Risk limits in one instrument; with id 0, in all that have none of their own. */
+    /** Risk limits for one instrument, or the account's defaults if the id is 0. */
     public record Limits(int instrumentId, LimitsView limits) {}
 
     public static String name(final ObjectNode json) {

@@ -25,7 +25,7 @@ import java.util.List;
 /**
  * Estimates the verdict of a leader that predates TestOrder, for the part of a rolling upgrade in which gateways are
  * newer than nodes. It mirrors encoding version 8 and must not gain rules: every newer leader decides for itself.
- * Remove it once upgrades from such builds are no longer supported. On the read model's thread.
+ * Remove it once upgrades from such builds are no longer supported. Confined to the read model's thread.
  */
 final class LegacyOrderChecks {
     private static final BigInteger PARTS_PER_MILLION = BigInteger.valueOf(1_000_000);
@@ -34,7 +34,7 @@ final class LegacyOrderChecks {
     private final ExchangeView view;
     private final AccountView account;
 
-    /** Whose limits bind the order: a master's hold for its whole firm. */
+    /** The accounts whose limits apply. A master's limits cover its whole firm. */
     private final List<AccountView> owners;
 
     private final InstrumentView instrument;
@@ -57,7 +57,7 @@ final class LegacyOrderChecks {
      * Constructs the checks of one order.
      *
      * @param now time, ns.
-     * @param replaced the account's open order whose place it takes, null for none.
+     * @param replaced the open order being replaced, or null.
      */
     LegacyOrderChecks(
             final NewOrderRequest order,
@@ -83,7 +83,7 @@ final class LegacyOrderChecks {
         this.replaced = replaced;
     }
 
-    /** Has it count against a key's spending limits. */
+    /** Sets the API key whose spending limits apply. */
     LegacyOrderChecks sentWith(final long key) {
         apiKeyId = key;
         return this;
@@ -94,7 +94,7 @@ final class LegacyOrderChecks {
         return this;
     }
 
-    /** The terms of the order; throws its reject if there is one. */
+    /** Runs all checks and returns the verdict, or throws if the order would be rejected. */
     OrderVerdict verdict() {
         refuse(
                 !OrderTerms.isSupported(order.type(), order.timeInForce(), order.postOnly(), isByAmount),
@@ -138,7 +138,7 @@ final class LegacyOrderChecks {
         return lots;
     }
 
-    /** Where a trailing stop would first stand: its distance is rounded down to the tick. */
+    /** Returns the initial trigger price of a trailing stop, with the distance rounded down to a tick. */
     private long trailingTrigger() {
         final long last = instrument.lastPrice();
         final long distance = order.terms().trailingOffset() != 0
@@ -149,7 +149,7 @@ final class LegacyOrderChecks {
         return order.side() == Side.BUY ? last + rounded : last - rounded;
     }
 
-    /** Refuses what no market and no balance makes right. */
+    /** Validates the order's own fields, regardless of market status and balances. */
     void checkValues() {
         if (!isByAmount) {
             refuse(order.quantity() <= 0, RejectReason.INVALID_QUANTITY);
@@ -220,7 +220,7 @@ final class LegacyOrderChecks {
                 RejectReason.MAKER_PROTECTION);
     }
 
-    /** The limit; of what is or becomes a market order the price that it does not trade beyond. */
+    /** Returns the limit price, or the protection price of an order that executes at market. */
     private long worstPrice() {
         if (order.price() != 0) {
             return order.price();
@@ -274,7 +274,7 @@ final class LegacyOrderChecks {
     }
 
     private void checkPosition(final AccountView owner, final long quantity) {
-        // What reduces one account's position can enlarge its firm's.
+        // An order that reduces one account's position can still increase the firm's.
         final boolean onlyReduces = order.reduceOnly() && owner.subAccounts().isEmpty();
         final LimitsView limits = owner.limits(instrument.instrumentId());
         refuse(
@@ -288,7 +288,9 @@ final class LegacyOrderChecks {
                 RejectReason.POSITION_LIMIT);
     }
 
-    /** Towards the order's side, if all open orders of that side trade. A pair counts once. */
+    /**
+     * Returns the position in the order's direction if all open orders on that side filled. An OCO pair counts once.
+     */
     private BigInteger largestPosition(final AccountView owner) {
         final BigInteger held = BigInteger.valueOf(order.side() == Side.BUY ? position(owner) : -position(owner));
         return owner.openOrders().stream()
@@ -299,7 +301,7 @@ final class LegacyOrderChecks {
                 .reduce(held, BigInteger::add);
     }
 
-    /** What it would hold: its worst case, fees included. */
+    /** Returns the amount to hold for the order's worst case, including fees. */
     private BigInteger hold(final long worstPrice) {
         if (isByAmount) {
             return BigInteger.valueOf(order.terms().quoteAmount());
@@ -335,7 +337,7 @@ final class LegacyOrderChecks {
                 RejectReason.INVALID_EXIT);
     }
 
-    /** A replaced order makes room only in the limit of the key that it counts against. */
+    /** Checks the key's spending limit. A replaced order frees capacity only if it was charged to the same key. */
     private void checkSpending(final BigInteger hold) {
         final long freed = replaced == null || replaced.chargedKey() != apiKeyId ? 0 : freed().longValue();
         final List<SpendingView> limits = view.spendingLimits(apiKeyId);
@@ -346,7 +348,7 @@ final class LegacyOrderChecks {
         refuse(!limits.isEmpty() && hold.longValue() > remaining, RejectReason.SPENDING_LIMIT);
     }
 
-    /** What the replaced order, or its pair, holds of the same asset. */
+    /** Returns the hold in the same asset that cancelling the replaced order or its pair would release. */
     private BigInteger freed() {
         if (replaced == null || replaced.side() != order.side() || replaced.isPending()) {
             return BigInteger.ZERO;
@@ -367,7 +369,10 @@ final class LegacyOrderChecks {
         return order.side() == Side.BUY ? instrument.quoteAsset() : instrument.baseAsset();
     }
 
-    /** Who replaces an order of the other side may have been the best offer there. */
+    /**
+     * Whether the order would cross the book. False if it replaces an opposite order, which may itself be the best
+     * price.
+     */
     private boolean wouldTake(final long price) {
         return instrument.status() != InstrumentStatus.AUCTION
                 && (replaced == null || replaced.side() == order.side())

@@ -9,9 +9,8 @@ import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Refuses orders that are worth too little while the cluster does not: it does so from encoding version 6 on. Judges
- * the prices, quantities and amounts that a command names; what an amendment or a market order by quantity comes to is
- * not known here. Thread safe.
+ * Enforces the minimum order value for clusters below encoding version 6, which do not check it themselves. Only the
+ * values in the command are used, so amendments and market orders by quantity are not covered. Thread safe.
  */
 public final class MinNotionalRule {
     private static final int CLUSTER_JUDGES = 6;
@@ -19,7 +18,7 @@ public final class MinNotionalRule {
 
     private volatile int encodingVersion;
 
-    /** Takes in the encoding version that the cluster uses. */
+    /** Updates the cluster's encoding version. */
     public void encodingVersion(final int version) {
         encodingVersion = version;
     }
@@ -28,7 +27,7 @@ public final class MinNotionalRule {
         return encodingVersion;
     }
 
-    /** Whether the command at an offset must not be sent. Of a batch, only its parts can be asked about. */
+    /** Whether the command at an offset must be rejected. The entries of a batch must be checked individually. */
     public boolean refuses(final DirectBuffer buffer, final int offset) {
         return encodingVersion < CLUSTER_JUDGES && isTooSmall(buffer, offset);
     }
@@ -36,7 +35,7 @@ public final class MinNotionalRule {
     private static boolean isTooSmall(final DirectBuffer buffer, final int offset) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
         final int length = header.blockLength();
-        // A block that is shorter than its fields is the cluster's to refuse.
+        // Truncated blocks are left for the cluster to reject.
         if (header.templateId() == NewOrderDecoder.TEMPLATE_ID
                 && length >= NewOrderDecoder.trailingOffsetEncodingOffset()) {
             final NewOrderDecoder order = new NewOrderDecoder().wrapAndApplyHeader(buffer, offset, header);

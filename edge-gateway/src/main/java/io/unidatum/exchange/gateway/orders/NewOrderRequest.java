@@ -10,10 +10,10 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
 /**
- * A new order as a client asked for it.
+ * A request for a new order.
  *
- * @param prevention of trades with the account's own orders; NULL_VAL for the default.
- * @param postOnly whether it must not take.
+ * @param prevention the self-trade prevention mode; NULL_VAL for the default.
+ * @param postOnly whether the order must not take liquidity.
  * @param reduceOnly whether it must not make the position larger.
  * @param price units of 10<sup>-8</sup>, 0 if the type has none.
  * @param quantity units of 10<sup>-8</sup>, 0 if a quote amount is given.
@@ -62,7 +62,7 @@ public record NewOrderRequest(
                 ExitOptions.NONE);
     }
 
-    /** The same order, rejected or not if it would trigger at once. Only an order that has a trigger can be. */
+    /** Returns a copy with the reject-if-triggered flag, which applies only to conditional orders. */
     public NewOrderRequest rejectingIfTriggered(final boolean rejects) {
         return new NewOrderRequest(
                 instrument,

@@ -9,9 +9,9 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
 /**
- * Two orders of which one cancels the other. Prices and quantity in units of 10<sup>-8</sup>.
+ * A request for a one-cancels-the-other (OCO) pair. Prices and quantity in units of 10<sup>-8</sup>.
  *
- * @param prevention of both; NULL_VAL for the default.
+ * @param prevention the self-trade prevention mode of both legs; NULL_VAL for the default.
  * @param stopLimitPrice of the stop order, 0 if it becomes a market order.
  * @param expireTime cluster time, ns; 0 for none.
  * @param clientOrderId of the limit order, empty if none was given.
@@ -56,7 +56,7 @@ public record OcoRequest(
         return leg(OrderType.LIMIT, postOnly, price, 0, linkedOrderId, clientOrderId);
     }
 
-    /** The stop order by itself, which takes when it is triggered. */
+    /** Returns the stop leg, which is never post-only. */
     NewOrderRequest stopLeg(final long linkedOrderId) {
         return leg(
                 stopLimitPrice == 0 ? OrderType.STOP : OrderType.STOP_LIMIT,

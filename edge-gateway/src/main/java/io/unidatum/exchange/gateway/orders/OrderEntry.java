@@ -23,15 +23,15 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Takes requests to the cluster and answers them when they are committed: the outcome from egress, the order's terms
- * and fills from the read model once it has reached the outcome's last event. Thread safe; never blocks.
+ * Submits order requests to the cluster and completes them once committed. The outcome comes from egress, and the
+ * order's terms and fills from the read model once it has reached the outcome's last event. Thread safe; never blocks.
  *
  * <p>Results fail with an {@link ApiException}.
  */
 public final class OrderEntry {
     /**
-     * How long the cluster remembers a request: the life of an Idempotency-Key. Longer than a signature is accepted
-     * (20 s from end to end), at this gateway or another whose clock differs, and than an order can time out.
+     * The cluster's deduplication window, and thus the lifetime of an Idempotency-Key. It exceeds both the order
+     * timeout and the 20 s in which a signature is accepted, with a margin for clock skew between gateways.
      */
     public static final Duration REMEMBERED = Duration.ofSeconds(25);
 
@@ -58,7 +58,7 @@ public final class OrderEntry {
         this.instruments = instruments;
     }
 
-    /** Places an order, and gives it as it was committed. */
+    /** Places an order and returns its committed state. */
     public CompletableFuture<PlacedOrder> place(final CommandOrigin origin, final NewOrderRequest order) {
         return send(origin, order).thenCompose(result -> placed(order, result));
     }
@@ -70,7 +70,7 @@ public final class OrderEntry {
                         Receipt.of(result), () -> placed(order, result).thenApply(List::of)));
     }
 
-    /** The cluster's time as far as it is known here, ns. */
+    /** Returns the estimated cluster time, in ns. */
     public long clusterTimeNs() {
         return sender.clusterTimeNs();
     }
@@ -95,7 +95,10 @@ public final class OrderEntry {
         return sender.knowsLists();
     }
 
-    /** Until the cluster knows the flag, the last price that is known here decides. */
+    /**
+     * Adapts an order to the cluster's version. For older clusters, reject-if-triggered is checked here against the
+     * last known price.
+     */
     private NewOrderRequest sendable(final NewOrderRequest order) {
         checkExitOptions(order);
         if (!order.rejectIfTriggered() || judgesTriggers()) {
@@ -126,7 +129,7 @@ public final class OrderEntry {
         return sendable(oco.stopLeg(0)).rejectIfTriggered() ? oco : oco.triggeringAtOnce();
     }
 
-    /** Says as REST does what would become of an order with these exits, or fails as it would. Places nothing. */
+    /** Previews an order with its exits without placing it. Returns the REST response, or fails as the order would. */
     public CompletableFuture<ObjectNode> test(
             final Caller caller, final NewOrderRequest order, final List<NewOrderRequest> exits) {
         admission.admitTest(caller);
@@ -135,8 +138,8 @@ public final class OrderEntry {
     }
 
     /**
-     * Counts an order before anything is done for it. Then it does not count when it is placed or amended, if its
-     * origin says so.
+     * Charges an order to the rate limit in advance. The later command is not charged again if its origin is marked as
+     * counted.
      *
      * @throws ApiException if it cannot be placed now.
      */
@@ -144,7 +147,7 @@ public final class OrderEntry {
         admission.admit(caller, Access.TRADE, 1);
     }
 
-    /** Fails as an order would that is to replace another, whose hold counts as free. Changes nothing. */
+    /** Validates a replacement without executing it, treating the old order's hold as released. */
     public CompletableFuture<Void> checkReplacement(
             final Caller caller, final OrderName replaced, final NewOrderRequest order) {
         return trials.checkReplacement(caller, replaced, sendable(order));
@@ -165,7 +168,7 @@ public final class OrderEntry {
                         Receipt.of(result), () -> placed(order, result).thenApply(List::of)));
     }
 
-    /** Places two orders of which one cancels the other, and gives the limit order and the stop order. */
+    /** Places an OCO pair, and returns the limit order and the stop order. */
     public CompletableFuture<List<PlacedOrder>> place(final CommandOrigin origin, final OcoRequest oco) {
         return submit(origin, oco).thenCompose(sent -> sent.orders().get());
     }
@@ -175,7 +178,7 @@ public final class OrderEntry {
                 .thenApply(result -> new Submission(Receipt.of(result), () -> placed(oco, result)));
     }
 
-    /** Places orders that depend on each other, and gives them in the order of the list. */
+    /** Places an order list, and returns the orders in list order. */
     public CompletableFuture<List<PlacedOrder>> place(final CommandOrigin origin, final OrderListRequest list) {
         return submit(origin, list).thenCompose(sent -> sent.orders().get());
     }
@@ -211,21 +214,18 @@ public final class OrderEntry {
                 .thenApply(done -> each.stream().map(CompletableFuture::join).toList());
     }
 
-    /** Cancels an open order, and gives it as the cancel left it. */
+    /** Cancels an open order and returns its resulting state. */
     public CompletableFuture<PlacedOrder> cancel(final CommandOrigin origin, final OrderName target) {
         return sender.send(Command.cancel(sender.header(origin, Access.CANCEL, 0), target), null)
                 .thenCompose(result -> changed(target, result));
     }
 
-    /**
-     * Cancels an open order of an instrument. If the order is another instrument's, one of the two was a mistake,
-     * and nothing is done.
-     */
+    /** Cancels an open order. Fails without effect if the order belongs to another instrument. */
     public CompletableFuture<PlacedOrder> cancel(
             final CommandOrigin origin, final OrderName target, final Instrument instrument) {
         return readModel
                 .orderNow(origin.account(), target.orderId(), target.clientOrderId())
-                // One that is not known here yet is cancelled all the same: its name is enough.
+                // If the read model does not have the order yet, cancel it without checking the instrument.
                 .exceptionally(failure -> null)
                 .thenCompose(found -> {
                     if (found != null && found.isOpen() && !found.symbol().equals(instrument.symbol())) {
@@ -239,7 +239,7 @@ public final class OrderEntry {
                 });
     }
 
-    /** Amends an open order, and gives it as the amendment left it. */
+    /** Amends an open order and returns its resulting state. */
     public CompletableFuture<PlacedOrder> amend(
             final CommandOrigin origin, final OrderName target, final AmendRequest terms) {
         return sender.send(Command.amend(sender.header(origin, Access.TRADE, 1), target, terms), null)
@@ -247,10 +247,10 @@ public final class OrderEntry {
     }
 
     /**
-     * Carries out the entries of a batch in their order, in one message to the cluster. Their request ids follow from
-     * the batch's, so that the same batch again has no second effect.
+     * Executes the entries of a batch in order, in one message to the cluster. Their request ids derive from the
+     * batch's, so a retry is idempotent.
      *
-     * @return for each entry in the same order its order, or its pair of orders; each fails by itself with an
+     * @return one future per entry, with its order or OCO pair; each can fail independently with an
      *     {@link ApiException}.
      */
     public List<CompletableFuture<List<PlacedOrder>>> batch(final CommandOrigin origin, final List<BatchEntry> asked) {
@@ -349,13 +349,14 @@ public final class OrderEntry {
         return result.accepted() ? committed(() -> AcceptedOrders.ofChange(result), result) : rejected(result);
     }
 
-    /** What is known without the read model is needed only if that is late. */
+    /** Reads the committed order from the read model, falling back to {@code known} if that lags. */
     private CompletableFuture<PlacedOrder> committed(final Supplier<OrderRecord> known, final CommandResult result) {
         return readModel
                 .order(result.account(), result.orderId(), result.lastSequence(), VIEW_WAIT)
                 .handle((found, failure) -> {
                     if (failure != null) {
-                        // Committed all the same. This account's reads wait until the read model has caught up.
+                        // The command is committed regardless. This account's reads wait until the read model has
+                        // caught up.
                         readModel.expect(result.account(), result.lastSequence());
                     }
                     final OrderRecord order = found == null ? known.get() : AcceptedOrders.asOf(found, result);
@@ -373,7 +374,7 @@ public final class OrderEntry {
                         first -> new PlacedOrder(first.order().until(result.lastSequence()), true, first.complete()));
     }
 
-    /** The outcome tells of the first order alone. */
+    /** Reads an order of a list from the read model, since the outcome describes only the first. */
     private CompletableFuture<PlacedOrder> further(final OrderRecord known, final CommandResult result) {
         return readModel
                 .order(result.account(), known.orderId(), result.lastSequence(), VIEW_WAIT)

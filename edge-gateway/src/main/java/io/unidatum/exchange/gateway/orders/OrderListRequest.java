@@ -8,13 +8,13 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Orders that depend on each other: a pair, or an entry with one or two exits. Of a pair, the stop comes second. The
+ * A request for an order list: an OCO pair, or an entry with one or two exits. In a pair, the stop comes second. The
  * exits of a bracket have no quantity.
  *
  * @param clientListId empty if none was given.
  */
 public record OrderListRequest(ListType type, String clientListId, List<NewOrderRequest> orders) {
-    /** Takes the two orders of a pair either way round. */
+    /** Reorders the legs of a pair so that the stop comes second. */
     public OrderListRequest {
         final List<NewOrderRequest> sorted = new ArrayList<>(orders);
         final int last = sorted.size() - 1;
@@ -33,7 +33,10 @@ public record OrderListRequest(ListType type, String clientListId, List<NewOrder
         return orders.get(orders.size() - 1);
     }
 
-    /** The same as a pair that clusters before encoding version 7 take; null if it is none. */
+    /**
+     * Converts the list to the OCO command of clusters below encoding version 7, or returns null if that is not
+     * possible.
+     */
     OcoRequest asPair() {
         final NewOrderRequest limit = first();
         final NewOrderRequest stop = last();

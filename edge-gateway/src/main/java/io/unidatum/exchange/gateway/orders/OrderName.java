@@ -1,13 +1,13 @@
 package io.unidatum.exchange.gateway.orders;
 
-/** Which order is meant: by its id, or if that is 0 by the client's, which is empty otherwise. */
+/** Identifies an order by its order id or, if that is 0, by its client order id, which is otherwise empty. */
 public record OrderName(long orderId, String clientOrderId) {
-    /** By the exchange's id, above 0. */
+    /** Refers to an order by its positive order id. */
     public static OrderName of(final long orderId) {
         return new OrderName(orderId, "");
     }
 
-    /** By the client's id, which is not empty. */
+    /** Refers to an order by its non-empty client order id. */
     public static OrderName of(final String clientOrderId) {
         return new OrderName(0, clientOrderId);
     }

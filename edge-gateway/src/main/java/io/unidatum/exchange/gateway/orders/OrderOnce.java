@@ -49,11 +49,14 @@ public final class OrderOnce {
         this.earlier = new EarlierOrders(entry, readModel, finder);
     }
 
-    /** What a protocol knows about one attempt. */
+    /** The protocol-specific details of one attempt. */
     public interface Request {
         Caller caller();
 
-        /** Whether this cannot be a copy, replayed by a third party, of a message executed at that cluster time. */
+        /**
+         * Whether the request is provably newer than a cluster time, and so cannot be a third party's replay of a
+         * message executed then.
+         */
         boolean isNewerThan(long timeNs);
 
         /** The origin of a command that is identified by a key, or by its signature if the key is null. */
@@ -66,7 +69,10 @@ public final class OrderOnce {
             return new Outcome(true, () -> CompletableFuture.completedFuture(orders));
         }
 
-        /** The orders. New ones wait for the read model, which a caller that follows the journal can skip. */
+        /**
+         * Returns the orders. For new orders this waits for the read model, so callers that follow the journal may omit
+         * the call.
+         */
         public CompletableFuture<List<OrderRecord>> orders() {
             return lookup.get();
         }
@@ -145,8 +151,8 @@ public final class OrderOnce {
     }
 
     /**
-     * Whether the order of a rejected replacement has been placed by itself since, as a client may ask for. The reject
-     * must then stand, or a retry would replace that order by a second one.
+     * Whether the order of a rejected replacement has been placed separately since, which clients can request. The
+     * reject must then stand, or a retry would replace that order by a second one.
      */
     private CompletableFuture<Boolean> isPlacedAnyway(final Retry retry, final Receipt reject) {
         if (!retry.replaces()) {
@@ -194,7 +200,7 @@ public final class OrderOnce {
                 .thenCompose(previous -> wasPlacedUnder(retry, retry.keyAfter(previous), 0, first.orderId()));
     }
 
-    /** Asks the cluster whether a key, or one derived from its rejects, placed an order. Executes nothing. */
+    /** Checks with the cluster whether a key, or one derived from its rejects, placed an order. Executes nothing. */
     private static CompletableFuture<Boolean> wasPlacedUnder(
             final Retry retry, final String key, final int rejects, final long orderId) {
         final CommandOrigin origin = retry.request().origin(key).replayOnly();
@@ -208,7 +214,7 @@ public final class OrderOnce {
 
     private CompletableFuture<Outcome> reuseId(final Retry retry, final List<OrderRecord> newest) {
         final OrderRecord first = newest.get(0);
-        // An open namesake may be the very order that is to be replaced: the engine decides.
+        // An open order with the same client id may be the one being replaced, so leave that case to the engine.
         final boolean isOpen = newest.stream().anyMatch(OrderRecord::isOpen);
         if (isOpen && !retry.replaces() || !retry.request().isNewerThan(first.createdNs())) {
             throw RejectTable.of(RejectReason.DUPLICATE_CLIENT_ORDER_ID).exception();
@@ -261,15 +267,15 @@ public final class OrderOnce {
         final Outcome outcome = new Outcome(false, () -> sent.orders()
                 .get()
                 .thenApply(placed -> placed.stream().map(PlacedOrder::order).toList()));
-        // Asking for the orders of a rejected command fails with its reject.
+        // For a rejected command, fetching the orders fails with the reject.
         return sent.receipt().accepted()
                 ? CompletableFuture.completedFuture(outcome)
                 : outcome.orders().thenApply(none -> outcome);
     }
 
     /**
-     * A sale by amount moves the book. Its retry then has another quantity, which the cluster takes for another order,
-     * or finds no bids at all.
+     * Recognises the retry of a sale by amount. The first attempt moves the book, so the retry may find no bids, or
+     * compute a different quantity that the cluster treats as a different order.
      */
     private CompletableFuture<Outcome> soldBefore(
             final long account, final Placement placement, final Throwable failure) {
@@ -293,7 +299,7 @@ public final class OrderOnce {
     }
 
     /**
-     * Refuses a stop whose price the market has reached, while the cluster does not yet. A retry of a stop that was
+     * Refuses a stop whose price the market has reached, on behalf of older clusters. A retry of a stop that was
      * accepted in time and has been triggered since gets the earlier order.
      *
      * @return null if the order is to be placed, else the earlier one.
@@ -304,14 +310,17 @@ public final class OrderOnce {
                 : CompletableFuture.completedFuture(null);
     }
 
-    /** The same for a pair, with every cluster: a refusal here is not remembered, and ends once the price moves. */
+    /**
+     * Checks the stop of an OCO pair, whatever the cluster's version. Unlike a cluster reject, this one is not cached,
+     * so a retry can succeed once the price moves.
+     */
     public CompletableFuture<Outcome> checkStop(final Request request, final OrderListRequest list) {
         return list.type() == ListType.OCO && list.orders().stream().anyMatch(this::isReached)
                 ? requireAcceptedInTime(request, placement(list))
                 : CompletableFuture.completedFuture(null);
     }
 
-    /** Fails as the stop check does; returns the order with its quantity, if it is to sell for an amount. */
+    /** Runs the stop check and returns the order, with its quantity computed if it is a sale by amount. */
     public CompletableFuture<NewOrderRequest> check(final Request request, final NewOrderRequest order) {
         return checkStop(request, order)
                 .thenCompose(known -> sales.sized(request.caller().account(), order));
@@ -337,7 +346,10 @@ public final class OrderOnce {
         });
     }
 
-    /** A plain pair has the key that older gateways give it, unless the cluster is told a name that this lacks. */
+    /**
+     * Returns a list's idempotency key. A plain pair keeps the format of older gateways, unless it has a list id that
+     * is sent to the cluster and is not covered by that format.
+     */
     public String keyOf(final OrderListRequest list) {
         final OcoRequest pair = list.asPair();
         final String name = list.clientListId();

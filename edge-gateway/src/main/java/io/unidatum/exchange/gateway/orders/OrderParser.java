@@ -16,8 +16,8 @@ import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * Reads orders from JSON. A field it does not know is an error, because an order that ignores part of what was asked is
- * the wrong order. What depends on the market, the account or the instrument is the cluster's to check. Thread safe.
+ * Parses orders from JSON. Unknown fields are errors, because ignoring one would place a different order than intended.
+ * Checks that depend on the market, account or instrument are left to the cluster. Thread safe.
  */
 public final class OrderParser {
     private static final long UNITS_PER_PPM_IN_BPS = 1_000_000;
@@ -30,7 +30,7 @@ public final class OrderParser {
     }
 
     /**
-     * Finds the instrument that a client names.
+     * Looks up an instrument by symbol.
      *
      * @throws ApiException 404 if there is none.
      */
@@ -41,7 +41,7 @@ public final class OrderParser {
     /**
      * Reads a new order.
      *
-     * @throws ApiException 400, 404 or 422 with a stable code if it is not one that the exchange can take.
+     * @throws ApiException 400, 404 or 422 with a stable code if it is invalid.
      */
     public NewOrderRequest parseOrder(final ObjectNode json) {
         BodyFields.ORDER.refuseOthers(json);
@@ -101,9 +101,9 @@ public final class OrderParser {
     }
 
     /**
-     * Reads a pair of orders of which one cancels the other.
+     * Reads an OCO pair.
      *
-     * @throws ApiException 400, 404 or 422 with a stable code if it is not one that the exchange can take.
+     * @throws ApiException 400, 404 or 422 with a stable code if it is invalid.
      */
     public OcoRequest parseOco(final ObjectNode json) {
         BodyFields.OCO.refuseOthers(json);
@@ -144,7 +144,7 @@ public final class OrderParser {
         return terms(json);
     }
 
-    /** Reads the new terms among other fields. */
+    /** Parses the amended terms, ignoring other fields. */
     static AmendRequest terms(final ObjectNode json) {
         final AmendRequest terms = new AmendRequest(
                 Fields.amount(json, "price", "INVALID_PRICE"),

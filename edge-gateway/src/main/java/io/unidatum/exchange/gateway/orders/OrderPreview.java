@@ -19,8 +19,8 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.math.BigInteger;
 
 /**
- * Estimates what an order that the engine would accept would trade at once. This is done here, on the displayed book,
- * so that it neither holds up matching nor reveals hidden quantities. On the read model's thread.
+ * Estimates the immediate fills of an order that the engine would accept. It runs in the gateway on the displayed book,
+ * so that it neither delays matching nor reveals hidden quantities. Confined to the read model's thread.
  */
 final class OrderPreview {
     private static final BigInteger PARTS_PER_MILLION = BigInteger.valueOf(1_000_000);
@@ -46,7 +46,7 @@ final class OrderPreview {
         this.waits = isConditional && !isTriggered();
     }
 
-    /** What would become of the order, as REST reports it. */
+    /** Renders the estimated outcome for REST. */
     ObjectNode outcome() {
         final PreviewFill fill = fill();
         final int takerRate = view.rates(account, instrument.instrumentId()).taker();
@@ -106,7 +106,7 @@ final class OrderPreview {
                         : trigger >= lastPrice);
     }
 
-    /** Whether a triggered order would take where it may not. */
+    /** Whether the triggered order would violate a post-only restriction. */
     private boolean mayOnlyRest() {
         final boolean isPostOnlyMarket = instrument.status() == InstrumentStatus.POST_ONLY;
         final long best = instrument.resting().bestPrice(order.side() == Side.BUY ? Side.SELL : Side.BUY);
@@ -144,12 +144,12 @@ final class OrderPreview {
         return view.encodingVersion() >= EncodingVersions.LASTING_STOPS;
     }
 
-    /** Rounded down. */
+    /** Returns a fraction of a value, rounded down. */
     static BigInteger share(final BigInteger value, final int partsPerMillion) {
         return value.multiply(BigInteger.valueOf(partsPerMillion)).divide(PARTS_PER_MILLION);
     }
 
-    /** Rounded up, as the cluster charges it. */
+    /** Returns the fee, rounded up as in the cluster. */
     static BigInteger fee(final BigInteger notional, final int rate) {
         return notional.multiply(BigInteger.valueOf(rate))
                 .add(PARTS_PER_MILLION.subtract(BigInteger.ONE))

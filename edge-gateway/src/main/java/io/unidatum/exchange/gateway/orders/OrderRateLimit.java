@@ -11,8 +11,8 @@ import java.util.function.LongUnaryOperator;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Admits new and amended orders: so many a second through this gateway and, if set, so many a firm. Cancels are
- * never held up. Thread safe.
+ * Limits new and amended orders per second for this gateway and, optionally, for each firm. Cancels are never limited.
+ * Thread safe.
  */
 public final class OrderRateLimit {
     private static final int MAX_ACCOUNTS = 50_000;
@@ -26,11 +26,11 @@ public final class OrderRateLimit {
     private final ConcurrentHashMap<Long, Bucket> accounts = new ConcurrentHashMap<>();
 
     /**
-     * Constructs a limit.
+     * Creates a limit.
      *
-     * @param perSecond orders a second through this gateway.
-     * @param perAccountPerSecond orders a second of one account; 0 for no such limit.
-     * @param firmOf gives the account whose limit another shares.
+     * @param perSecond the limit for this gateway.
+     * @param perAccountPerSecond the limit per firm; 0 for none.
+     * @param firmOf maps an account to the master whose limit it shares.
      */
     public OrderRateLimit(
             final int perSecond, final int perAccountPerSecond, final LongUnaryOperator firmOf, final NanoClock clock) {
@@ -47,7 +47,7 @@ public final class OrderRateLimit {
     }
 
     /**
-     * Counts orders that come together: all are admitted, or none.
+     * Admits all of a group of orders, or none.
      *
      * @throws io.unidatum.exchange.gateway.api.ApiException 429 with Retry-After if there are too many.
      */
@@ -71,7 +71,10 @@ public final class OrderRateLimit {
         take(all, orders, perSecond, "the exchange accepts %s orders a second here: send it again in a moment");
     }
 
-    /** As {@link #admit}, but returns false for too many: they count nowhere then, or with the account alone. */
+    /**
+     * Like {@link #admit}, but returns false instead of throwing. Refused orders may still be charged to the account's
+     * limit.
+     */
     boolean tryAdmit(final long account, final int orders) {
         if (orders == 0) {
             return true;
@@ -82,31 +85,31 @@ public final class OrderRateLimit {
         return (perAccountPerSecond <= 0 || own(account).tryConsume(orders)) && all.tryConsume(orders);
     }
 
-    /** What is left of a limit of orders a second. */
+    /** A limit in orders per second, and its remaining capacity. */
     public record Left(int limit, long remaining) {
         public long used() {
             return limit - remaining;
         }
     }
 
-    /** What is left of an account's own limit here, or of the gateway's if that is less; account 0 if unknown. */
+    /** Returns the account's or the gateway's quota, whichever has less remaining. Pass 0 if the account is unknown. */
     public Left left(final long account) {
         final Left shared = leftOfGateway();
         final Left own = account == 0 ? null : leftOfAccount(account);
         return own == null || shared.remaining() < own.remaining() ? shared : own;
     }
 
-    /** Orders a second that one account can send here. */
+    /** Returns the maximum orders per second that one account can send through this gateway. */
     public int ofAnAccount() {
         return perAccountPerSecond > 0 ? Math.min(perSecond, perAccountPerSecond) : perSecond;
     }
 
-    /** What is left of the gateway's limit, for all accounts together. */
+    /** Returns the gateway's quota, which all accounts share. */
     public Left leftOfGateway() {
         return new Left(perSecond, all.getAvailableTokens());
     }
 
-    /** What is left of an account's own limit at this gateway; null if accounts have none. */
+    /** Returns an account's quota at this gateway, or null if there is no per-account limit. */
     public Left leftOfAccount(final long account) {
         if (perAccountPerSecond <= 0) {
             return null;
@@ -117,7 +120,7 @@ public final class OrderRateLimit {
 
     private Bucket own(final long account) {
         if (accounts.size() > MAX_ACCOUNTS) {
-            // A full bucket is as good as none.
+            // Full buckets can be evicted, because a new bucket also starts full.
             accounts.values().removeIf(bucket -> bucket.getAvailableTokens() >= perAccountPerSecond);
         }
         return accounts.computeIfAbsent(firmOf.applyAsLong(account), id -> bucket(perAccountPerSecond));

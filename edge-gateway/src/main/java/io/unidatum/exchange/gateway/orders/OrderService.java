@@ -23,8 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Takes orders in JSON: permissions, fields, limits, and the answer. REST and WebSocket are two doors to it. Thread
- * safe; never blocks.
+ * Handles JSON order requests for REST and WebSocket: checks permissions, parses fields, applies limits and builds the
+ * response. Thread safe; never blocks.
  */
 public final class OrderService {
     private final OrderParser parser;
@@ -48,10 +48,16 @@ public final class OrderService {
         this.connections = connections;
     }
 
-    /** What became of a request; replayed if it repeats the outcome of an earlier request with the same id. */
+    /**
+     * The response to a request. It is marked as replayed if it repeats the outcome of an earlier request with the same
+     * id.
+     */
     public record Answer(int status, ObjectNode json, boolean replayed) {}
 
-    /** Places an order and its exits. Fails with an {@link ApiException} or throws it at once, as all methods do. */
+    /**
+     * Places an order and its exits. As in all methods here, an {@link ApiException} may be thrown directly or fail the
+     * future.
+     */
     public CompletableFuture<Answer> place(final CommandOrigin origin, final ObjectNode order) {
         admission.permit(origin.caller(), Access.TRADE);
         final NewOrderRequest request = parser.parseOrder(order);
@@ -74,13 +80,13 @@ public final class OrderService {
                 });
     }
 
-    /** Says what would become of an order, and does not place it. */
+    /** Previews an order without placing it. */
     public CompletableFuture<ObjectNode> test(final Caller caller, final ObjectNode order) {
         final NewOrderRequest request = parser.parseOrder(order);
         return entry.test(caller, request, ExitParser.parse(order, request));
     }
 
-    /** Places two orders of which one cancels the other. */
+    /** Places an OCO pair. */
     public CompletableFuture<Answer> placeOco(final CommandOrigin origin, final ObjectNode pair) {
         admission.permit(origin.caller(), Access.TRADE);
         final OcoRequest request = parser.parseOco(pair);
@@ -122,7 +128,7 @@ public final class OrderService {
         return entry.amend(origin, target, request).thenApply(placed -> answer(200, placed));
     }
 
-    /** Cancels an order, which must be of the symbol unless that is null. */
+    /** Cancels an order. If a symbol is given, it must match the order's. */
     public CompletableFuture<Answer> cancel(final CommandOrigin origin, final OrderName target, final String symbol) {
         admission.permit(origin.caller(), Access.CANCEL);
         final CompletableFuture<PlacedOrder> cancelled =
@@ -130,7 +136,7 @@ public final class OrderService {
         return cancelled.thenApply(placed -> answer(200, placed));
     }
 
-    /** Cancels all open orders that fit, and says how many; a null symbol or side stands for all. */
+    /** Cancels all matching open orders and reports their number. A null symbol or side matches any. */
     public CompletableFuture<Answer> cancelMany(
             final CommandOrigin origin, final String symbol, final String side, final boolean withSubAccounts) {
         admission.permit(origin.caller(), Access.CANCEL);

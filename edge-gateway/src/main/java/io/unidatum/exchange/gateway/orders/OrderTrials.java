@@ -15,9 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Has the engine check orders without placing them. Results fail with the order's reject. Thread safe. */
+/** Validates orders in the engine without placing them. Results fail with the order's reject. Thread safe. */
 record OrderTrials(CommandSender sender, ReadModel readModel) {
-    /** What would become of an order with these exits, as REST reports it. */
+    /** Previews an order with its exits, and returns the REST response. */
     CompletableFuture<ObjectNode> preview(
             final Caller caller, final NewOrderRequest order, final List<NewOrderRequest> exits) {
         final List<NewOrderRequest> all =

@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.util.Locale;
 
-/** The words that orders are described with; in either case, with hyphens or underscores. Stateless. */
+/** Parses the enumerated fields of orders, ignoring case and treating hyphens as underscores. Stateless. */
 final class OrderWords {
     private static final String TYPES =
             "limit, market, stop, stop_limit, take_profit, take_profit_limit or trailing_stop";

@@ -6,6 +6,6 @@ import io.unidatum.exchange.gateway.view.OrderRecord;
  * A committed order command.
  *
  * @param replayed true if this is the outcome of an earlier request with the same id.
- * @param complete false if the read model did not get there in time, so that the fills are not listed.
+ * @param complete false if the read model did not catch up in time, so that the fills are not listed.
  */
 public record PlacedOrder(OrderRecord order, boolean replayed, boolean complete) {}

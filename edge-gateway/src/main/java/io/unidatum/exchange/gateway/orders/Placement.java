@@ -57,7 +57,7 @@ public record Placement(
                 && IntStream.range(0, orders.size()).allMatch(i -> matches.test(orders.get(i), existing.get(i)));
     }
 
-    /** The exchange may have reduced the quantity since. */
+    /** Compares the terms, allowing a smaller quantity because the exchange may have reduced the order. */
     private static boolean hasTermsOf(final NewOrderRequest order, final OrderRecord known) {
         return known.symbol().equals(order.instrument().symbol())
                 && known.side() == order.side()

@@ -18,11 +18,12 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
- * One side of an order book as a preview finds it, matched by the same rules as the exchange's own. Of others' icebergs
- * it has what they display and no more: nobody shall find by previews what they hide. Counts in ticks and lots.
+ * A copy of one side of an order book for previews, matched by the engine's rules. It includes only the displayed
+ * quantity of other firms' icebergs, so that previews cannot reveal hidden liquidity. Prices are in ticks and
+ * quantities in lots.
  */
 final class PreviewBook implements MatchListener<BookOrder> {
-    /** What a preview may cost the gateway. An order that would meet more is told what these give. */
+    /** Bounds the cost of a preview. Resting orders beyond this number are ignored. */
     private static final int MAX_ORDERS = 10_000;
 
     private final MatchingBook<BookOrder> book = new MatchingBook<>(this);
@@ -39,7 +40,7 @@ final class PreviewBook implements MatchListener<BookOrder> {
     private long filledLots;
     private BigInteger notional = BigInteger.ZERO;
 
-    /** Copies the side that an order would meet, up to its worst price and until the wanted lots are found. */
+    /** Copies the opposite side of the book, up to the order's worst price or until it offers enough lots. */
     PreviewBook(
             final ExchangeView view,
             final InstrumentView instrument,
@@ -57,10 +58,10 @@ final class PreviewBook implements MatchListener<BookOrder> {
     }
 
     /**
-     * What an order would trade at once.
+     * Simulates the immediate fills of an order.
      *
-     * @param selfTrade what happens when it meets an order of its own firm.
-     * @param isWhole whether it trades all or nothing.
+     * @param selfTrade the self-trade prevention mode.
+     * @param isWhole true for fill or kill.
      */
     PreviewFill match(final long lots, final SelfTradePrevention selfTrade, final boolean isWhole) {
         final long wantedTicks = worstPrice / instrument.tickSize();
@@ -81,7 +82,7 @@ final class PreviewBook implements MatchListener<BookOrder> {
                 isStopped);
     }
 
-    /** The worst price, or the one at which trading halts if that comes first. */
+    /** Clamps the worst price to the collar at which trading halts. */
     private long withinCollar(final long worstTicks) {
         final long last = instrument.lastPrice();
         final PriceLevel best = book.best(side.opposite());
@@ -92,7 +93,7 @@ final class PreviewBook implements MatchListener<BookOrder> {
                 .longValue();
         final long highest = (last + width) / instrument.tickSize();
         final long lowest = -Math.floorDiv(width - last, instrument.tickSize());
-        // What is offered too cheaply is as far from the last price as what is too dear.
+        // The collar is symmetric: a best price that is too favourable also stops matching.
         if (side == BookSide.BUY) {
             return Math.min(worstTicks, best.price() < lowest ? best.price() - 1 : highest);
         }
@@ -105,11 +106,11 @@ final class PreviewBook implements MatchListener<BookOrder> {
     }
 
     /**
-     * The lots that a market buy by amount asks for: what the amount pays for level by level, and beyond what is there
-     * at the worst price. Orders that may not trade when it comes to it are left out, as the exchange does.
+     * Sizes a market buy by amount: spends the amount level by level, and any remainder at the worst price. As in the
+     * engine, resting orders that might not be able to trade are skipped.
      *
      * @param amount quote asset, without the fee.
-     * @param selfTrade what happens when it meets an order of its own firm.
+     * @param selfTrade the self-trade prevention mode.
      */
     long lotsFor(final BigInteger amount, final SelfTradePrevention selfTrade) {
         final long most = instrument.maxOrderQuantity() / instrument.lotSize();
@@ -138,7 +139,7 @@ final class PreviewBook implements MatchListener<BookOrder> {
         tradedByOwner.merge(maker.owner(), quantity, Long::sum);
     }
 
-    /** A reduce-only order may trade as far as its owner's position goes. */
+    /** Limits a reduce-only order to its owner's remaining position. */
     @Override
     public long allowed(final BookOrder maker) {
         final var held = view.account(holders.get(maker)).position(instrument.instrumentId());

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.orders;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.math.BigInteger;
 
-/** What an order would trade at once, and what would be left of it. Units of 10<sup>-8</sup>. */
+/** The estimated immediate fill and remainder of an order, in units of 10<sup>-8</sup>. */
 record PreviewFill(long quantity, BigInteger notional, long left, boolean isCancelled, boolean meetsCollar) {
     private static final BigInteger ONE = BigInteger.TEN.pow(Decimal8.DECIMALS);
 
@@ -11,7 +11,7 @@ record PreviewFill(long quantity, BigInteger notional, long left, boolean isCanc
         return new PreviewFill(0, BigInteger.ZERO, quantity, isCancelled, false);
     }
 
-    /** Quote asset that a quantity is worth at a price. */
+    /** Returns price times quantity, in the quote asset. */
     static BigInteger value(final long price, final long quantity) {
         return BigInteger.valueOf(price).multiply(BigInteger.valueOf(quantity)).divide(ONE);
     }

@@ -16,7 +16,7 @@ public final class QuoteParser {
     /**
      * Reads a mass quote.
      *
-     * @return the quote; its levels in turn of each side's best first, as the lists have them.
+     * @return the quote, with bids and asks interleaved in the order given.
      * @throws io.unidatum.exchange.gateway.api.ApiException 400 with a stable code if it cannot be read.
      */
     public static QuoteRequest parse(final Instrument instrument, final ObjectNode json) {

@@ -4,14 +4,14 @@ import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * What the cluster says of a command that it has carried out or refused. Immutable.
+ * The cluster's outcome of an accepted or rejected command. Immutable.
  *
  * @param id of the order or withdrawal, 0 if none.
  * @param rejectReason NONE if it was accepted.
- * @param replayed true if it repeats the outcome of an earlier sending.
- * @param events number of those that it caused.
- * @param sequence of the last of them, 0 if none.
- * @param timeNs cluster time at which it was carried out, ns.
+ * @param replayed true if it repeats the outcome of an earlier attempt.
+ * @param events the number of events caused.
+ * @param sequence the sequence of the last event, or 0 if none.
+ * @param timeNs the cluster time of execution.
  */
 public record Receipt(long id, RejectReason rejectReason, boolean replayed, long events, long sequence, long timeNs) {
     static Receipt of(final CommandResult result) {
@@ -24,7 +24,7 @@ public record Receipt(long id, RejectReason rejectReason, boolean replayed, long
                 result.time());
     }
 
-    /** Of the first of its events. */
+    /** Returns the sequence of the command's first event. */
     public long firstSequence() {
         return sequence - events + 1;
     }

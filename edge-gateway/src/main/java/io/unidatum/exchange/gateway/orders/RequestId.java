@@ -9,14 +9,14 @@ import java.security.SecureRandom;
 import java.util.regex.Pattern;
 
 /**
- * The 128 bits by which the cluster recognises a request that it has seen: of the client's Idempotency-Key if there is
- * one, else of the signature, so that a replayed request has no second effect, else random.
+ * The 128-bit id by which the cluster deduplicates requests. It derives from the Idempotency-Key if there is one, and
+ * otherwise from the signature, so that a replayed request has no second effect. Without either, it is random.
  */
 public record RequestId(long high, long low) {
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** The id of a request, whose idempotency key is null if it has none. */
+    /** Derives the id of a request. The idempotency key may be null. */
     public static RequestId of(final Caller caller, final String idempotencyKey) {
         if (idempotencyKey != null) {
             final String text = Long.toUnsignedString(caller.account()) + ":" + idempotencyKey;
@@ -36,7 +36,7 @@ public record RequestId(long high, long low) {
      * Checks an Idempotency-Key.
      *
      * @param key the header's value, null if there is none.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if it has characters or a length it must not have.
+     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if its length or characters are invalid.
      */
     public static String checkKey(final String key) {
         if (key != null && !KEY.matcher(key).matches()) {
@@ -46,7 +46,7 @@ public record RequestId(long high, long low) {
         return key;
     }
 
-    /** The id of a part of the request, the same each time. */
+    /** Deterministically derives the id of a batch entry. */
     public RequestId part(final int index) {
         return ofBytes(Sha256.of(ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
                 .putLong(high)

@@ -8,7 +8,7 @@ import io.unidatum.exchange.runtime.trace.Tracing;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import java.util.concurrent.TimeUnit;
 
-/** Measures how long the cluster takes for commands, and tells of those that are traced. Thread safe. */
+/** Records the round-trip latency of cluster commands, and emits spans for traced ones. Thread safe. */
 public final class RoundTrips {
     private final Timer timer;
     private final Tracing tracing;

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Market orders that sell for an amount of the quote asset. The cluster knows only purchases by amount, so this finds
- * the quantity for which the book as this gateway knows it pays that amount, fees not counted. Thread safe.
+ * Sizes market sells that specify an amount of the quote asset. The cluster supports only buys by amount, so the
+ * gateway computes the quantity that would yield the amount on its own copy of the book, before fees. Thread safe.
  */
 public final class SaleByAmount {
     private final ReadModel readModel;
@@ -26,11 +26,11 @@ public final class SaleByAmount {
     }
 
     /**
-     * Gives such an order its quantity, in whole lots.
+     * Computes the quantity of a sale by amount, in whole lots.
      *
-     * @param order any: others are returned as they are.
-     * @return the order to send; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} if the amount does
-     *     not pay for a lot, or nobody buys.
+     * @param order any order; other kinds are returned unchanged.
+     * @return the order to send; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} if the amount is
+     *     less than one lot or there are no bids.
      */
     public CompletableFuture<NewOrderRequest> sized(final long account, final NewOrderRequest order) {
         if (order.side() != Side.SELL || order.terms().quoteAmount() == 0) {
@@ -53,7 +53,7 @@ public final class SaleByAmount {
         });
     }
 
-    /** Goes down the bids. On the read model's thread. */
+    /** Walks the bids from the best price downwards. Confined to the read model's thread. */
     private static final class Count {
         private final InstrumentView instrument;
         private final Set<Long> firm;
@@ -77,7 +77,8 @@ public final class SaleByAmount {
             if (bestPrice == 0) {
                 throw RejectTable.of(RejectReason.NO_LIQUIDITY).exception();
             }
-            // What is hidden behind the bids may pay for the rest: at the best price, so that it is never too much.
+            // Hidden liquidity may absorb the remainder. Size it at the best price, so that the sale does not exceed
+            // the amount.
             lots = Math.min(mostLots, lots + lotsFor(bestPrice));
             if (lots == 0) {
                 throw RejectTable.of(RejectReason.INVALID_QUOTE_AMOUNT).exception();

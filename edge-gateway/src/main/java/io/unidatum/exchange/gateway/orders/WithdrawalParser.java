@@ -20,16 +20,16 @@ public final class WithdrawalParser {
     private static final String INVALID_AMOUNT = "INVALID_AMOUNT";
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9]{1,64}");
 
-    /** The chain takes any text as a recipient, so a digit in the wrong case is another address: nobody's. */
+    /** The chain accepts any string as a recipient, so a hex digit in the wrong case would lose the funds. */
     private static final Pattern DECOIN_ADDRESS = Pattern.compile("DEC(MS)?[0-9a-f]{40}");
 
     private WithdrawalParser() {}
 
     /**
-     * Reads a request.
+     * Parses a withdrawal request.
      *
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if something is missing, not known or wrong, 422 if
-     *     its network pays no withdrawals, 503 if it names a network and they are not known.
+     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if a field is missing, unknown or invalid, 422 if
+     *     withdrawals are disabled on the network, or 503 if a network is named before the networks have loaded.
      */
     public static WithdrawalRequest parse(final ObjectNode json, final AssetNetworks networks) {
         BodyFields.WITHDRAWAL.refuseOthers(json);
@@ -68,14 +68,15 @@ public final class WithdrawalParser {
                 new Destination(canonical, choices.size() > 1 ? network.chain() : null).stored());
     }
 
-    /** Reads the name of an asset, and gives it in upper case. */
+    /** Normalises an asset name to upper case. */
     public static String assetName(final String text) {
         return text.toUpperCase(Locale.ROOT);
     }
 
-    /** Null if the request names none and need not. */
+    /** Selects the network. Returns null if none is named and the asset has none. */
     private static Network choose(final String asset, final String named, final List<Network> all) {
-        // Among several, only a chain can be told to whoever pays.
+        // With several networks, the stored destination identifies the choice by its chain, so only those with a chain
+        // qualify.
         final List<Network> choices = all.stream()
                 .filter(network -> all.size() == 1 || network.chain() != null)
                 .toList();
@@ -94,7 +95,7 @@ public final class WithdrawalParser {
                         choices.isEmpty()
                                 ? asset + " has no network to choose here: leave network out"
                                 : "network must be " + names + " for " + asset));
-        // An operator may pay a lone network by hand.
+        // If there is only one network, an operator may pay the withdrawal manually.
         if (choices.size() > 1 && !network.isPaid()) {
             throw new ApiException(
                     422, "WITHDRAWALS_DISABLED", asset + " cannot be withdrawn on " + network.name() + " now");

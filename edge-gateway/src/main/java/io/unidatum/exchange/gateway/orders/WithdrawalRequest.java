@@ -1,10 +1,10 @@
 package io.unidatum.exchange.gateway.orders;
 
 /**
- * What a client wants to withdraw.
+ * A withdrawal request.
  *
- * @param amount that is to arrive, above 0, units of 10<sup>-8</sup>.
- * @param maxFee most that the fee may be, units of 10<sup>-8</sup>.
- * @param address as the journal is to have it, with the network if one was chosen.
+ * @param amount the positive amount to be received, in units of 10<sup>-8</sup>.
+ * @param maxFee the maximum acceptable fee, in units of 10<sup>-8</sup>.
+ * @param address the destination in journal format, including the network if one was chosen.
  */
 public record WithdrawalRequest(String asset, long amount, long maxFee, String address) {}

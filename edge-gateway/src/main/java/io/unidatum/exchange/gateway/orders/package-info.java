@@ -1,5 +1,5 @@
 /**
- * Orders on their way to the cluster: parsed exactly, given a request id, encoded, and answered when committed. Start
- * with {@link io.unidatum.exchange.gateway.orders.OrderEntry}.
+ * Order entry: parses requests, assigns request ids, encodes commands and responds once they are committed. Start with
+ * {@link io.unidatum.exchange.gateway.orders.OrderEntry}.
  */
 package io.unidatum.exchange.gateway.orders;

@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.SettingField;
 import java.time.Duration;
 
-/** What a gateway bounds, and by how much. Not thread safe; not to be changed after the launch. */
+/** The gateway's resource limits and timeouts. Not thread safe; do not modify it after launch. */
 public final class GatewayLimits {
     @Setting(
             name = "ORDER_TIMEOUT_MS",
@@ -50,13 +50,13 @@ public final class GatewayLimits {
     /** The number of bytes waiting for one WebSocket client above which its updates are conflated. */
     public int webSocketQueueBytes = 256 * 1024;
 
-    /** The number of commands that may be on their way to the cluster at once. */
+    /** Maximum number of commands in flight to the cluster. */
     public int windowSize = 4_096;
 
-    /** How long a read waits for its min_sequence. */
+    /** Maximum time that a read waits for its {@code min_sequence}. */
     public Duration readWait = Duration.ofSeconds(3);
 
-    /** How long a gateway that is being closed must have had no request before it stops. */
+    /** The time without requests after which a draining gateway stops. */
     public Duration drainQuiet = Duration.ofMillis(300);
 
     /** The interval between WebSocket heartbeats. */

@@ -4,14 +4,14 @@ import io.vertx.core.http.HttpServerOptions;
 import java.util.List;
 
 /**
- * How REST or WebSocket is served.
+ * Settings of a REST or WebSocket server.
  *
  * @param port to bind, 0 for any.
- * @param origins of pages that may call from a browser.
+ * @param origins the allowed CORS origins.
  */
 public record HttpSettings(
         String host, int port, GatewayLimits limits, List<String> origins, TlsFiles tls, String version) {
-    /** What both servers have in common. */
+    /** Returns the options common to the REST and WebSocket servers. */
     public HttpServerOptions serverOptions() {
         return tls.applyTo(new HttpServerOptions()
                 .setHost(host)

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The other processes that a gateway reads from or watches, except for the cluster. Not thread safe. */
 public final class Neighbours {
-    /** The md-publishers' feeds, host:port of each copy; all of them are followed. */
+    /** The host:port of each md-publisher instance. The gateway subscribes to all of them. */
     public List<String> feeds = List.of("127.0.0.1:" + FeedLayout.DEFAULT_PORT);
 
     /** The address at which the md-publisher reaches this machine. */
@@ -21,7 +21,7 @@ public final class Neighbours {
 
     public String postgresPassword = "";
 
-    /** Where Redis is, which is watched for /health; null if it is not watched. */
+    /** The Redis address probed for {@code /health}; null disables the probe. */
     public RedisAddress redis;
 
     /** The status URLs of the md-publishers, http://host:9051/health; empty if they are not watched. */
@@ -30,10 +30,10 @@ public final class Neighbours {
     /** The status URLs of the ledger-adapters, http://host:9061/health; empty if they are not watched. */
     public List<String> ledgerStatusUrls = List.of();
 
-    /** Where people are served, host:port of each copy; if it is empty, nobody can log in. */
+    /** The host:port of each accounts service instance. An empty list disables browser login. */
     public List<String> accounts = List.of();
 
-    /** The interval at which the other processes are asked how they are. */
+    /** The interval between health probes. */
     public Duration healthInterval = Duration.ofSeconds(1);
 
     public void conclude() {

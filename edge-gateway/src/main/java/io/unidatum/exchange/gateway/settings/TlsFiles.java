@@ -14,18 +14,18 @@ public record TlsFiles(String certFile, String keyFile) {
 
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "::1", "[::1]");
 
-    /** Whether there is a certificate, so that TLS is spoken. */
+    /** Whether a certificate is configured. */
     public boolean isPresent() {
         return !certFile.isEmpty();
     }
 
-    /** Makes a server speak TLS, if there is a certificate. */
+    /** Enables TLS and ALPN on an HTTP server, if a certificate is configured. */
     public HttpServerOptions applyTo(final HttpServerOptions options) {
         secure(options);
         return isPresent() ? options.setUseAlpn(true) : options;
     }
 
-    /** Makes a port speak TLS, if there is a certificate. */
+    /** Enables TLS on a server, if a certificate is configured. */
     public void secure(final NetServerOptions options) {
         if (isPresent()) {
             options.setSsl(true)
@@ -36,17 +36,17 @@ public record TlsFiles(String certFile, String keyFile) {
     }
 
     /**
-     * Whether a port for orders may be opened: with TLS always, be it a proxy's; without it in development mode on this
-     * machine alone.
+     * Whether an order entry port may be opened. It needs TLS, here or at a proxy, except on a loopback address in
+     * development mode.
      */
     public boolean isSafe(final String bindHost, final boolean developmentMode, final boolean byProxy) {
         return isPresent() || byProxy || developmentMode && LOOPBACK.contains(bindHost);
     }
 
     /**
-     * Makes sure that both files are there, or none.
+     * Checks that both files are set and readable, or that neither is set.
      *
-     * @throws IllegalArgumentException if not; the message says what to set.
+     * @throws IllegalArgumentException otherwise; the message names the setting.
      */
     public void checkFiles(final String prefix) {
         final String cert = prefix + "TLS_CERT_FILE";
@@ -57,7 +57,7 @@ public record TlsFiles(String certFile, String keyFile) {
         Checks.check(keyFile.isEmpty() || Files.isReadable(Path.of(keyFile)), key + ": the file cannot be read");
     }
 
-    /** Clients must not send orders in the clear through a network, unless it is play money. */
+    /** Validates the TLS settings. Outside development mode, plaintext requires a loopback address or a TLS proxy. */
     public void conclude(final String bindHost, final boolean developmentMode, final boolean byProxy) {
         checkFiles("");
         Checks.check(

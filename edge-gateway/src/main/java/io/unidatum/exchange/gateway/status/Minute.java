@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.BitSet;
 import java.util.Set;
 
-/** What one gateway has seen in one minute. Not thread safe. */
+/** One gateway's measurements during one minute. Not thread safe. */
 final class Minute {
     static final int SECONDS = 60;
 
@@ -16,7 +16,7 @@ final class Minute {
     private final ObjectNode row = Json.object();
     private final ObjectNode latencies = row.putObject("latencies");
 
-    /** The minute that has this second since 1970. */
+    /** Creates the minute that contains the given epoch second. */
     Minute(final long second) {
         start = second - second % SECONDS;
     }
@@ -44,7 +44,7 @@ final class Minute {
         }
     }
 
-    /** As a row of {@code status_minutes}, in JSON. */
+    /** Renders a row of {@code status_minutes} as JSON. */
     String row(final Set<Service> offered) {
         for (final Service service : offered) {
             final StringBuilder down = new StringBuilder();

@@ -23,7 +23,7 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Measures, and serves what all gateways have measured. Thread safe. */
+/** Samples the availability of services, and serves the combined history of all gateways. Thread safe. */
 public final class PublicStatus implements AutoCloseable {
     public static final String PATH = "/api/v1/status";
 
@@ -43,7 +43,7 @@ public final class PublicStatus implements AutoCloseable {
     private long askedNs;
     private volatile JsonNode history;
 
-    /** Begins to measure. Without PostgreSQL, which is null then, there is no history. */
+    /** Starts sampling. If {@code postgres} is null, only the current status is served. */
     public PublicStatus(
             final Vertx vertx, final HealthMonitor monitor, final Metrics metrics, final DataSource postgres) {
         this.vertx = vertx;
@@ -74,7 +74,7 @@ public final class PublicStatus implements AutoCloseable {
                 .onFailure(ctx::fail);
     }
 
-    /** However many ask, PostgreSQL gets one question at a time, and few. */
+    /** Returns the cached response. At most one query refreshes it at a time, regardless of the request rate. */
     private synchronized CompletableFuture<String> answer() {
         if (answer == null || System.nanoTime() - askedNs > TimeUnit.SECONDS.toNanos(CACHE_S)) {
             askedNs = System.nanoTime();
@@ -92,7 +92,7 @@ public final class PublicStatus implements AutoCloseable {
         try {
             history = records.history();
         } catch (final SQLException ex) {
-            // The page is needed most when something is down: the last history stays, and says how far it reaches.
+            // The page matters most during an outage, so keep the last history, which includes its own end time.
             LOGGER.debug("event=status_not_read reason={}", ex.toString());
         }
     }
@@ -107,7 +107,7 @@ public final class PublicStatus implements AutoCloseable {
         return Json.text(json.set("history", history));
     }
 
-    /** Hands in the minute that has begun, which would otherwise count as an outage. */
+    /** Flushes the current minute, which would otherwise count as an outage. */
     @Override
     public void close() {
         if (vertx.cancelTimer(timer)) {

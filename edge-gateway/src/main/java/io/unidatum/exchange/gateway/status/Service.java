@@ -7,19 +7,19 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What customers use, whichever processes are behind it. */
+/** A customer-facing service, independent of the processes that provide it. */
 enum Service {
     TRADING,
     MARKET_DATA,
     FUNDS,
     LOG_IN;
 
-    /** An exchange whose operator opens all accounts has no log-in. */
+    /** Returns the services offered. Login requires an accounts service. */
     static Set<Service> offered(final HealthMonitor monitor) {
         return monitor.hasAccountsService() ? EnumSet.allOf(Service.class) : EnumSet.complementOf(EnumSet.of(LOG_IN));
     }
 
-    /** Those that work, as far as this gateway can tell. */
+    /** Returns the services that are up, as seen by this gateway. */
     static Set<Service> working(final HealthMonitor monitor) {
         final HealthReport report = monitor.report();
         final Set<Service> working = EnumSet.noneOf(Service.class);
@@ -44,7 +44,7 @@ enum Service {
                 .noneMatch("DOWN"::equals);
     }
 
-    /** In the API, and as a column. */
+    /** Returns the name used in the API and as the database column. */
     String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns this gateway's looks at the exchange into minutes, and keeps them until PostgreSQL has them. Thread safe. */
+/** Aggregates this gateway's samples by minute, and queues them until they are stored in PostgreSQL. Thread safe. */
 final class StatusRecorder {
     private static final Logger LOGGER = LoggerFactory.getLogger(StatusRecorder.class);
     private static final int KEPT_MINUTES = 24 * 60;
-    /** A look that comes this late still speaks for the seconds before it; a longer pause is an outage. */
+    /** A sample covers a preceding gap of up to this length. A longer gap counts as an outage. */
     private static final int MAX_PAUSE_S = 5;
 
     private final long id = new SecureRandom().nextLong();
@@ -40,7 +40,7 @@ final class StatusRecorder {
         commands = metrics.latencies("exchange_gateway_(binary_)?command_seconds");
     }
 
-    /** Notes what works at a second since 1970, and returns whether that has ended a minute. */
+    /** Records the working services at an epoch second, and returns whether a minute has ended. */
     synchronized boolean note(final long now, final Set<Service> working, final HealthMonitor.Figures figures) {
         final Minute before = minute;
         for (long second = now - lastSecond > MAX_PAUSE_S ? now : lastSecond + 1; second <= now; second++) {
@@ -54,7 +54,7 @@ final class StatusRecorder {
         return before != null && before != minute;
     }
 
-    /** Queues the minute as far as it has come. */
+    /** Queues the current minute, even if it is incomplete. */
     synchronized void endMinute() {
         if (minute == null) {
             return;
@@ -69,7 +69,10 @@ final class StatusRecorder {
         minute = null;
     }
 
-    /** Commands since the start by the upper bound of their latency, in ms. The last bound has the slower ones, too. */
+    /**
+     * Returns the command counts since start-up by latency bucket, keyed by upper bound in ms. The last bucket includes
+     * all slower commands.
+     */
     private Map<Double, Long> totals() {
         final Map<Double, Long> totals = new HashMap<>();
         for (final Timer timer : commands) {
@@ -85,7 +88,7 @@ final class StatusRecorder {
         return totals;
     }
 
-    /** Writes the minutes that have ended; what fails is tried again with the next one. Blocks. */
+    /** Stores the queued minutes. Failed rows are retried with the next minute. Blocks. */
     void write() {
         try {
             records.write(id, unwritten);

@@ -14,13 +14,16 @@ import javax.sql.DataSource;
 
 /** The measurements of all gateways, in PostgreSQL. Blocks. Thread safe. */
 public record StatusRecords(DataSource database) {
-    /** A commit that waited for a standby would outlive its connection, and each retry would leave another one. */
+    /**
+     * Commits are local: one that waited for a standby would outlive its connection, and each retry would leak another
+     * backend.
+     */
     private static final String SESSION =
             "SET TIME ZONE 'UTC'; SET statement_timeout = '4s'; SET synchronous_commit = local; SET jit = off";
 
     private static final String RECORD = "SELECT record_status(?, json_populate_record(NULL::status_minutes, ?::json))";
 
-    /** Uptime, latency and incidents of the last 90 days, as the public gets them. */
+    /** Returns the public report of uptime, latency and incidents for the last 90 days. */
     public JsonNode history() throws SQLException {
         try (InputStream query = StatusRecords.class.getResourceAsStream("history.sql");
                 Connection connection = database.getConnection()) {
@@ -32,7 +35,7 @@ public record StatusRecords(DataSource database) {
         }
     }
 
-    /** Takes the rows that are stored out of the queue. To store one again has no effect. */
+    /** Stores rows and removes them from the queue. Storing a row is idempotent. */
     void write(final long gateway, final Queue<String> rows) throws SQLException {
         try (Connection connection = database.getConnection()) {
             Sql.execute(connection, SESSION);
