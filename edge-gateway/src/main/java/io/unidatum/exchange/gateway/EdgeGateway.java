@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
 /** A running edge gateway. Thread safe. */
 public final class EdgeGateway implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(EdgeGateway.class);
-    private static final long READER_REST_NS = TimeUnit.MICROSECONDS.toNanos(300);
+    private static final long READER_IDLE_NS = TimeUnit.MICROSECONDS.toNanos(300);
     private static final Duration LEDGER_TIMEOUT = Duration.ofSeconds(3);
 
     private final GatewayContext ctx;
@@ -121,7 +121,7 @@ public final class EdgeGateway implements AutoCloseable {
     }
 
     private void start() {
-        warnOfOpenDoors();
+        warnOfInsecureSettings();
         final Vertx vertx = parts.keep(vertx(), part -> StartedParts.await(part.close(), "closing Vert.x"));
         final ClientDriver driver = parts.keep(ClientDriver.launch(ctx.driverContext()));
         final ClusterClientContext clientContext = ctx.clientContext(driver, ctx.key);
@@ -164,7 +164,7 @@ public final class EdgeGateway implements AutoCloseable {
         }
         HealthMetrics.register(metrics, monitor);
         final RestApi api = new RestApi(ctx, vertx, parts, monitor, metrics);
-        api.openInside();
+        api.openInternal();
         rest = api.open(
                 trading,
                 views.readModel(),
@@ -192,7 +192,7 @@ public final class EdgeGateway implements AutoCloseable {
         Daemons.start("gateway-stop-serving", parts::closeSessionPorts);
     }
 
-    private void warnOfOpenDoors() {
+    private void warnOfInsecureSettings() {
         if (ctx.testAccounts) {
             LOGGER.warn("event=development_mode ################################################################");
             LOGGER.warn(
@@ -248,14 +248,14 @@ public final class EdgeGateway implements AutoCloseable {
                 ctx.bindHost,
                 ctx.binary,
                 ctx.limits.windowSize,
-                ctx.ordersPerSecondOfAnAccount(),
+                ctx.accountOrdersPerSecond(),
                 new BinaryVerticle.Parts(
                         views.readModel(),
                         views.feed(),
                         trading.keys(),
                         trading.testAccounts(),
                         trading.sender(),
-                        views.smallest(),
+                        views.minNotional(),
                         trading.connections(),
                         webSocket::loop,
                         new MarketDataSessions.Parts(core.markets(), core.instruments(), ctx.limits),
@@ -281,7 +281,7 @@ public final class EdgeGateway implements AutoCloseable {
                 hub::wantsOrders,
                 messages -> onMarketLoop(() -> take(hub, messages, subscriber.get()))));
         final AgentRunner runner = parts.keep(new AgentRunner(
-                driver.idle(READER_REST_NS),
+                driver.idle(READER_IDLE_NS),
                 ex -> LOGGER.error("event=feeds_error", ex),
                 null,
                 new CompositeAgent(views.agent(), subscriber.get())));

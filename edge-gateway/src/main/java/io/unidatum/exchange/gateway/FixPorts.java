@@ -54,7 +54,7 @@ final class FixPorts {
                         ctx.neighbours.postgresPassword,
                         "edge-gateway-fix"),
                 ctx.nanoClock,
-                () -> views.readModel().journalEnd().thenApply(AccountChange::positionBehind)));
+                () -> views.readModel().journalEnd().thenApply(AccountChange::positionAfter)));
         final FixVerticle.Parts shared = new FixVerticle.Parts(sessions, trading.keys(), trading.testAccounts());
         services(views, trading, core, marketLoop).forEach((purpose, service) -> {
             final FixVerticle port = new FixVerticle(ctx.bindHost, ctx.fix, purpose, service, shared);

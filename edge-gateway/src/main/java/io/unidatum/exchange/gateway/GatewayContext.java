@@ -168,7 +168,7 @@ public final class GatewayContext extends ComponentContext {
     }
 
     /** Returns the maximum orders per second that one account can send through this gateway. */
-    int ordersPerSecondOfAnAccount() {
+    int accountOrdersPerSecond() {
         return maxOrdersPerSecondPerAccount == 0
                 ? maxOrdersPerSecond
                 : Math.min(maxOrdersPerSecondPerAccount, maxOrdersPerSecond);

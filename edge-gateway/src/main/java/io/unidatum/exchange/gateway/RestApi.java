@@ -6,12 +6,12 @@ import io.unidatum.exchange.gateway.funds.KnownNetworks;
 import io.unidatum.exchange.gateway.funds.LedgerClient;
 import io.unidatum.exchange.gateway.health.HealthMonitor;
 import io.unidatum.exchange.gateway.history.GatewayPostgres;
-import io.unidatum.exchange.gateway.people.PeopleClient;
+import io.unidatum.exchange.gateway.people.AccountsClient;
 import io.unidatum.exchange.gateway.people.PeopleRoutes;
 import io.unidatum.exchange.gateway.people.WithdrawalGuard;
 import io.unidatum.exchange.gateway.rest.Endpoints;
 import io.unidatum.exchange.gateway.rest.HealthEndpoint;
-import io.unidatum.exchange.gateway.rest.InsideEndpoints;
+import io.unidatum.exchange.gateway.rest.InternalEndpoints;
 import io.unidatum.exchange.gateway.rest.MountedApi;
 import io.unidatum.exchange.gateway.rest.RequestMetrics;
 import io.unidatum.exchange.gateway.rest.RestLoad;
@@ -44,7 +44,7 @@ final class RestApi {
     private final HealthMonitor monitor;
     private final RequestMetrics requests;
     private final Pages pages;
-    private final PeopleClient accounts;
+    private final AccountsClient accounts;
     private final PublicStatus status;
 
     RestApi(
@@ -58,7 +58,7 @@ final class RestApi {
         this.parts = parts;
         this.monitor = monitor;
         pages = new Pages(ctx.brand);
-        accounts = new PeopleClient(vertx, ctx.neighbours.accounts, monitor::isLedgerHistoryLost);
+        accounts = new AccountsClient(vertx, ctx.neighbours.accounts, monitor::isLedgerHistoryLost);
         requests = new RequestMetrics(metrics);
         final Neighbours near = ctx.neighbours;
         status = parts.keep(new PublicStatus(
@@ -106,13 +106,13 @@ final class RestApi {
     }
 
     /** Opens the internal port for operators and metrics. Without a certificate, the REST port serves these instead. */
-    void openInside() {
+    void openInternal() {
         if (!ctx.tls.isPresent()) {
             return;
         }
         final Router inside = Router.router(vertx);
         pages.addOperator(inside);
-        final InsideEndpoints endpoints = new InsideEndpoints(vertx, monitor::report, requests, inside);
+        final InternalEndpoints endpoints = new InternalEndpoints(vertx, monitor::report, requests, inside);
         parts.deploy(
                 vertx,
                 loop -> vertx.createHttpServer().requestHandler(endpoints).listen(ctx.statusPort, ctx.bindHost),
@@ -130,7 +130,7 @@ final class RestApi {
             final Tracing tracing,
             final WebSocketVerticle webSocket) {
         final PeopleRoutes people =
-                new PeopleRoutes(accounts, trading.authenticator(), readModel, trading.sender()::knowsLists);
+                new PeopleRoutes(accounts, trading.authenticator(), readModel, trading.sender()::supportsLists);
         final DocsPages docs = DocsPages.get();
         final Consumer<Router> besides = router -> {
             pages.addTrading(router);

@@ -47,7 +47,7 @@ record Trading(
                 ctx.maxOrdersPerSecond, ctx.maxOrdersPerSecondPerAccount, views.apiKeys()::firmOf, ctx.nanoClock);
         final Admission admission = new Admission(views.apiKeys(), rateLimit, ctx.nanoClock);
         final CommandSender sender = new CommandSender(
-                client, admission, limits.orderTimeout, limits.leaderTimeout, roundTrips, views.smallest());
+                client, admission, limits.orderTimeout, limits.leaderTimeout, roundTrips, views.minNotional());
         final AccountCommands commands = new AccountCommands(sender, views.readModel());
         final OrderEntry entry =
                 new OrderEntry(admission, sender, views.readModel(), views.orders(), views.instruments());

@@ -24,7 +24,7 @@ final class ViewListener extends AccountFeed {
     private final InstrumentDirectory instruments;
     private final ApiKeyDirectory apiKeys;
     private final ConnectionDirectory connections;
-    private final MinNotionalRule smallest;
+    private final MinNotionalRule minNotional;
     private Consumer<ConnectionView> connectionSink = connection -> {};
     private TradeShortcut shortcut;
 
@@ -32,11 +32,11 @@ final class ViewListener extends AccountFeed {
             final InstrumentDirectory instruments,
             final ApiKeyDirectory apiKeys,
             final ConnectionDirectory connections,
-            final MinNotionalRule smallest) {
+            final MinNotionalRule minNotional) {
         this.instruments = instruments;
         this.apiKeys = apiKeys;
         this.connections = connections;
-        this.smallest = smallest;
+        this.minNotional = minNotional;
     }
 
     /**
@@ -64,7 +64,7 @@ final class ViewListener extends AccountFeed {
                 .forEach(
                         sub -> apiKeys.putSubAccount(sub.account(), sub.master().account()));
         connections.replace(loaded);
-        smallest.encodingVersion(loaded.encodingVersion());
+        minNotional.encodingVersion(loaded.encodingVersion());
         loaded.accounts().forEach(account -> frameConnections.addAll(account.connections()));
         super.onLoaded(loaded);
     }
@@ -103,7 +103,7 @@ final class ViewListener extends AccountFeed {
 
     @Override
     public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
-        smallest.encodingVersion(view().encodingVersion());
+        minNotional.encodingVersion(view().encodingVersion());
         shortcut.onFrameEnd();
         super.onFrameEnd(lastSequence, lastOfCommand);
         // Run after the account listeners, so that a superseded session receives the event before it is closed.

@@ -5,7 +5,7 @@ import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.gateway.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.history.History;
 import io.unidatum.exchange.gateway.history.OrderFinder;
-import io.unidatum.exchange.gateway.history.PastOrders;
+import io.unidatum.exchange.gateway.history.OrderBackfiller;
 import io.unidatum.exchange.gateway.orders.MinNotionalRule;
 import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.gateway.view.ConnectionDirectory;
@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * The gateway's read side: current state from the journal, and older data from PostgreSQL.
  *
- * @param smallest enforces the minimum order value on behalf of older clusters.
+ * @param minNotional enforces the minimum order value on behalf of older clusters.
  * @param history null if PostgreSQL is not configured.
  * @param feed account events for the private streams.
  */
@@ -28,7 +28,7 @@ record Views(
         InstrumentDirectory instruments,
         ApiKeyDirectory apiKeys,
         ConnectionDirectory connections,
-        MinNotionalRule smallest,
+        MinNotionalRule minNotional,
         History history,
         OrderFinder orders,
         ViewListener feed) {
@@ -40,10 +40,10 @@ record Views(
         final InstrumentDirectory instruments = new InstrumentDirectory();
         final ApiKeyDirectory apiKeys = new ApiKeyDirectory();
         final ConnectionDirectory connections = new ConnectionDirectory();
-        final MinNotionalRule smallest = new MinNotionalRule();
-        final ViewListener feed = new ViewListener(instruments, apiKeys, connections, smallest);
+        final MinNotionalRule minNotional = new MinNotionalRule();
+        final ViewListener feed = new ViewListener(instruments, apiKeys, connections, minNotional);
         final History history = history(ctx.neighbours, instruments, parts);
-        final AtomicReference<PastOrders> pastOrders = new AtomicReference<>();
+        final AtomicReference<OrderBackfiller> pastOrders = new AtomicReference<>();
         final ReadModelAgent agent = new ReadModelAgent(
                 ctx.members,
                 driver.aeronDirectoryName(),
@@ -57,16 +57,16 @@ record Views(
                 ctx.key.publicKeyHex());
         final ReadModel readModel = new ReadModel(agent);
         instruments.completeWhen(readModel::hasCaughtUp);
-        apiKeys.completeWhen(readModel::hasPresentKeys);
+        apiKeys.completeWhen(readModel::hasCurrentKeys);
         connections.completeWhen(readModel::hasCaughtUp);
-        pastOrders.set(new PastOrders(readModel, history));
+        pastOrders.set(new OrderBackfiller(readModel, history));
         return new Views(
                 agent,
                 readModel,
                 instruments,
                 apiKeys,
                 connections,
-                smallest,
+                minNotional,
                 history,
                 new OrderFinder(readModel, history, ctx.limits.readWait),
                 feed);

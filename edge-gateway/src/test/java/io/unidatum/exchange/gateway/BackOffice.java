@@ -31,7 +31,7 @@ final class BackOffice extends ApplicationAdapter implements AutoCloseable {
     final List<String> farewells = new CopyOnWriteArrayList<>();
 
     private final long[] apiKeys;
-    private final boolean isOfFirm;
+    private final boolean includesFirm;
     private final Initiator initiator;
 
     /** Begins to connect; the first key is the session's own. */
@@ -39,9 +39,9 @@ final class BackOffice extends ApplicationAdapter implements AutoCloseable {
         this(folder, port, false, apiKeys);
     }
 
-    private BackOffice(final Path folder, final int port, final boolean isOfFirm, final long... apiKeys) {
+    private BackOffice(final Path folder, final int port, final boolean includesFirm, final long... apiKeys) {
         this.apiKeys = apiKeys;
-        this.isOfFirm = isOfFirm;
+        this.includesFirm = includesFirm;
         final SessionSettings settings = new SessionSettings();
         settings.setString("ConnectionType", "initiator");
         settings.setString("HeartBtInt", "5");
@@ -97,7 +97,7 @@ final class BackOffice extends ApplicationAdapter implements AutoCloseable {
                     header.getString(56),
                     header.getString(34),
                     header.getString(52));
-            if (isOfFirm) {
+            if (includesFirm) {
                 message.setBoolean(25210, true);
                 message.setBoolean(25204, true);
             }

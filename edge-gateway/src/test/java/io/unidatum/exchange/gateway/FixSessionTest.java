@@ -135,7 +135,7 @@ class FixSessionTest {
     void shouldRefuseAResentOrderThatIsTooOld() {
         try (RawFixClient client = client()) {
             client.logOn(55010);
-            final String firstSent = RawFixClient.time(-OrderEntry.REMEMBERED.toSeconds() - 1);
+            final String firstSent = RawFixClient.time(-OrderEntry.DEDUPLICATION_WINDOW.toSeconds() - 1);
             client.send("35=D|", "43=Y|122=" + firstSent + "|11=old|55=DEC55USD|54=1|40=2|38=1|44=60|");
             assertThat(client.read("8")).contains("|11=old|", "|150=8|", "arrived too late");
         }
@@ -145,7 +145,7 @@ class FixSessionTest {
     void shouldRefuseAResentListThatIsTooOldUnlessItExists() {
         try (RawFixClient client = client()) {
             client.logOn(55005);
-            final String old = "43=Y|122=" + RawFixClient.time(-OrderEntry.REMEMBERED.toSeconds() - 1) + "|";
+            final String old = "43=Y|122=" + RawFixClient.time(-OrderEntry.DEDUPLICATION_WINDOW.toSeconds() - 1) + "|";
             client.send("35=E|", old + pair(1));
             assertThat(client.read("N")).contains("|431=7|", "arrived too late");
 

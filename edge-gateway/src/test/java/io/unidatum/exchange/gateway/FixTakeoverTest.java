@@ -170,7 +170,7 @@ class FixTakeoverTest {
         assertThat(FixTrader.text(refusal, 58)).containsAnyOf("arrived too late", "was not sent");
         if (FixTrader.text(refusal, 58).contains("arrived too late")) {
             final LocalDateTime refused = refusal.getHeader().getUtcTimeStamp(52);
-            assertThat(Duration.between(sent, refused)).isGreaterThan(OrderEntry.REMEMBERED);
+            assertThat(Duration.between(sent, refused)).isGreaterThan(OrderEntry.DEDUPLICATION_WINDOW);
         }
     }
 

@@ -139,7 +139,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
     void shouldKnowASessionAtOnceAlsoWhileTheViewIsLate() {
         signUp("ron@example.com");
         final CompletableFuture<Void> isHeld = new CompletableFuture<>();
-        gateway.readModel().ask(0, 0, Duration.ofSeconds(10), view -> {
+        gateway.readModel().query(0, 0, Duration.ofSeconds(10), view -> {
             isHeld.complete(null);
             // This is the fault itself. It must end unasked, since the log-in waits for the view.
             Unchecked.await(() -> Thread.sleep(500));

@@ -164,7 +164,7 @@ final class RetryExchange implements AutoCloseable {
     private static void catchUp(final EdgeGateway gateway) {
         final ReadModel model = gateway.readModel();
         model.journalEnd()
-                .thenCompose(end -> model.ask(0, end, PATIENCE, view -> end))
+                .thenCompose(end -> model.query(0, end, PATIENCE, view -> end))
                 .join();
     }
 

@@ -12,11 +12,11 @@ public sealed interface AccountChange permits Execution, Funding {
      * @return a positive value that increases with the journal.
      */
     default long position() {
-        return positionBehind(sequence());
+        return positionAfter(sequence());
     }
 
     /** Returns the highest position that a change caused by the given event can have. */
-    static long positionBehind(final long sequence) {
+    static long positionAfter(final long sequence) {
         return 2 * sequence + 1;
     }
 

@@ -53,17 +53,17 @@ public final class AccountFacts {
     /**
      * Queries an account once the read model has reached a sequence.
      *
-     * @param question runs on the read model's thread.
+     * @param query runs on the read model's thread.
      * @return the result; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 503 on timeout, or 404 if
      *     the account does not exist.
      */
-    public static <T> CompletableFuture<T> ask(
+    public static <T> CompletableFuture<T> query(
             final ReadModel readModel,
             final long account,
             final long minSequence,
             final Duration wait,
-            final Function<AccountFacts, T> question) {
-        return readModel.ask(account, minSequence, wait, view -> question.apply(new AccountFacts(view, account)));
+            final Function<AccountFacts, T> query) {
+        return readModel.query(account, minSequence, wait, view -> query.apply(new AccountFacts(view, account)));
     }
 
     /** Whether the account exists. Other queries about an unknown account fail with 404. */

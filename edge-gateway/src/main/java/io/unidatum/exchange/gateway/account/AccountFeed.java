@@ -35,9 +35,9 @@ import org.agrona.collections.Long2ObjectHashMap;
  * listener. Confined to the read model's thread, except that any thread may call {@link #follow} and {@link #leave}.
  */
 public class AccountFeed implements ExchangeViewListener {
-    private static final AccountListener[] NOBODY = {};
+    private static final AccountListener[] NO_LISTENERS = {};
 
-    private final Set<AccountListener> told = new LinkedHashSet<>();
+    private final Set<AccountListener> notified = new LinkedHashSet<>();
     /**
      * Guarded by {@code this}: a mostly uncontended lock is cheaper than boxing account ids for a concurrent map. The
      * arrays are copied on write, because every event iterates over them.
@@ -84,7 +84,7 @@ public class AccountFeed implements ExchangeViewListener {
 
     private synchronized AccountListener[] find(final long account) {
         final AccountListener[] own = followers.get(account);
-        return own == null ? NOBODY : own;
+        return own == null ? NO_LISTENERS : own;
     }
 
     /** Whether a view has been loaded. */
@@ -125,7 +125,7 @@ public class AccountFeed implements ExchangeViewListener {
 
     /** Switches to a view loaded from a state image, and notifies all listeners. */
     public void onLoaded(final ExchangeView loaded) {
-        final long toldUntil = acceptance != null ? acceptance.sequence() - 1 : view == null ? 0 : view.sequence();
+        final long deliveredUntil = acceptance != null ? acceptance.sequence() - 1 : view == null ? 0 : view.sequence();
         view = loaded;
         latest = null;
         accepted = null;
@@ -139,8 +139,8 @@ public class AccountFeed implements ExchangeViewListener {
         }
         present.forEach((account, own) -> {
             for (final AccountListener follower : own) {
-                follower.onLoaded(account, toldUntil);
-                told.add(follower);
+                follower.onLoaded(account, deliveredUntil);
+                notified.add(follower);
             }
         });
         onFrameEnd(loaded.sequence(), true);
@@ -157,7 +157,7 @@ public class AccountFeed implements ExchangeViewListener {
         }
         final int event = view.eventTemplateId();
         if (event != OrderTermsDecoder.TEMPLATE_ID) {
-            tellAccepted();
+            dispatchAccepted();
         }
         for (final AccountListener follower : own) {
             follower.onOrder(record(order));
@@ -173,16 +173,16 @@ public class AccountFeed implements ExchangeViewListener {
                     acceptance =
                             new Execution(Kind.NEW, record(order), null, acceptance.sequence(), acceptance.timeNs());
                 }
-                tellAccepted();
+                dispatchAccepted();
             }
             case OrderAmendedDecoder.TEMPLATE_ID ->
-                tell(own, order.hasJustWoken() ? Kind.TRIGGERED : Kind.REPLACED, order, null);
-            case OrderReducedDecoder.TEMPLATE_ID -> tell(own, Kind.RESTATED, order, null);
-            case OrderTriggeredDecoder.TEMPLATE_ID -> tell(own, Kind.TRIGGERED, order, null);
+                dispatch(own, order.hasJustWoken() ? Kind.TRIGGERED : Kind.REPLACED, order, null);
+            case OrderReducedDecoder.TEMPLATE_ID -> dispatch(own, Kind.RESTATED, order, null);
+            case OrderTriggeredDecoder.TEMPLATE_ID -> dispatch(own, Kind.TRIGGERED, order, null);
             case TradeDecoder.TEMPLATE_ID -> {
                 // Dispatched by onFill.
             }
-            default -> tell(own, order.status() == OrderStatus.EXPIRED ? Kind.EXPIRED : Kind.CANCELLED, order, null);
+            default -> dispatch(own, order.status() == OrderStatus.EXPIRED ? Kind.EXPIRED : Kind.CANCELLED, order, null);
         }
     }
 
@@ -193,12 +193,12 @@ public class AccountFeed implements ExchangeViewListener {
         }
         final AccountListener[] own = followersOf(order.account());
         if (own.length > 0) {
-            tellAccepted();
+            dispatchAccepted();
             final Fill known = Fill.of(fill);
             for (final AccountListener follower : own) {
                 follower.onFill(record(order), known);
             }
-            tell(own, Kind.TRADE, order, known);
+            dispatch(own, Kind.TRADE, order, known);
         }
     }
 
@@ -206,7 +206,7 @@ public class AccountFeed implements ExchangeViewListener {
     public void onReduced(final OrderView order, final long quantity) {
         final AccountListener[] own = followersOf(order.account());
         if (own.length > 0) {
-            tellAccepted();
+            dispatchAccepted();
             for (final AccountListener follower : own) {
                 follower.onReduced(record(order), quantity);
             }
@@ -229,12 +229,12 @@ public class AccountFeed implements ExchangeViewListener {
 
     @Override
     public void onDeposit(final DepositView deposit) {
-        tell(Funding.of(deposit, view.asset(deposit.assetId()).name()));
+        dispatch(Funding.of(deposit, view.asset(deposit.assetId()).name()));
     }
 
     @Override
     public void onWithdrawal(final WithdrawalView withdrawal) {
-        tell(Funding.of(withdrawal, view.asset(withdrawal.assetId()).name()));
+        dispatch(Funding.of(withdrawal, view.asset(withdrawal.assetId()).name()));
     }
 
     @Override
@@ -242,7 +242,7 @@ public class AccountFeed implements ExchangeViewListener {
         if (recorder != null) {
             recorder.onTransfer(transfer);
         }
-        tell(Funding.of(transfer, view.asset(transfer.assetId()).name()));
+        dispatch(Funding.of(transfer, view.asset(transfer.assetId()).name()));
     }
 
     @Override
@@ -263,7 +263,7 @@ public class AccountFeed implements ExchangeViewListener {
         }
     }
 
-    private void tell(final Funding funding) {
+    private void dispatch(final Funding funding) {
         for (final AccountListener follower : followersOf(funding.account())) {
             follower.onFunding(funding);
         }
@@ -303,26 +303,26 @@ public class AccountFeed implements ExchangeViewListener {
     @Override
     public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
         if (lastOfCommand) {
-            tellAccepted();
+            dispatchAccepted();
         }
-        if (!told.isEmpty()) {
-            told.forEach(follower -> follower.onFrameEnd(lastSequence, lastOfCommand));
+        if (!notified.isEmpty()) {
+            notified.forEach(follower -> follower.onFrameEnd(lastSequence, lastOfCommand));
         }
         if (recorder != null) {
             recorder.onFrameEnd(lastSequence, lastOfCommand);
         }
         if (lastOfCommand) {
-            told.clear();
+            notified.clear();
         }
     }
 
     private AccountListener[] followersOf(final long account) {
         final AccountListener[] own = find(account);
-        Collections.addAll(told, own);
+        Collections.addAll(notified, own);
         return own;
     }
 
-    private void tellAccepted() {
+    private void dispatchAccepted() {
         if (accepted != null) {
             final OrderRecord now = record(accepted);
             for (final AccountListener follower : followersOf(accepted.account())) {
@@ -333,7 +333,7 @@ public class AccountFeed implements ExchangeViewListener {
         }
     }
 
-    private void tell(final AccountListener[] own, final Kind kind, final OrderView order, final Fill fill) {
+    private void dispatch(final AccountListener[] own, final Kind kind, final OrderView order, final Fill fill) {
         final Execution execution = execution(kind, order, fill);
         for (final AccountListener follower : own) {
             follower.onExecution(execution, execution.order());

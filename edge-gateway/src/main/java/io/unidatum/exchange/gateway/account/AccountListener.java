@@ -12,9 +12,9 @@ public interface AccountListener {
     /**
      * Called when the view has been loaded from a state image.
      *
-     * @param toldUntil the last sequence delivered; events between it and the image were skipped.
+     * @param deliveredUntil the last sequence delivered; events between it and the image were skipped.
      */
-    void onLoaded(long account, long toldUntil);
+    void onLoaded(long account, long deliveredUntil);
 
     /** An order was accepted, triggered, filled, amended, reduced or closed; its terms may come a moment later. */
     default void onOrder(final OrderRecord order) {}

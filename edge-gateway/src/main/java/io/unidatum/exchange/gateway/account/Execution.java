@@ -32,6 +32,6 @@ public record Execution(Kind kind, OrderRecord order, Fill fill, long sequence, 
 
     @Override
     public long position() {
-        return fill != null && fill.maker() ? 2 * sequence : AccountChange.positionBehind(sequence);
+        return fill != null && fill.maker() ? 2 * sequence : AccountChange.positionAfter(sequence);
     }
 }

@@ -34,7 +34,7 @@ final class Follower implements AccountListener {
     private boolean isLive = true;
     private boolean isReading;
     private long storedUntil;
-    private long told;
+    private long deliveredPosition;
     private volatile boolean isClosed;
 
     /** Creates a follower that delivers the changes after a position. */
@@ -49,7 +49,7 @@ final class Follower implements AccountListener {
         this.feed = feed;
         this.accounts.addAll(accounts);
         this.withSubAccounts = withSubAccounts;
-        this.told = afterPosition;
+        this.deliveredPosition = afterPosition;
         this.stored = stored;
         this.listener = listener;
         this.hasRoom = hasRoom;
@@ -74,9 +74,9 @@ final class Follower implements AccountListener {
     }
 
     @Override
-    public void onLoaded(final long account, final long toldUntil) {
+    public void onLoaded(final long account, final long deliveredUntil) {
         followSubAccounts();
-        jump(toldUntil, feed.sequence());
+        jump(deliveredUntil, feed.sequence());
     }
 
     @Override
@@ -105,8 +105,8 @@ final class Follower implements AccountListener {
         frame.clear();
         synchronized (this) {
             if (isLive) {
-                told = Math.max(told, AccountChange.positionBehind(fromSequence));
-                if (told >= AccountChange.positionBehind(toSequence)) {
+                deliveredPosition = Math.max(deliveredPosition, AccountChange.positionAfter(fromSequence));
+                if (deliveredPosition >= AccountChange.positionAfter(toSequence)) {
                     return;
                 }
             }
@@ -144,7 +144,7 @@ final class Follower implements AccountListener {
                 return;
             }
         }
-        tellAll(changes);
+        deliverAll(changes);
     }
 
     private void readUntil(final long sequence) {
@@ -155,7 +155,7 @@ final class Follower implements AccountListener {
             }
             isReading = true;
         }
-        read(new StoredChanges.Cursor(AccountChange.sequenceBefore(told)));
+        read(new StoredChanges.Cursor(AccountChange.sequenceBefore(deliveredPosition)));
     }
 
     private void read(final StoredChanges.Cursor cursor) {
@@ -175,8 +175,8 @@ final class Follower implements AccountListener {
             return;
         }
         stored.read(Set.copyOf(accounts), cursor, until).thenAccept(page -> {
-            tellAll(page.changes());
-            told = Math.max(told, AccountChange.positionBehind(page.next().after()));
+            deliverAll(page.changes());
+            deliveredPosition = Math.max(deliveredPosition, AccountChange.positionAfter(page.next().after()));
             read(page.next());
         });
     }
@@ -186,7 +186,7 @@ final class Follower implements AccountListener {
         while (true) {
             final List<AccountChange> next;
             synchronized (this) {
-                if (AccountChange.positionBehind(storedUntil) > told) {
+                if (AccountChange.positionAfter(storedUntil) > deliveredPosition) {
                     break;
                 }
                 if (waiting.isEmpty()) {
@@ -197,17 +197,17 @@ final class Follower implements AccountListener {
                 next = waiting;
                 waiting = new ArrayList<>();
             }
-            tellAll(next);
+            deliverAll(next);
         }
         // The buffer overflowed or the view jumped. Read the dropped changes from PostgreSQL.
-        read(new StoredChanges.Cursor(AccountChange.sequenceBefore(told)));
+        read(new StoredChanges.Cursor(AccountChange.sequenceBefore(deliveredPosition)));
     }
 
-    private void tellAll(final List<AccountChange> changes) {
+    private void deliverAll(final List<AccountChange> changes) {
         for (final AccountChange change : changes) {
-            if (change.position() > told && !isClosed) {
+            if (change.position() > deliveredPosition && !isClosed) {
                 listener.accept(change);
-                told = change.position();
+                deliveredPosition = change.position();
             }
         }
     }

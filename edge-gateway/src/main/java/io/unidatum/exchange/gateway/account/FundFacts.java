@@ -22,7 +22,7 @@ public final class FundFacts {
     /** Returns all assets and their withdrawal rules, once the read model has reached a sequence. */
     public static CompletableFuture<ArrayNode> assets(
             final ReadModel readModel, final long minSequence, final Duration wait, final AssetNetworks networks) {
-        return readModel.ask(0, minSequence, wait, view -> {
+        return readModel.query(0, minSequence, wait, view -> {
             final ArrayNode list = Json.array();
             view.assets().forEach(asset -> list.add(asset(view, asset, networks)));
             return list;

@@ -48,8 +48,8 @@ public final class StoredChanges {
      * @return all changes between the cursor and the start of the following page.
      */
     CompletableFuture<Page> read(final Set<Long> accounts, final Cursor cursor, final long until) {
-        return history.untilAnswered(() ->
-                history.ask(new History.Need(until, TIMEOUT), connection -> read(connection, accounts, cursor, until)));
+        return history.retryUntilSuccess(() ->
+                history.query(new History.Need(until, TIMEOUT), connection -> read(connection, accounts, cursor, until)));
     }
 
     private Page read(final Connection connection, final Set<Long> accounts, final Cursor cursor, final long until)
@@ -58,8 +58,8 @@ public final class StoredChanges {
                 ? cursor
                 : new Cursor(
                         cursor.after(),
-                        firstBehind(connection, "orders", "order_id", "accepted_sequence", cursor.after()),
-                        firstBehind(connection, "trades", "trade_id", "sequence", cursor.after()));
+                        firstIdAfter(connection, "orders", "order_id", "accepted_sequence", cursor.after()),
+                        firstIdAfter(connection, "trades", "trade_id", "sequence", cursor.after()));
         final OrderSteps steps = OrderSteps.read(connection, accounts, from, until, STEPS_OF_EACH_KIND);
         final List<AccountChange> changes = new ArrayList<>(orders.replay(connection, steps.steps(), from.after()));
         changes.addAll(StoredFunds.read(connection, accounts, from.after(), steps.until()));
@@ -68,7 +68,7 @@ public final class StoredChanges {
     }
 
     /** Returns the lowest id such that all rows from that id upwards are after the given sequence. */
-    public static long firstBehind(
+    public static long firstIdAfter(
             final Connection connection, final String table, final String id, final String sequence, final long after)
             throws SQLException {
         final String sql = PROBE.replace("$table", table).replace("$id", id).replace("$sequence", sequence);
@@ -76,13 +76,13 @@ public final class StoredChanges {
         long high = 1;
         try (PreparedStatement probe = History.prepare(connection, sql)) {
             // Exponential search: double the upper bound until it is past the sequence, then bisect.
-            while (!isBehind(probe, high, after)) {
+            while (!isAfter(probe, high, after)) {
                 low = high;
                 high *= 2;
             }
             while (low < high) {
                 final long middle = low + (high - low) / 2;
-                if (isBehind(probe, middle, after)) {
+                if (isAfter(probe, middle, after)) {
                     high = middle;
                 } else {
                     low = middle + 1;
@@ -92,7 +92,7 @@ public final class StoredChanges {
         return low;
     }
 
-    private static boolean isBehind(final PreparedStatement probe, final long id, final long after)
+    private static boolean isAfter(final PreparedStatement probe, final long id, final long after)
             throws SQLException {
         probe.setLong(1, id);
         try (ResultSet row = probe.executeQuery()) {

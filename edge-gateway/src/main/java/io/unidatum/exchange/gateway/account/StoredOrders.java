@@ -17,7 +17,7 @@ import java.util.Map;
  */
 final class StoredOrders {
     /** Selects the state of orders at a sequence, or at their acceptance if that is later. */
-    private static final String BEGINNINGS = """
+    private static final String INITIAL_STATES = """
             SELECT o.*,
               CASE WHEN before.sequence IS NOT NULL THEN before.quantity - reduced.since_amended
                 WHEN after.sequence IS NOT NULL THEN after.quantity + reduced.until_amended
@@ -75,7 +75,7 @@ final class StoredOrders {
         final Map<Long, OrderAsOf> orders = new HashMap<>();
         final Object[] ids =
                 steps.stream().map(OrderSteps.Step::orderId).distinct().toArray();
-        final Query query = new Query(connection, BEGINNINGS).with(connection.createArrayOf("bigint", ids));
+        final Query query = new Query(connection, INITIAL_STATES).with(connection.createArrayOf("bigint", ids));
         for (int i = 0; i < SEQUENCES; i++) {
             query.with(after);
         }

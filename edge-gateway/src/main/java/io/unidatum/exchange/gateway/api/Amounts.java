@@ -15,7 +15,7 @@ public final class Amounts {
     private static final int MAX_PLAIN_LENGTH = 17;
 
     /** The reliable precision of a double. Further digits are floating-point noise. */
-    private static final MathContext MEANT = new MathContext(15, RoundingMode.HALF_EVEN);
+    private static final MathContext DOUBLE_PRECISION = new MathContext(15, RoundingMode.HALF_EVEN);
 
     private Amounts() {}
 
@@ -56,8 +56,8 @@ public final class Amounts {
      */
     public static long units(final BigDecimal value) {
         return Decimal8.fromBigDecimal(
-                value.scale() > Decimal8.DECIMALS && value.precision() > MEANT.getPrecision()
-                        ? value.round(MEANT)
+                value.scale() > Decimal8.DECIMALS && value.precision() > DOUBLE_PRECISION.getPrecision()
+                        ? value.round(DOUBLE_PRECISION)
                         : value);
     }
 

@@ -44,7 +44,7 @@ public final class KnownNames {
      *
      * @throws ApiException 400 UNKNOWN_FIELD with the field's name.
      */
-    public void refuseOthers(final ObjectNode json) {
+    public void rejectUnknown(final ObjectNode json) {
         for (final Iterator<String> fields = json.fieldNames(); fields.hasNext(); ) {
             final String field = fields.next();
             if (!names.contains(field)) {

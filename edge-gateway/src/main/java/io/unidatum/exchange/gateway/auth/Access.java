@@ -25,7 +25,7 @@ public enum Access {
     }
 
     /** Whether the caller has this access. The caller may be null for {@link #PUBLIC}. */
-    public boolean isGivenTo(final Caller caller) {
+    public boolean isGrantedTo(final Caller caller) {
         return isGiven.test(caller);
     }
 
@@ -35,7 +35,7 @@ public enum Access {
      * @throws io.unidatum.exchange.gateway.api.ApiException 403 if not.
      */
     public Caller require(final Caller caller) {
-        if (!isGivenTo(caller)) {
+        if (!isGrantedTo(caller)) {
             throw new ApiException(403, "NOT_PERMITTED", "this API key cannot " + permission + ": use one that can");
         }
         return caller;

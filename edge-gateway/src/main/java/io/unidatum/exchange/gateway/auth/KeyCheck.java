@@ -45,7 +45,7 @@ public final class KeyCheck {
     }
 
     /** Whether a key is currently valid and allowed from an address. No signature is checked. */
-    public boolean isGood(final String apiKeyId, final String address) {
+    public boolean isValid(final String apiKeyId, final String address) {
         final ApiKeyView key = find(number(apiKeyId));
         return key != null && isAllowedFrom(key, address);
     }

@@ -16,23 +16,23 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class BinaryCommandHandler {
     private final CommandSender sender;
-    private final MinNotionalRule smallest;
+    private final MinNotionalRule minNotional;
     private final ReadModel readModel;
-    private final AnswerQueue answers;
+    private final ResponseQueue responses;
     private final BinaryCounters counters;
     private final int maxInFlight;
     private final CommandGate gate = new CommandGate();
-    private final Answer[] taken = new Answer[CommandRules.MAX_BATCH_COMMANDS];
+    private final PendingResponse[] taken = new PendingResponse[CommandRules.MAX_BATCH_COMMANDS];
 
     BinaryCommandHandler(
             final BinaryVerticle.Parts parts,
-            final AnswerQueue answers,
+            final ResponseQueue responses,
             final BinaryCounters counters,
             final int maxInFlight) {
         this.sender = parts.sender();
-        this.smallest = parts.smallest();
+        this.minNotional = parts.minNotional();
         this.readModel = parts.readModel();
-        this.answers = answers;
+        this.responses = responses;
         this.counters = counters;
         this.maxInFlight = maxInFlight;
     }
@@ -64,31 +64,31 @@ final class BinaryCommandHandler {
         return true;
     }
 
-    void onAnswer(final Answer answer) {
-        final BinarySession session = answer.session;
+    void onResponse(final PendingResponse response) {
+        final BinarySession session = response.session;
         session.inFlight--;
-        if (answer.failure == null) {
-            final RejectReason reason = answer.rejectReason();
-            counters.onOutcome(reason, System.nanoTime() - answer.startedNs);
+        if (response.failure == null) {
+            final RejectReason reason = response.rejectReason();
+            counters.onOutcome(reason, System.nanoTime() - response.startedNs);
             if (reason == RejectReason.ORDER_TOO_SMALL) {
                 // Use the session-level reject, which clients that predate ORDER_TOO_SMALL understand.
-                session.rejectTooSmall(answer.templateId, answer.requestIdHigh, answer.requestIdLow);
+                session.rejectTooSmall(response.templateId, response.requestIdHigh, response.requestIdLow);
                 return;
             }
-            session.send(answer.frame, 0, Answer.FRAME_LENGTH);
-            final long sequence = answer.lastSequence();
+            session.send(response.frame, 0, PendingResponse.FRAME_LENGTH);
+            final long sequence = response.lastSequence();
             if (sequence != 0) {
-                readModel.expect(answer.account(), sequence);
+                readModel.expect(response.account(), sequence);
             }
             return;
         }
         final RejectCode code =
-                switch (answer.failure) {
+                switch (response.failure) {
                     case UNAVAILABLE -> RejectCode.UNAVAILABLE;
                     case BACK_PRESSURED -> RejectCode.OVERLOADED;
                     case IN_DOUBT -> RejectCode.IN_DOUBT;
                 };
-        session.reject(code, answer.templateId, answer.requestIdHigh, answer.requestIdLow);
+        session.reject(code, response.templateId, response.requestIdHigh, response.requestIdLow);
     }
 
     /**
@@ -123,7 +123,7 @@ final class BinaryCommandHandler {
     }
 
     private boolean isTooSmall(final BinarySession session, final UnsafeBuffer buffer, final int offset) {
-        if (!smallest.refuses(buffer, offset)) {
+        if (!minNotional.refuses(buffer, offset)) {
             return false;
         }
         session.rejectTooSmall(
@@ -142,7 +142,7 @@ final class BinaryCommandHandler {
         if (session.inFlight + count > maxInFlight) {
             return RejectCode.WINDOW_FULL;
         }
-        if (!answers.take(taken, count)) {
+        if (!responses.take(taken, count)) {
             return RejectCode.OVERLOADED;
         }
         final long nowNs = System.nanoTime();
@@ -152,12 +152,12 @@ final class BinaryCommandHandler {
         for (int i = 0; i < count; i++) {
             CommandGate.stamp(
                     buffer, position, session.caller.account(), session.caller.apiKeyId(), session.connectionId);
-            final Answer answer = taken[i];
-            answer.session = session;
-            answer.requestIdHigh = CommandGate.requestIdHigh(buffer, position);
-            answer.requestIdLow = CommandGate.requestIdLow(buffer, position);
-            answer.templateId = CommandGate.templateId(buffer, position);
-            answer.startedNs = nowNs;
+            final PendingResponse response = taken[i];
+            response.session = session;
+            response.requestIdHigh = CommandGate.requestIdHigh(buffer, position);
+            response.requestIdLow = CommandGate.requestIdLow(buffer, position);
+            response.templateId = CommandGate.templateId(buffer, position);
+            response.startedNs = nowNs;
             position += isBatch ? CommandGate.innerLength(buffer, position) : 0;
         }
         final Admission.Refusal refusal = sender.send(
@@ -167,7 +167,7 @@ final class BinaryCommandHandler {
             return RejectCode.NULL_VAL;
         }
         for (int i = 0; i < count; i++) {
-            answers.giveBack(taken[i]);
+            responses.release(taken[i]);
         }
         return switch (refusal) {
             case NOT_PERMITTED -> RejectCode.TRADE_NOT_PERMITTED;

@@ -23,13 +23,13 @@ final class BinaryCounters {
     private final Map<RejectReason, Counter> refusals = new EnumMap<>(RejectReason.class);
     private final Map<LogoutReason, Counter> logouts = new EnumMap<>(LogoutReason.class);
 
-    BinaryCounters(final Metrics metrics, final IntSupplier sessions, final IntSupplier underWay) {
+    BinaryCounters(final Metrics metrics, final IntSupplier sessions, final IntSupplier inFlight) {
         this.metrics = metrics;
         metrics.gauge("exchange_gateway_binary_sessions", "Binary sessions that are logged on", sessions::getAsInt);
         metrics.gauge(
                 "exchange_gateway_binary_commands_under_way",
                 "Commands of binary sessions in flight",
-                underWay::getAsInt);
+                inFlight::getAsInt);
         commands = metrics.counter("exchange_gateway_binary_commands_total", "Commands that binary sessions sent");
         outcomes = metrics.counter("exchange_gateway_binary_outcomes_total", "Outcomes sent to binary sessions");
         events = metrics.counter("exchange_gateway_binary_events_total", "Private events sent to binary sessions");

@@ -2,8 +2,8 @@ package io.unidatum.exchange.gateway.binary;
 
 import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.auth.Caller;
-import io.unidatum.exchange.gateway.connection.ConnectionHold;
-import io.unidatum.exchange.gateway.socket.ProxyLine;
+import io.unidatum.exchange.gateway.connection.ConnectionHandle;
+import io.unidatum.exchange.gateway.socket.ProxyHeader;
 import io.unidatum.exchange.gateway.socket.Sockets;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -34,7 +34,7 @@ final class BinarySession {
     Caller caller;
 
     /** The session's logical connection; null without cancel on disconnect. */
-    ConnectionHold hold;
+    ConnectionHandle hold;
 
     long connectionId;
     long eventsAfter = -1;
@@ -49,7 +49,7 @@ final class BinarySession {
     private final BinaryVerticle server;
     private final NetSocket socket;
     private final FrameDecoder decoder = new FrameDecoder(MAX_LOGON_LENGTH);
-    private final ProxyLine proxyLine;
+    private final ProxyHeader proxyHeader;
     private final int queueBytes;
     private final Bucket commands;
     private State state = State.CONNECTED;
@@ -76,13 +76,13 @@ final class BinarySession {
         this.server = server;
         this.socket = socket;
         this.serverNonce = serverNonce;
-        this.proxyLine = new ProxyLine(settings.tlsByProxy);
+        this.proxyHeader = new ProxyHeader(settings.tlsByProxy);
         this.queueBytes = settings.queueBytes;
         this.commands = Sockets.perSecond(settings.maxCommandsPerSecond);
     }
 
     String address() {
-        return proxyLine.clientOf(socket);
+        return proxyHeader.clientOf(socket);
     }
 
     NetSocket socket() {
@@ -109,7 +109,7 @@ final class BinarySession {
         if (state == State.ENDED) {
             return;
         }
-        final RejectCode wrong = decoder.onBytes(proxyLine.behind(bytes), handler);
+        final RejectCode wrong = decoder.onBytes(proxyHeader.payload(bytes), handler);
         if (wrong != RejectCode.NULL_VAL) {
             refuse(wrong, 0);
         }
@@ -197,7 +197,7 @@ final class BinarySession {
         }
         server.counters().onLogout(reason);
         sendEncoded(server.messages().logout(reason, text));
-        finish(BinaryVerticle.FAREWELL_MS);
+        finish(BinaryVerticle.LOGOUT_LINGER_MS);
     }
 
     void onClosed() {
@@ -208,7 +208,7 @@ final class BinarySession {
         return written - drained + out.length();
     }
 
-    private void finish(final long farewellMs) {
+    private void finish(final long lingerMs) {
         if (state == State.ENDED) {
             return;
         }
@@ -221,6 +221,6 @@ final class BinarySession {
         } else {
             socket.close();
         }
-        Sockets.closeAfter(server.vertx(), socket, farewellMs);
+        Sockets.closeAfter(server.vertx(), socket, lingerMs);
     }
 }

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BinaryVerticle extends VerticleBase {
     /** Time allowed for a client to read the Logout message before its socket is closed. */
-    static final long FAREWELL_MS = 1_000;
+    static final long LOGOUT_LINGER_MS = 1_000;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(BinaryVerticle.class);
     private static final long TICK_MS = 50;
@@ -52,7 +52,7 @@ public final class BinaryVerticle extends VerticleBase {
     private final KeyCheck keys;
     private final PrivateEvents events;
     private final int maxOrdersPerSecond;
-    private final AnswerQueue answers;
+    private final ResponseQueue responses;
     private final BinaryCounters counters;
     private final BinaryCommandHandler commands;
     private final LogonHandler logons;
@@ -76,7 +76,7 @@ public final class BinaryVerticle extends VerticleBase {
             KeyCheck keys,
             TestAccounts testAccounts,
             CommandSender sender,
-            MinNotionalRule smallest,
+            MinNotionalRule minNotional,
             LogicalConnections connections,
             Supplier<Context> connectionsLoop,
             MarketDataSessions.Parts marketData,
@@ -102,9 +102,9 @@ public final class BinaryVerticle extends VerticleBase {
                 parts.feed(), settings.replayBytes, batch -> loop.runOnContext(done -> onEvents(batch)));
         this.maxOrdersPerSecond = maxOrdersPerSecond;
         // Leave half of the window to the other protocols, so that market makers cannot starve them.
-        this.answers = new AnswerQueue(Math.max(1, windowSize / 2), () -> loop.runOnContext(done -> drain()));
-        this.counters = new BinaryCounters(parts.metrics(), this::openSessions, answers::underWay);
-        this.commands = new BinaryCommandHandler(parts, answers, counters, settings.maxInFlight);
+        this.responses = new ResponseQueue(Math.max(1, windowSize / 2), () -> loop.runOnContext(done -> drain()));
+        this.counters = new BinaryCounters(parts.metrics(), this::openSessions, responses::inFlight);
+        this.commands = new BinaryCommandHandler(parts, responses, counters, settings.maxInFlight);
         this.logons = new LogonHandler(this, parts, events);
         this.marketData = new MarketDataSessions(this, parts.marketData(), settings.maxMarketDataSessions);
     }
@@ -279,7 +279,7 @@ public final class BinaryVerticle extends VerticleBase {
     }
 
     private void drain() {
-        answers.drain(commands::onAnswer);
+        responses.drain(commands::onResponse);
         flush();
     }
 

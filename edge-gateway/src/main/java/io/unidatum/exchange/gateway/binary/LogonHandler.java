@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.binary;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.connection.ConnectionHold;
+import io.unidatum.exchange.gateway.connection.ConnectionHandle;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.session.LogonDecoder;
@@ -81,7 +81,7 @@ final class LogonHandler {
     }
 
     private void open(final BinarySession session, final long wantedId, final long gracePeriodNs, final byte[] proof) {
-        session.hold = new ConnectionHold(
+        session.hold = new ConnectionHandle(
                 parts.connections(),
                 parts.connectionsLoop(),
                 error -> server.onLoop(

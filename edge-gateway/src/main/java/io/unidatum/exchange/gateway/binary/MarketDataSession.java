@@ -22,7 +22,7 @@ import java.util.function.BiConsumer;
 /** The subscriptions of a connection that reads public market data. Confined to the market hub's event loop. */
 final class MarketDataSession implements MarketListener {
     /** A client is disconnected after this time without reading, or without a subscription. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long IDLE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Map<Key, Entry> subscriptions = new LinkedHashMap<>();
     private final AtomicLong unread = new AtomicLong();
@@ -61,7 +61,7 @@ final class MarketDataSession implements MarketListener {
     }
 
     void onRequest(final Request request) {
-        final SubscriptionResult result = isClosed ? null : carryOut(request);
+        final SubscriptionResult result = isClosed ? null : execute(request);
         if (result != null) {
             write(MarketSbe.status(request.symbol(), request.channel(), result, 0));
         }
@@ -77,9 +77,9 @@ final class MarketDataSession implements MarketListener {
         if (!subscriptions.isEmpty()) {
             subscribedNs = nowNs;
         }
-        if (nowNs - writableNs > PATIENCE_NS) {
+        if (nowNs - writableNs > IDLE_TIMEOUT_NS) {
             end.accept(LogoutReason.SLOW_CONSUMER, "you have read nothing for 30 s");
-        } else if (nowNs - subscribedNs > PATIENCE_NS) {
+        } else if (nowNs - subscribedNs > IDLE_TIMEOUT_NS) {
             end.accept(LogoutReason.HEARTBEAT_TIMEOUT, "you have had no subscription for 30 s");
         }
     }
@@ -95,7 +95,7 @@ final class MarketDataSession implements MarketListener {
     }
 
     /** Returns the response, or null if the subscription sends it. */
-    private SubscriptionResult carryOut(final Request request) {
+    private SubscriptionResult execute(final Request request) {
         final Channel channel = Channel.of(request.channel());
         if (channel == null) {
             return SubscriptionResult.UNKNOWN_CHANNEL;

@@ -66,7 +66,7 @@ final class PrivateEvents implements AccountFeed.Recorder {
         }
         return readModel.isBeyondJournal(after).thenCompose(isBeyond -> {
             final long known = isBeyond ? 0 : after;
-            return readModel.ask(account, known, VIEW_WAIT, current -> {
+            return readModel.query(account, known, VIEW_WAIT, current -> {
                 first.accept(beginning(current, account, known));
                 return null;
             });

@@ -15,8 +15,8 @@ public final class LogicalConnection {
     private final long sessionId;
     private final long gracePeriodNs;
     private ConnectionState wanted = ConnectionState.OPEN;
-    private ConnectionState told = ConnectionState.NULL_VAL;
-    private long toldThrough = NEVER;
+    private ConnectionState reported = ConnectionState.NULL_VAL;
+    private long reportedSessionId = NEVER;
     private long openedSequence = Long.MAX_VALUE;
     private boolean inFlight;
 
@@ -64,13 +64,13 @@ public final class LogicalConnection {
     /**
      * Whether the state must be sent to the cluster. An open connection is reported again in each new cluster session.
      */
-    boolean isToBeTold(final long clusterSessionId) {
-        return !inFlight && (told != wanted || wanted == ConnectionState.OPEN && toldThrough != clusterSessionId);
+    boolean needsReport(final long clusterSessionId) {
+        return !inFlight && (reported != wanted || wanted == ConnectionState.OPEN && reportedSessionId != clusterSessionId);
     }
 
     /** Whether the connection has ended and the cluster has acknowledged that. */
     boolean isDone() {
-        return wanted != ConnectionState.OPEN && told == wanted;
+        return wanted != ConnectionState.OPEN && reported == wanted;
     }
 
     void sending() {
@@ -79,8 +79,8 @@ public final class LogicalConnection {
 
     void accepted(final ConnectionState state, final long clusterSessionId, final long sequence) {
         inFlight = false;
-        told = state;
-        toldThrough = clusterSessionId;
+        reported = state;
+        reportedSessionId = clusterSessionId;
         if (state == ConnectionState.OPEN && sequence != 0) {
             openedSequence = sequence;
         }
@@ -91,8 +91,8 @@ public final class LogicalConnection {
     }
 
     /** Forces a reopen after the cluster has lost or closed a connection that is still held here. */
-    void forgetTold() {
-        told = ConnectionState.NULL_VAL;
+    void resetReported() {
+        reported = ConnectionState.NULL_VAL;
     }
 
     /** Whether the connection was opened before the given event. */

@@ -82,7 +82,7 @@ public final class LogicalConnections {
             supersede(before.holder());
         }
         final boolean resumed = directory.isKnown(connection.account(), connection.id());
-        tell(connection, loop, error -> {
+        report(connection, loop, error -> {
             if (error != null && connection.wanted() == ConnectionState.OPEN) {
                 // After a timeout the connection may be open in the cluster, so report it as lost.
                 connection.want(ConnectionState.LOST);
@@ -113,8 +113,8 @@ public final class LogicalConnections {
     public void onTimer(final Context loop) {
         final long session = clusterSessionId.getAsLong();
         for (final Holding holding : List.copyOf(holdings.values())) {
-            if (holding.connection().isToBeTold(session)) {
-                tell(holding.connection(), loop, error -> {});
+            if (holding.connection().needsReport(session)) {
+                report(holding.connection(), loop, error -> {});
             }
         }
     }
@@ -137,7 +137,7 @@ public final class LogicalConnections {
                     change.account(),
                     change.connectionId(),
                     change.state());
-            holding.connection().forgetTold();
+            holding.connection().resetReported();
         }
     }
 
@@ -152,12 +152,12 @@ public final class LogicalConnections {
         }
         connection.want(state);
         socket.logical(null);
-        tell(connection, loop, done);
+        report(connection, loop, done);
     }
 
-    private void tell(final LogicalConnection connection, final Context loop, final Consumer<ApiError> done) {
+    private void report(final LogicalConnection connection, final Context loop, final Consumer<ApiError> done) {
         final long session = clusterSessionId.getAsLong();
-        if (!connection.isToBeTold(session)) {
+        if (!connection.needsReport(session)) {
             // Either nothing has changed, or a command is in flight and the timer sends the new state afterwards.
             done.accept(null);
             return;
@@ -173,10 +173,10 @@ public final class LogicalConnections {
                         state == ConnectionState.OPEN ? connection.gracePeriodNs() : 0,
                         state)
                 .whenComplete((result, failure) ->
-                        loop.runOnContext(ignored -> done.accept(told(connection, state, session, result, failure))));
+                        loop.runOnContext(ignored -> done.accept(onReported(connection, state, session, result, failure))));
     }
 
-    private ApiError told(
+    private ApiError onReported(
             final LogicalConnection connection,
             final ConnectionState state,
             final long session,

@@ -30,9 +30,9 @@ public record Core(
         OrderService orders,
         AccountCommands commands,
         OrderRateLimit rateLimit) {
-    /** Queries an account; see {@link AccountFacts#ask}. */
+    /** Queries an account; see {@link AccountFacts#query}. */
     public <T> CompletableFuture<T> account(
-            final long account, final long minSequence, final Function<AccountFacts, T> question) {
-        return AccountFacts.ask(readModel, account, minSequence, readWait, question);
+            final long account, final long minSequence, final Function<AccountFacts, T> query) {
+        return AccountFacts.query(readModel, account, minSequence, readWait, query);
     }
 }

@@ -22,7 +22,7 @@ public record AccountLedger(LedgerClient client, ReadModel readModel, Duration r
      */
     public CompletableFuture<ObjectNode> get(final long account, final long minSequence, final String path) {
         final long wanted = Math.max(minSequence, readModel.promised(account));
-        return AccountFacts.ask(readModel, account, 0, readWait, facts -> Math.max(wanted, facts.fundsSequence()))
+        return AccountFacts.query(readModel, account, 0, readWait, facts -> Math.max(wanted, facts.fundsSequence()))
                 .thenCompose(needed -> client.get(path + "&min_sequence=" + needed, needed, readWait));
     }
 
@@ -34,7 +34,7 @@ public record AccountLedger(LedgerClient client, ReadModel readModel, Duration r
             if (!(cause instanceof ApiException ex) || ex.error().status() != 404) {
                 return CompletableFuture.failedFuture(cause);
             }
-            return AccountFacts.ask(readModel, account, 0, readWait, AccountFacts::sequence)
+            return AccountFacts.query(readModel, account, 0, readWait, AccountFacts::sequence)
                     .thenCompose(known -> client.get(
                             "/internal/withdrawals?limit=1&account=" + Long.toUnsignedString(account) + "&min_sequence="
                                     + known,

@@ -9,11 +9,11 @@ import java.util.concurrent.CompletableFuture;
  * withdrawals. Thread safe.
  */
 public final class KnownNetworks {
-    private static final long ASK_EVERY_MS = 2_000;
+    private static final long POLL_INTERVAL_MS = 2_000;
 
     private final LedgerClient ledger;
-    private volatile AssetNetworks known = AssetNetworks.UNHEARD;
-    private CompletableFuture<AssetNetworks> question = CompletableFuture.completedFuture(known);
+    private volatile AssetNetworks known = AssetNetworks.NOT_LOADED;
+    private CompletableFuture<AssetNetworks> pending = CompletableFuture.completedFuture(known);
 
     private KnownNetworks(final LedgerClient ledger) {
         this.ledger = ledger;
@@ -22,8 +22,8 @@ public final class KnownNetworks {
     /** Starts polling, which continues until Vert.x is closed. */
     public static KnownNetworks follow(final Vertx vertx, final LedgerClient ledger) {
         final KnownNetworks networks = new KnownNetworks(ledger);
-        networks.ask();
-        vertx.setPeriodic(ASK_EVERY_MS, timer -> networks.ask());
+        networks.refresh();
+        vertx.setPeriodic(POLL_INTERVAL_MS, timer -> networks.refresh());
         return networks;
     }
 
@@ -34,19 +34,19 @@ public final class KnownNetworks {
 
     /** Returns the networks, waiting for the adapter only if it has never responded. Never fails. */
     public CompletableFuture<AssetNetworks> get() {
-        return known == AssetNetworks.UNHEARD ? ask() : CompletableFuture.completedFuture(known);
+        return known == AssetNetworks.NOT_LOADED ? refresh() : CompletableFuture.completedFuture(known);
     }
 
     /** Refreshes the cache. Concurrent callers share one request. */
-    private synchronized CompletableFuture<AssetNetworks> ask() {
-        if (question.isDone()) {
-            question = ledger.get("/internal/networks").handle((answer, failure) -> {
+    private synchronized CompletableFuture<AssetNetworks> refresh() {
+        if (pending.isDone()) {
+            pending = ledger.get("/internal/networks").handle((response, failure) -> {
                 if (failure == null) {
-                    known = new AssetNetworks(answer.path("networks"));
+                    known = new AssetNetworks(response.path("networks"));
                 }
                 return known;
             });
         }
-        return question;
+        return pending;
     }
 }

@@ -74,25 +74,25 @@ public final class LedgerClient {
             return CompletableFuture.failedFuture(unavailable("this gateway has no ledger adapter configured"));
         }
         final int first = preferred;
-        CompletableFuture<ObjectNode> answer = ask(first, path);
+        CompletableFuture<ObjectNode> response = call(first, path);
         for (int i = 1; i < baseUrls.size(); i++) {
             final int next = (first + i) % baseUrls.size();
-            answer = answer.exceptionallyCompose(failure -> isUnavailable(failure)
-                    ? ask(next, path).thenApply(json -> {
+            response = response.exceptionallyCompose(failure -> isUnavailable(failure)
+                    ? call(next, path).thenApply(json -> {
                         preferred = next;
                         return json;
                     })
                     : CompletableFuture.failedFuture(failure));
         }
-        return answer;
+        return response;
     }
 
     private static boolean isUnavailable(final Throwable failure) {
         return Failures.hasCode(failure, UNAVAILABLE);
     }
 
-    private CompletableFuture<ObjectNode> ask(final int copy, final String path) {
-        return client.get(baseUrls.get(copy) + path, timeout)
+    private CompletableFuture<ObjectNode> call(final int instance, final String path) {
+        return client.get(baseUrls.get(instance) + path, timeout)
                 .map(response -> read(response.status(), response.body()))
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -110,16 +110,16 @@ public final class LedgerClient {
      * @return the response body; fails as {@link #get} does, or with 503 on timeout.
      */
     public CompletableFuture<ObjectNode> get(final String path, final long minSequence, final Duration wait) {
-        final CompletableFuture<ObjectNode> answer = new CompletableFuture<>();
-        attempt(path, minSequence, System.nanoTime() + wait.toNanos(), answer);
-        return answer;
+        final CompletableFuture<ObjectNode> response = new CompletableFuture<>();
+        attempt(path, minSequence, System.nanoTime() + wait.toNanos(), response);
+        return response;
     }
 
     private void attempt(
             final String path,
             final long minSequence,
             final long deadlineNs,
-            final CompletableFuture<ObjectNode> answer) {
+            final CompletableFuture<ObjectNode> response) {
         get(path).whenComplete((json, failure) -> {
             final Throwable cause = Failures.cause(failure);
             final boolean behind = failure == null
@@ -127,13 +127,13 @@ public final class LedgerClient {
                     : cause instanceof ApiException ex
                             && NOT_REACHED.equals(ex.error().code());
             if (!behind && failure == null) {
-                answer.complete(json);
+                response.complete(json);
             } else if (!behind) {
-                answer.completeExceptionally(cause);
+                response.completeExceptionally(cause);
             } else if (System.nanoTime() < deadlineNs) {
-                vertx.setTimer(POLL_MS, timer -> attempt(path, minSequence, deadlineNs, answer));
+                vertx.setTimer(POLL_MS, timer -> attempt(path, minSequence, deadlineNs, response));
             } else {
-                answer.completeExceptionally(ApiError.unavailable(
+                response.completeExceptionally(ApiError.unavailable(
                         NOT_REACHED, "the ledger has not reached this sequence yet: try again later"));
             }
         });

@@ -19,11 +19,11 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * Probes the components and builds the health report. One thread calls {@link #ask()} about once a second; any thread
+ * Probes the components and builds the health report. One thread calls {@link #poll()} about once a second; any thread
  * may call {@link #report()}.
  */
 public final class HealthMonitor {
-    private static final long ANSWER_AGE_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long MAX_RESPONSE_AGE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final Set<InstrumentStatus> HALTED =
             EnumSet.of(InstrumentStatus.HALTED, InstrumentStatus.CANCEL_ONLY);
     private static final String WARNING =
@@ -74,9 +74,9 @@ public final class HealthMonitor {
     }
 
     /** Probes every component that has no probe in flight. */
-    public void ask() {
-        nodes.forEach(Probe::ask);
-        probes.ask();
+    public void poll() {
+        nodes.forEach(Probe::poll);
+        probes.poll();
         final long nowNs = System.nanoTime();
         final long written = written();
         marketDataLate = marketDataLag.isLate(probes.marketData().result().number("sequence"), written, nowNs);
@@ -86,8 +86,8 @@ public final class HealthMonitor {
 
     public HealthReport report() {
         final ClusterClientStatus session = sources.cluster().get();
-        final boolean connected = session.connected() && session.lastAnswerAgeNs() < ANSWER_AGE_NS;
-        final Obstacle obstacle = obstacle(connected);
+        final boolean connected = session.connected() && session.lastAnswerAgeNs() < MAX_RESPONSE_AGE_NS;
+        final NotReadyReason notReadyReason = notReadyReason(connected);
 
         final ObjectNode components = Json.object();
         components.set("cluster", cluster(session, connected));
@@ -106,11 +106,11 @@ public final class HealthMonitor {
         final ObjectNode json = Json.object();
         json.put(
                 "status",
-                !obstacle.isServing() ? "unhealthy" : allUp && obstacle == Obstacle.NONE ? "healthy" : "degraded");
-        json.put("accepting_orders", obstacle.isAcceptingOrders());
-        json.put("stopping", obstacle == Obstacle.STOPPING);
-        if (obstacle != Obstacle.NONE) {
-            json.put("code", obstacle.name()).put("reason", obstacle.reason());
+                !notReadyReason.isServing() ? "unhealthy" : allUp && notReadyReason == NotReadyReason.NONE ? "healthy" : "degraded");
+        json.put("accepting_orders", notReadyReason.isAcceptingOrders());
+        json.put("stopping", notReadyReason == NotReadyReason.STOPPING);
+        if (notReadyReason != NotReadyReason.NONE) {
+            json.put("code", notReadyReason.name()).put("reason", notReadyReason.reason());
         }
         json.put("development_mode", developmentMode);
         if (developmentMode) {
@@ -119,7 +119,7 @@ public final class HealthMonitor {
         json.set("components", components);
         json.put("version", version);
         json.put("time", Times.now());
-        return new HealthReport(obstacle.isAcceptingOrders(), obstacle.isServing(), json);
+        return new HealthReport(notReadyReason.isAcceptingOrders(), notReadyReason.isServing(), json);
     }
 
     /** Whether the ledger reports that the cluster's history contradicts PostgreSQL's. */
@@ -150,38 +150,38 @@ public final class HealthMonitor {
         return new Figures(probes.ledger().result().number("lagMs"), diskPercent);
     }
 
-    private Obstacle obstacle(final boolean connected) {
+    private NotReadyReason notReadyReason(final boolean connected) {
         final ReadModelStatus view = sources.readModel().get();
         final List<Instrument> instruments = sources.instruments().get();
         if (sources.stopping().getAsBoolean()) {
-            return Obstacle.STOPPING;
+            return NotReadyReason.STOPPING;
         }
         if (view.historyLost()) {
-            return Obstacle.HISTORY_LOST;
+            return NotReadyReason.HISTORY_LOST;
         }
         if (!connected) {
-            return Obstacle.NO_LEADER;
+            return NotReadyReason.NO_LEADER;
         }
         if (instruments.isEmpty()) {
-            return Obstacle.NO_INSTRUMENTS;
+            return NotReadyReason.NO_INSTRUMENTS;
         }
         // Only the initial load counts. If the view lags later, reads are stale or wait, but the gateway stays in
         // service.
         if (!view.loaded()) {
-            return Obstacle.STARTING;
+            return NotReadyReason.STARTING;
         }
         if (!view.authorised()) {
-            return Obstacle.KEY_WITHOUT_ROLE;
+            return NotReadyReason.KEY_WITHOUT_ROLE;
         }
         if (nodes.stream()
                 .map(Probe::result)
                 .anyMatch(node -> isLeader(node)
                         && node.facts().path("orderEntrySuspended").asBoolean())) {
-            return Obstacle.DISKS_FULL;
+            return NotReadyReason.DISKS_FULL;
         }
         return instruments.stream().map(Instrument::status).allMatch(HALTED::contains)
-                ? Obstacle.MARKETS_HALTED
-                : Obstacle.NONE;
+                ? NotReadyReason.MARKETS_HALTED
+                : NotReadyReason.NONE;
     }
 
     private static boolean isLeader(final ProbeResult node) {
@@ -235,20 +235,20 @@ public final class HealthMonitor {
 
     private ObjectNode gateway(final ClusterClientStatus session, final boolean connected) {
         final ReadModelStatus view = sources.readModel().get();
-        final boolean viewWell =
+        final boolean isViewHealthy =
                 view.ready() && view.connected() && view.problem().isEmpty() && !viewLate;
         final ObjectNode json = Json.object();
-        final boolean stranger = view.loaded() && !view.authorised();
-        json.put("status", !connected || stranger || view.historyLost() ? "DOWN" : viewWell ? "UP" : "DEGRADED");
+        final boolean isUnauthorised = view.loaded() && !view.authorised();
+        json.put("status", !connected || isUnauthorised || view.historyLost() ? "DOWN" : isViewHealthy ? "UP" : "DEGRADED");
         json.put("session", connected ? "connected" : "disconnected");
         if (!connected) {
             json.put("problem", session.problem().isEmpty() ? "no answer from the cluster" : session.problem());
-        } else if (stranger) {
+        } else if (isUnauthorised) {
             json.put(
                     "problem",
                     "the cluster accepts no orders from this gateway, because its key has no role: exchange admin "
                             + "principal gateway " + sources.publicKeyHex());
-        } else if (!viewWell) {
+        } else if (!isViewHealthy) {
             json.put("problem", "orders and balances: " + (viewLate ? "behind the journal" : view.problem()));
         }
         json.put(
@@ -263,7 +263,7 @@ public final class HealthMonitor {
         json.put("binary_port", binarySessions < 0 ? "closed" : "open");
         json.put("binary_sessions", Math.max(0, binarySessions));
         final ObjectNode model = json.putObject("read_model");
-        model.put("status", viewWell ? "UP" : view.ready() ? "DEGRADED" : "DOWN");
+        model.put("status", isViewHealthy ? "UP" : view.ready() ? "DEGRADED" : "DOWN");
         model.put("sequence", view.sequence());
         model.put("lag_events", Math.max(0, written() - view.sequence()));
         model.put("lag_bytes", view.lagBytes());
@@ -289,8 +289,8 @@ public final class HealthMonitor {
         return json;
     }
 
-    private ObjectNode consumer(final Copies copies, final boolean late) {
-        final ProbeResult result = copies.result();
+    private ObjectNode consumer(final Instances instances, final boolean late) {
+        final ProbeResult result = instances.result();
         final ObjectNode json = component(result);
         if (result.isReachable() && result.number("sequence") >= 0) {
             json.put("sequence", result.number("sequence"));
@@ -299,7 +299,7 @@ public final class HealthMonitor {
                 json.put("status", "DEGRADED").put("problem", "more than 3 s behind the journal");
             }
         }
-        copies.describe(json);
+        instances.describe(json);
         return json;
     }
 
@@ -367,13 +367,13 @@ public final class HealthMonitor {
     }
 
     /** The probes of all components except the cluster nodes. */
-    record Probes(Copies marketData, Copies ledger, Copies accounts, Probe postgres, Probe redis) {
-        void ask() {
-            marketData.ask();
-            ledger.ask();
-            accounts.ask();
-            postgres.ask();
-            redis.ask();
+    record Probes(Instances marketData, Instances ledger, Instances accounts, Probe postgres, Probe redis) {
+        void poll() {
+            marketData.poll();
+            ledger.poll();
+            accounts.poll();
+            postgres.poll();
+            redis.poll();
         }
     }
 }

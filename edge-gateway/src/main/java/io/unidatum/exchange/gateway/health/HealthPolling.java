@@ -10,17 +10,17 @@ import java.util.List;
 /** Creates the configured probes and runs them periodically. */
 public final class HealthPolling implements AutoCloseable {
     private final Vertx vertx;
-    private final RedisQuestion redis;
+    private final RedisPing redis;
     private final HealthMonitor monitor;
     private final long timer;
 
     private HealthPolling(
-            final Vertx vertx, final RedisQuestion redis, final HealthMonitor monitor, final long intervalMs) {
+            final Vertx vertx, final RedisPing redis, final HealthMonitor monitor, final long intervalMs) {
         this.vertx = vertx;
         this.redis = redis;
         this.monitor = monitor;
-        monitor.ask();
-        this.timer = vertx.setPeriodic(intervalMs, id -> monitor.ask());
+        monitor.poll();
+        this.timer = vertx.setPeriodic(intervalMs, id -> monitor.poll());
     }
 
     /** Starts polling. {@code history} is null if no database is configured. */
@@ -32,16 +32,16 @@ public final class HealthPolling implements AutoCloseable {
             final HealthMonitor.Sources sources,
             final boolean developmentMode,
             final String version) {
-        final HttpQuestions http = new HttpQuestions(vertx);
+        final HttpHealthChecks http = new HttpHealthChecks(vertx);
         final List<Probe> nodes = members.stream()
                 .map(member -> new Probe(
                         "node-" + member.memberId(), http.ownProcess("http://" + member.status() + "/health")))
                 .toList();
-        final RedisQuestion redis = neighbours.redis == null ? null : new RedisQuestion(neighbours.redis);
+        final RedisPing redis = neighbours.redis == null ? null : new RedisPing(neighbours.redis);
         final HealthMonitor.Probes probes = new HealthMonitor.Probes(
-                copies("market-data", neighbours.marketDataStatusUrls, http),
-                copies("ledger", neighbours.ledgerStatusUrls, http),
-                copies(
+                instances("market-data", neighbours.marketDataStatusUrls, http),
+                instances("ledger", neighbours.ledgerStatusUrls, http),
+                instances(
                         "accounts",
                         neighbours.accounts.stream()
                                 .map(address -> "http://" + address + "/health")
@@ -51,7 +51,7 @@ public final class HealthPolling implements AutoCloseable {
                         ? Probe.notConfigured("postgres")
                         : new Probe("postgres", () -> history.probe()
                                 .thenApply(valid -> valid ? ProbeResult.UP : ProbeResult.down("it does not answer"))),
-                redis == null ? Probe.notConfigured("redis") : new Probe("redis", redis::ask));
+                redis == null ? Probe.notConfigured("redis") : new Probe("redis", redis::poll));
         final HealthMonitor monitor = new HealthMonitor(sources, members, nodes, probes, developmentMode, version);
         return new HealthPolling(vertx, redis, monitor, neighbours.healthInterval.toMillis());
     }
@@ -68,11 +68,11 @@ public final class HealthPolling implements AutoCloseable {
         }
     }
 
-    private static Copies copies(final String name, final List<String> urls, final HttpQuestions http) {
+    private static Instances instances(final String name, final List<String> urls, final HttpHealthChecks http) {
         final List<Probe> probes = new ArrayList<>();
         for (final String url : urls) {
             probes.add(new Probe(probes.isEmpty() ? name : name + "-" + probes.size(), http.ownProcess(url)));
         }
-        return new Copies(probes.isEmpty() ? List.of(Probe.notConfigured(name)) : probes);
+        return new Instances(probes.isEmpty() ? List.of(Probe.notConfigured(name)) : probes);
     }
 }

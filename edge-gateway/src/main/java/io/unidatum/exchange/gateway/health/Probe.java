@@ -18,14 +18,14 @@ final class Probe {
     private static final long TIMEOUT_MS = 1_500;
 
     private final String name;
-    private final Supplier<CompletionStage<ProbeResult>> question;
-    private volatile boolean asking;
-    private volatile int silences;
+    private final Supplier<CompletionStage<ProbeResult>> check;
+    private volatile boolean isInFlight;
+    private volatile int consecutiveFailures;
     private volatile ProbeResult result = ProbeResult.UNKNOWN;
 
-    Probe(final String name, final Supplier<CompletionStage<ProbeResult>> question) {
+    Probe(final String name, final Supplier<CompletionStage<ProbeResult>> check) {
         this.name = name;
-        this.question = question;
+        this.check = check;
     }
 
     /** Creates a probe that always reports NOT_CONFIGURED. */
@@ -39,39 +39,39 @@ final class Probe {
         return result;
     }
 
-    void ask() {
-        if (question == null || asking) {
+    void poll() {
+        if (check == null || isInFlight) {
             return;
         }
-        asking = true;
+        isInFlight = true;
         try {
-            question.get()
+            check.get()
                     .toCompletableFuture()
                     .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                    .whenComplete(this::onAnswer);
+                    .whenComplete(this::onResponse);
         } catch (final RuntimeException ex) {
-            onAnswer(null, ex);
+            onResponse(null, ex);
         }
     }
 
-    private void onAnswer(final ProbeResult answer, final Throwable failure) {
+    private void onResponse(final ProbeResult response, final Throwable failure) {
         if (failure == null) {
-            silences = 0;
-            become(answer);
+            consecutiveFailures = 0;
+            update(response);
         } else {
             final Throwable cause = rootCause(failure);
-            silences++;
-            if (silences > 1 || cause instanceof ConnectException) {
-                become(ProbeResult.down(
+            consecutiveFailures++;
+            if (consecutiveFailures > 1 || cause instanceof ConnectException) {
+                update(ProbeResult.down(
                         cause instanceof TimeoutException
                                 ? "no answer within " + TIMEOUT_MS + " ms"
                                 : String.valueOf(cause.getMessage())));
             }
         }
-        asking = false;
+        isInFlight = false;
     }
 
-    private void become(final ProbeResult now) {
+    private void update(final ProbeResult now) {
         if (!now.status().equals(result.status())) {
             LOGGER.info("event=component_health component={} status={} reason={}", name, now.status(), now.problem());
         }

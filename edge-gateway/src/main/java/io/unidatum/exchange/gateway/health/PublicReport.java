@@ -9,7 +9,7 @@ import java.util.Set;
  * can name hosts, wallets and transactions.
  */
 final class PublicReport {
-    private static final Set<String> FIXED_WORDS = Set.of(
+    private static final Set<String> PUBLIC_TEXT_FIELDS = Set.of(
             "status",
             "role",
             "state",
@@ -20,7 +20,7 @@ final class PublicReport {
             "custodyMode",
             "merkleRoot");
     private static final Set<String> PROBLEMS = Set.of("problem", "message");
-    private static final String ELSEWHERE = "operators see the reason in the gateway's internal /health";
+    private static final String REDACTED = "operators see the reason in the gateway's internal /health";
 
     private PublicReport() {}
 
@@ -34,10 +34,10 @@ final class PublicReport {
 
     private static void strip(final JsonNode node) {
         if (node instanceof ObjectNode object) {
-            PROBLEMS.stream().filter(object::has).forEach(name -> object.put(name, ELSEWHERE));
+            PROBLEMS.stream().filter(object::has).forEach(name -> object.put(name, REDACTED));
             object.properties()
                     .removeIf(field -> field.getValue().isTextual()
-                            && !FIXED_WORDS.contains(field.getKey())
+                            && !PUBLIC_TEXT_FIELDS.contains(field.getKey())
                             && !PROBLEMS.contains(field.getKey()));
         }
         node.forEach(PublicReport::strip);

@@ -21,10 +21,10 @@ public final class AggregateReader {
 
     /** Returns the latest aggregates, oldest first, from the feed if it has enough and otherwise from the database. */
     public CompletableFuture<List<AggregateTrade>> latest(final Instrument instrument, final int limit) {
-        return markets.ask(instrument, market -> market.latestTrades(TradingHistory.MAX_ROWS))
-                .thenCompose(told -> {
+        return markets.query(instrument, market -> market.latestTrades(TradingHistory.MAX_ROWS))
+                .thenCompose(fromFeed -> {
                     final List<AggregateTrade> found = new ArrayList<>();
-                    told.forEach(trade -> add(found, trade));
+                    fromFeed.forEach(trade -> add(found, trade));
                     return found.size() > limit
                             ? CompletableFuture.completedFuture(found.subList(found.size() - limit, found.size()))
                             : read(instrument, Span.newest(limit));

@@ -35,7 +35,7 @@ public enum CandleInterval {
     private static final long ORIGIN_S = 946_857_600L;
 
     /** The longest interval that the ledger stores. */
-    private static final long LONGEST_STORED_S = DAY.seconds;
+    private static final long MAX_STORED_S = DAY.seconds;
 
     private static final String NAMES =
             Stream.of(values()).map(CandleInterval::text).collect(Collectors.joining(", "));
@@ -103,7 +103,7 @@ public enum CandleInterval {
 
     /** Returns the length in minutes of the longest stored candles from which this interval can be built. */
     int storedMinutes() {
-        return (int) TimeUnit.SECONDS.toMinutes(Math.min(seconds, LONGEST_STORED_S));
+        return (int) TimeUnit.SECONDS.toMinutes(Math.min(seconds, MAX_STORED_S));
     }
 
     private static LocalDate dateOf(final long timeS) {

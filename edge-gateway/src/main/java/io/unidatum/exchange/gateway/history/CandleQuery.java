@@ -66,15 +66,15 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
     }
 
     private long firstTradeNs(final Connection connection, final List<FeedMessage.Trade> recent) throws SQLException {
-        final long told = recent.isEmpty() ? Long.MAX_VALUE : recent.get(0).timeNs();
+        final long fromFeed = recent.isEmpty() ? Long.MAX_VALUE : recent.get(0).timeNs();
         if (interval == CandleInterval.SECOND) {
             // The first one-minute candle starts before the first trade, so read the trade itself.
             final List<FeedMessage.Trade> first =
                     TradeRows.read(connection, instrumentId, Span.newest(1).fromTheOldest());
-            return first.isEmpty() ? told : Math.min(first.get(0).timeNs(), told);
+            return first.isEmpty() ? fromFeed : Math.min(first.get(0).timeNs(), fromFeed);
         }
         final long written = query(connection, FIRST).first(row -> OrderRows.epochNs(row, "min"), 0L);
-        return written == 0 ? told : Math.min(written, told);
+        return written == 0 ? fromFeed : Math.min(written, fromFeed);
     }
 
     private void addSeconds(final Connection connection, final CandleWindow window, final CandleSeries series)

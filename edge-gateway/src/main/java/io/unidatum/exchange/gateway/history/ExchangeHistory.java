@@ -30,7 +30,7 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
     private final MarketHub hub;
     private final Executor hubLoop;
     private final Duration wait;
-    private final PastTrades past;
+    private final TradeBackfiller past;
 
     /**
      * Creates the service.
@@ -51,7 +51,7 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
         this.hub = hub;
         this.hubLoop = hubLoop;
         this.wait = wait;
-        this.past = new PastTrades(hub, hubLoop, history);
+        this.past = new TradeBackfiller(hub, hubLoop, history);
     }
 
     @Override
@@ -61,19 +61,19 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
             final long fromNs,
             final long beforeNs,
             final int limit) {
-        return told(instrument)
-                .thenCompose(told -> history.ask(told.need(), connection -> {
+        return fromFeed(instrument)
+                .thenCompose(fromFeed -> history.query(fromFeed.need(), connection -> {
                     final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
                     return new CandleQuery(instrument.instrumentId(), interval, fromNs, beforeNs, limit, nowNs)
-                            .read(connection, told.trades());
+                            .read(connection, fromFeed.trades());
                 }));
     }
 
     @Override
     public CompletableFuture<Page<FeedMessage.Trade>> trades(final Instrument instrument, final Span span) {
-        return told(instrument)
-                .thenCompose(told -> history.ask(told.need(), TradeRows.of(instrument.instrumentId(), span))
-                        .thenApply(written -> merge(span, written, told.trades())));
+        return fromFeed(instrument)
+                .thenCompose(fromFeed -> history.query(fromFeed.need(), TradeRows.of(instrument.instrumentId(), span))
+                        .thenApply(written -> merge(span, written, fromFeed.trades())));
     }
 
     @Override
@@ -94,14 +94,14 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
 
     @Override
     public CompletableFuture<Page<Fill>> fills(final FillFilter filter, final long minSequence) {
-        return askAccounts(
+        return queryAccounts(
                         filter.account(),
                         filter.withSubAccounts(),
                         minSequence,
                         ExchangeHistory::lastFill,
                         accounts -> FillRows.of(accounts, filter))
-                .thenApply(answer -> Page.ofWhole(
-                        answer.value(), filter.span().limit(), Fill::tradeId, readModel.warning(), answer.sequence()));
+                .thenApply(result -> Page.ofWhole(
+                        result.value(), filter.span().limit(), Fill::tradeId, readModel.warning(), result.sequence()));
     }
 
     @Override
@@ -112,26 +112,26 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
             final Span span,
             final long minSequence) {
         return readModel
-                .ask(account, minSequence, wait, view -> asset == null ? null : ReadModel.requireAsset(view, asset))
-                .thenCompose(known -> askAccounts(
+                .query(account, minSequence, wait, view -> asset == null ? null : ReadModel.requireAsset(view, asset))
+                .thenCompose(known -> queryAccounts(
                         account,
                         withSubAccounts,
                         minSequence,
                         ExchangeHistory::lastChange,
                         accounts -> LedgerRows.of(accounts, asset, span)))
-                .thenApply(answer -> Page.ofWhole(
-                        answer.value(), span.limit(), LedgerEntry::sequence, readModel.warning(), answer.sequence()));
+                .thenApply(result -> Page.ofWhole(
+                        result.value(), span.limit(), LedgerEntry::sequence, readModel.warning(), result.sequence()));
     }
 
     @Override
     public CompletableFuture<Page<TransferRow>> transfers(final long master, final Span span, final long minSequence) {
-        return askAccounts(
+        return queryAccounts(
                         master,
                         false,
                         minSequence,
                         AccountView::fundsSequence,
                         accounts -> connection -> TransferRow.read(connection, master, span))
-                .thenApply(answer -> Page.of(answer.value(), span.limit(), readModel.warning(), answer.sequence()));
+                .thenApply(result -> Page.of(result.value(), span.limit(), readModel.warning(), result.sequence()));
     }
 
     @Override
@@ -157,28 +157,28 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
             final Span span,
             final String sql,
             final String timeColumn) {
-        return askAccounts(
+        return queryAccounts(
                         account,
                         withSubAccounts,
                         0,
                         AccountView::fundsSequence,
                         accounts -> connection -> FundRows.read(connection, sql, timeColumn, accounts, span))
-                .thenApply(answer -> Page.of(answer.value(), span.limit(), readModel.warning(), answer.sequence()));
+                .thenApply(result -> Page.of(result.value(), span.limit(), readModel.warning(), result.sequence()));
     }
 
     /** A query result and the sequence that it reflects. */
-    private record Answer<T>(T value, long sequence) {}
+    private record Result<T>(T value, long sequence) {}
 
     /** The trades received from the feed, and the sequence that the ledger must reach to cover all earlier ones. */
-    private record Told(List<FeedMessage.Trade> trades, History.Need need) {}
+    private record FeedTrades(List<FeedMessage.Trade> trades, History.Need need) {}
 
-    private CompletableFuture<Told> told(final Instrument instrument) {
+    private CompletableFuture<FeedTrades> fromFeed(final Instrument instrument) {
         if (history == null) {
             return OrderFinder.noHistory();
         }
         return CompletableFuture.supplyAsync(() -> hub.recentTrades(instrument), hubLoop)
                 .thenCompose(recent -> completeFrom(recent)
-                        .thenApply(sequence -> new Told(recent.trades(), new History.Need(sequence, wait))));
+                        .thenApply(sequence -> new FeedTrades(recent.trades(), new History.Need(sequence, wait))));
     }
 
     /**
@@ -186,23 +186,23 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
      */
     private CompletableFuture<Long> completeFrom(final RecentTrades recent) {
         return recent.completeFrom() == RecentTrades.UNKNOWN
-                ? readModel.ask(0, 0, wait, ExchangeView::sequence)
+                ? readModel.query(0, 0, wait, ExchangeView::sequence)
                 : CompletableFuture.completedFuture(recent.completeFrom());
     }
 
     /** Runs a query once the ledger has stored the accounts' last relevant event, as determined from the read model. */
-    private <T> CompletableFuture<Answer<T>> askAccounts(
+    private <T> CompletableFuture<Result<T>> queryAccounts(
             final long account,
             final boolean withSubAccounts,
             final long minSequence,
             final ToLongFunction<AccountView> lastEvent,
-            final Function<List<Long>, History.Question<T>> question) {
+            final Function<List<Long>, History.SqlQuery<T>> query) {
         if (history == null) {
             return OrderFinder.noHistory();
         }
         record Reached(List<Long> accounts, long lastSequence, long viewSequence) {}
         return readModel
-                .ask(account, minSequence, wait, view -> {
+                .query(account, minSequence, wait, view -> {
                     final AccountView owner = ReadModel.requireAccount(view, account);
                     final List<AccountView> owners =
                             withSubAccounts ? owner.withSubAccounts().toList() : List.of(owner);
@@ -211,9 +211,9 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
                             owners.stream().mapToLong(lastEvent).reduce(0, Math::max),
                             view.sequence());
                 })
-                .thenCompose(reached -> history.ask(
-                                new History.Need(reached.lastSequence(), wait), question.apply(reached.accounts()))
-                        .thenApply(value -> new Answer<>(value, reached.viewSequence())));
+                .thenCompose(reached -> history.query(
+                                new History.Need(reached.lastSequence(), wait), query.apply(reached.accounts()))
+                        .thenApply(value -> new Result<>(value, reached.viewSequence())));
     }
 
     /**

@@ -24,16 +24,16 @@ public final class FillRows {
     private FillRows() {}
 
     /** Creates a query for the accounts' fills in a span. Rows beyond the limit indicate a further page. */
-    static History.Question<List<Fill>> of(final List<Long> accounts, final FillFilter filter) {
-        return new GrowingRows<>(filter.span(), SPARE, connection -> read(connection, accounts, filter));
+    static History.SqlQuery<List<Fill>> of(final List<Long> accounts, final FillFilter filter) {
+        return new AppendOnlyQuery<>(filter.span(), SPARE, connection -> read(connection, accounts, filter));
     }
 
-    private static List<Fill> read(final Connection connection, final List<Long> accounts, final FillFilter asked)
+    private static List<Fill> read(final Connection connection, final List<Long> accounts, final FillFilter requested)
             throws SQLException {
-        final Span span = TimedTable.TRADES.bounded(connection, asked.span());
+        final Span span = TimedTable.TRADES.bounded(connection, requested.span());
         final String direction = span.oldestFirst() ? "" : " DESC";
         final List<FillFilter> filters = accounts.stream()
-                .map(account -> new FillFilter(account, false, asked.instrumentId(), asked.orderId(), span))
+                .map(account -> new FillFilter(account, false, requested.instrumentId(), requested.orderId(), span))
                 .toList();
         final String sides = filters.stream()
                 .flatMap(filter -> Stream.of(side(filter, true, direction), side(filter, false, direction)))

@@ -89,7 +89,7 @@ public final class History implements AutoCloseable {
 
     /** An account's order; null if there is none. */
     public CompletableFuture<OrderRecord> order(final long account, final long orderId, final Need need) {
-        return ask(need, connection -> {
+        return query(need, connection -> {
             final String sql = OrderRows.ORDERS + " WHERE order_id = ? AND account_id = ?";
             final List<OrderRecord> found =
                     orderRows.read(connection, new Query(connection, sql).with(orderId, account));
@@ -107,7 +107,7 @@ public final class History implements AutoCloseable {
     public CompletableFuture<List<OrderRecord>> closedOrders(
             final OrderFilter filter, final Need need, final long asOf) {
         // Even a full page must wait: an order that the tables still show as open may belong within it.
-        return ask(need, connection -> {
+        return query(need, connection -> {
             final Span span = TimedTable.ORDERS.bounded(connection, filter.span());
             final String sql = OrderRows.ORDERS + " WHERE account_id = ? AND order_id >= ? AND order_id < ?"
                     + " AND last_sequence <= ? AND status = ANY (?)"
@@ -142,14 +142,14 @@ public final class History implements AutoCloseable {
     /** A market's last trades up to an instrument sequence, newest first. */
     public CompletableFuture<List<FeedMessage.Trade>> trades(
             final int instrumentId, final long lastSequence, final int limit, final Need need) {
-        return ask(need, connection -> TradeRows.read(connection, instrumentId, lastSequence, limit));
+        return query(need, connection -> TradeRows.read(connection, instrumentId, lastSequence, limit));
     }
 
     /**
      * Returns the fills and timestamps that a state image omits for open orders, once the ledger has reached the image.
      */
     public CompletableFuture<List<OrderPast>> pasts(final List<Long> orderIds, final Need need) {
-        return ask(need, connection -> PastRows.read(connection, orderIds));
+        return query(need, connection -> BackfillRows.read(connection, orderIds));
     }
 
     @Override
@@ -171,43 +171,43 @@ public final class History implements AutoCloseable {
     }
 
     /** Retries a query with exponential backoff until it succeeds or this instance is closed. */
-    public <T> CompletableFuture<T> untilAnswered(final Supplier<CompletableFuture<T>> question) {
-        final CompletableFuture<T> answer = new CompletableFuture<>();
-        attempt(question, MIN_RETRY_MS, answer);
-        return answer;
+    public <T> CompletableFuture<T> retryUntilSuccess(final Supplier<CompletableFuture<T>> query) {
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        attempt(query, MIN_RETRY_MS, result);
+        return result;
     }
 
     private <T> void attempt(
-            final Supplier<CompletableFuture<T>> question, final long retryMs, final CompletableFuture<T> answer) {
-        question.get().whenComplete((value, failure) -> {
+            final Supplier<CompletableFuture<T>> query, final long retryMs, final CompletableFuture<T> result) {
+        query.get().whenComplete((value, failure) -> {
             if (failure == null) {
-                answer.complete(value);
+                result.complete(value);
             } else if (!executor.isShutdown()) {
                 CompletableFuture.delayedExecutor(retryMs, TimeUnit.MILLISECONDS)
-                        .execute(() -> attempt(question, Math.min(2 * retryMs, MAX_RETRY_MS), answer));
+                        .execute(() -> attempt(query, Math.min(2 * retryMs, MAX_RETRY_MS), result));
             }
         });
     }
 
     /** Runs a query once the ledger has caught up. Fails with an {@link ApiException} 503 on error or timeout. */
-    public <T> CompletableFuture<T> ask(final Need need, final Question<T> question) {
+    public <T> CompletableFuture<T> query(final Need need, final SqlQuery<T> query) {
         if (isHistoryLost.getAsBoolean()) {
             return CompletableFuture.failedFuture(ApiError.historyLost());
         }
         // Read the ledger's progress first, so that the rows read next are at least as recent.
-        final Question<Found<T>> onceWritten =
+        final SqlQuery<Found<T>> onceWritten =
                 connection -> LedgerProgress.request(connection, need.sequence()) >= need.sequence()
-                        ? new Found<>(question.ask(connection))
+                        ? new Found<>(query.run(connection))
                         : null;
-        final Question<Found<T>> atOnce = connection -> {
-            final Found<T> found = onceWritten.ask(connection);
-            final T early = found == null ? question.askEarly(connection) : null;
+        final SqlQuery<Found<T>> atOnce = connection -> {
+            final Found<T> found = onceWritten.run(connection);
+            final T early = found == null ? query.runEarly(connection) : null;
             return early == null ? found : new Found<>(early);
         };
-        final CompletableFuture<T> answer = new CompletableFuture<>();
+        final CompletableFuture<T> result = new CompletableFuture<>();
         final long deadlineNs = System.nanoTime() + need.timeout().toNanos();
-        attempt(atOnce, onceWritten, deadlineNs, MIN_POLL_MS, answer);
-        return answer;
+        attempt(atOnce, onceWritten, deadlineNs, MIN_POLL_MS, result);
+        return result;
     }
 
     /** Wraps a result, to distinguish a null result from a ledger that has not caught up. */
@@ -215,24 +215,24 @@ public final class History implements AutoCloseable {
 
     /** Polls until there is a result, releasing the connection between attempts. */
     private <T> void attempt(
-            final Question<Found<T>> now,
-            final Question<Found<T>> later,
+            final SqlQuery<Found<T>> now,
+            final SqlQuery<Found<T>> later,
             final long deadlineNs,
             final long pollMs,
-            final CompletableFuture<T> answer) {
+            final CompletableFuture<T> result) {
         run(now).whenComplete((found, failure) -> {
             if (failure != null) {
                 warn(failure);
-                answer.completeExceptionally(unavailable(failure));
+                result.completeExceptionally(unavailable(failure));
             } else if (found != null) {
-                answer.complete(found.value());
+                result.complete(found.value());
             } else if (System.nanoTime() - deadlineNs >= 0) {
-                answer.completeExceptionally(ApiError.unavailable(
+                result.completeExceptionally(ApiError.unavailable(
                         UNAVAILABLE, "the ledger has not stored the latest closed orders yet: try again later"));
             } else {
                 final long nextPollMs = Math.min(2 * pollMs, MAX_POLL_MS);
                 CompletableFuture.delayedExecutor(pollMs, TimeUnit.MILLISECONDS)
-                        .execute(() -> attempt(later, later, deadlineNs, nextPollMs, answer));
+                        .execute(() -> attempt(later, later, deadlineNs, nextPollMs, result));
             }
         });
     }
@@ -243,21 +243,21 @@ public final class History implements AutoCloseable {
                 : ApiError.unavailable(UNAVAILABLE, "old orders cannot be read now: try again later");
     }
 
-    private <T> CompletableFuture<T> run(final Question<T> question) {
-        final CompletableFuture<T> answer = new CompletableFuture<>();
+    private <T> CompletableFuture<T> run(final SqlQuery<T> query) {
+        final CompletableFuture<T> result = new CompletableFuture<>();
         try {
             executor.execute(() -> {
                 try (Connection connection = dataSource.getConnection()) {
-                    answer.complete(question.ask(connection));
+                    result.complete(query.run(connection));
                 } catch (final SQLException | RuntimeException ex) {
-                    answer.completeExceptionally(ex);
+                    result.completeExceptionally(ex);
                 }
             });
         } catch (final RejectedExecutionException ex) {
-            answer.completeExceptionally(
+            result.completeExceptionally(
                     ApiError.unavailable("OVERLOADED", "too many requests for old orders at once: try again"));
         }
-        return answer;
+        return result;
     }
 
     /** Logs the cause of a failure at a limited rate. Clients only receive a generic error. */
@@ -272,14 +272,14 @@ public final class History implements AutoCloseable {
     }
 
     /** A database query that runs on the history thread pool. */
-    public interface Question<T> {
+    public interface SqlQuery<T> {
         /**
          * Runs the query.
          *
          * @param connection a read-only connection.
          * @throws SQLException if the query fails.
          */
-        T ask(Connection connection) throws SQLException;
+        T run(Connection connection) throws SQLException;
 
         /**
          * Attempts the query before the ledger has caught up.
@@ -288,7 +288,7 @@ public final class History implements AutoCloseable {
          * @return the result if no later write can change it, otherwise null.
          * @throws SQLException if the query fails.
          */
-        default T askEarly(final Connection connection) throws SQLException {
+        default T runEarly(final Connection connection) throws SQLException {
             return null;
         }
     }

@@ -66,17 +66,17 @@ final class LedgerRows {
             long timeNs) {}
 
     /** Creates a query for the accounts' entries in a span. Rows beyond the limit indicate a further page. */
-    static History.Question<List<LedgerEntry>> of(final List<Long> accounts, final String asset, final Span span) {
-        return new GrowingRows<>(
+    static History.SqlQuery<List<LedgerEntry>> of(final List<Long> accounts, final String asset, final Span span) {
+        return new AppendOnlyQuery<>(
                 span,
                 MAX_OF_ONE_EVENT,
                 connection -> read(connection, connection.createArrayOf("bigint", accounts.toArray()), asset, span));
     }
 
     private static List<LedgerEntry> read(
-            final Connection connection, final Array accounts, final String asset, final Span asked)
+            final Connection connection, final Array accounts, final String asset, final Span requested)
             throws SQLException {
-        final List<Row> rows = rows(connection, accounts, asset, TimedTable.LEDGER_ENTRIES.bounded(connection, asked));
+        final List<Row> rows = rows(connection, accounts, asset, TimedTable.LEDGER_ENTRIES.bounded(connection, requested));
         if (rows.isEmpty()) {
             return List.of();
         }

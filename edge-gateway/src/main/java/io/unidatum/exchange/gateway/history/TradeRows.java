@@ -33,14 +33,14 @@ final class TradeRows {
     }
 
     /** Creates a query for the trades in a span, with one extra row if there is a further page. */
-    static History.Question<List<FeedMessage.Trade>> of(final int instrumentId, final Span span) {
-        return new GrowingRows<>(span, 1, connection -> read(connection, instrumentId, span));
+    static History.SqlQuery<List<FeedMessage.Trade>> of(final int instrumentId, final Span span) {
+        return new AppendOnlyQuery<>(span, 1, connection -> read(connection, instrumentId, span));
     }
 
     /** Reads the trades in a span, with one extra row if there is a further page. */
-    static List<FeedMessage.Trade> read(final Connection connection, final int instrumentId, final Span asked)
+    static List<FeedMessage.Trade> read(final Connection connection, final int instrumentId, final Span requested)
             throws SQLException {
-        final Span span = TimedTable.TRADES.bounded(connection, asked);
+        final Span span = TimedTable.TRADES.bounded(connection, requested);
         final String sql = TRADES + " AND trade_id >= ? AND trade_id < ?" + TimeBounds.condition("traded_at", span)
                 + (span.oldestFirst() ? OLDEST_FIRST : NEWEST_FIRST);
         return new Query(connection, sql)

@@ -65,17 +65,17 @@ public final class BookSide {
     public FeedMessage.Levels top(final int depth) {
         final NavigableMap<Long, Long> known = known();
         // Use the size of the full map, because size() of a sub-map takes linear time.
-        final int most = Math.min(depth, levels.size());
-        final long[] prices = new long[most];
-        final long[] quantities = new long[most];
+        final int max = Math.min(depth, levels.size());
+        final long[] prices = new long[max];
+        final long[] quantities = new long[max];
         int count = 0;
         final Iterator<Map.Entry<Long, Long>> best = known.entrySet().iterator();
-        while (count < most && best.hasNext()) {
+        while (count < max && best.hasNext()) {
             final Map.Entry<Long, Long> level = best.next();
             prices[count] = level.getKey();
             quantities[count++] = level.getValue();
         }
-        return count == most
+        return count == max
                 ? new FeedMessage.Levels(prices, quantities)
                 : new FeedMessage.Levels(Arrays.copyOf(prices, count), Arrays.copyOf(quantities, count));
     }
@@ -86,9 +86,9 @@ public final class BookSide {
 
     /** The changes that turn one list of levels into another, best first; quantity 0 for a level that is gone. */
     FeedMessage.Levels changes(final FeedMessage.Levels before, final FeedMessage.Levels after) {
-        final int most = before.prices().length + after.prices().length;
-        final long[] prices = new long[most];
-        final long[] quantities = new long[most];
+        final int max = before.prices().length + after.prices().length;
+        final long[] prices = new long[max];
+        final long[] quantities = new long[max];
         int count = 0;
         int i = 0;
         int j = 0;

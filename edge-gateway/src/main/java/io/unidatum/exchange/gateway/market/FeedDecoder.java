@@ -30,9 +30,9 @@ final class FeedDecoder {
 
     private static final class Progress {
         private long bookSequence = -1;
-        private boolean behindGap;
+        private boolean afterGap;
         private boolean truncated;
-        private final TradeOrder trades = new TradeOrder();
+        private final TradeSequencer trades = new TradeSequencer();
         private FeedMessage.Ticker ticker;
     }
 
@@ -97,7 +97,7 @@ final class FeedDecoder {
             askLevels.quantities()[i] = asks.quantity();
         }
         state.bookSequence = sequence;
-        state.behindGap = false;
+        state.afterGap = false;
         state.truncated = snapshot.truncated() == BooleanType.TRUE;
         out.add(new FeedMessage.Book(
                 (int) snapshot.instrumentId(),
@@ -117,11 +117,11 @@ final class FeedDecoder {
             return;
         }
         if (update.firstSequence() > state.bookSequence + 1) {
-            gaps += state.behindGap ? 0 : 1;
-            state.behindGap = true;
+            gaps += state.afterGap ? 0 : 1;
+            state.afterGap = true;
             return;
         }
-        state.behindGap = false;
+        state.afterGap = false;
         final BookUpdateDecoder.LevelsDecoder levels = update.levels();
         final FeedMessage.Levels bids = levels(levels.count());
         final FeedMessage.Levels asks = levels(levels.count());
@@ -154,7 +154,7 @@ final class FeedDecoder {
             final int offset,
             final List<FeedMessage> out) {
         trade.wrapAndApplyHeader(buffer, offset, header);
-        final FeedMessage.Trade told = new FeedMessage.Trade(
+        final FeedMessage.Trade decoded = new FeedMessage.Trade(
                 (int) trade.instrumentId(),
                 trade.instrumentSequence(),
                 trade.tradeId(),
@@ -162,7 +162,7 @@ final class FeedDecoder {
                 trade.quantity(),
                 trade.takerSide(),
                 trade.time());
-        progress(told.instrumentId()).trades.onTrade(image, told, nowNs, out);
+        progress(decoded.instrumentId()).trades.onTrade(image, decoded, nowNs, out);
     }
 
     private void onTicker(final DirectBuffer buffer, final int offset, final List<FeedMessage> out) {

@@ -29,8 +29,8 @@ public final class FeedSubscriber implements Agent {
     private static final long ORDERS_LINGER_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final String aeronDirectoryName;
-    private final List<FeedLine> lines = new ArrayList<>();
-    private final List<FeedLine> orderLines = new ArrayList<>();
+    private final List<PublisherSubscription> lines = new ArrayList<>();
+    private final List<PublisherSubscription> orderLines = new ArrayList<>();
     private final OrderFeedDecoder orderDecoder = new OrderFeedDecoder();
     private final BooleanSupplier wantsOrders;
     private final FeedDecoder decoder = new FeedDecoder();
@@ -67,8 +67,8 @@ public final class FeedSubscriber implements Agent {
             final int colon = feed.lastIndexOf(':');
             final String channel = FeedLayout.subscriptionChannel(
                     feed.substring(0, colon), Integer.parseInt(feed.substring(colon + 1)), localHost);
-            lines.add(new FeedLine(channel, FeedLayout.STREAM_ID, assembler, decoder::restart));
-            orderLines.add(new FeedLine(channel, FeedLayout.ORDERS_STREAM_ID, orderAssembler, image -> {}));
+            lines.add(new PublisherSubscription(channel, FeedLayout.STREAM_ID, assembler, decoder::restart));
+            orderLines.add(new PublisherSubscription(channel, FeedLayout.ORDERS_STREAM_ID, orderAssembler, image -> {}));
         }
     }
 
@@ -116,7 +116,7 @@ public final class FeedSubscriber implements Agent {
                 receivesOrders = true;
             }
         } else if (receivesOrders && nowNs - ordersWantedNs > ORDERS_LINGER_NS) {
-            orderLines.forEach(FeedLine::unsubscribe);
+            orderLines.forEach(PublisherSubscription::unsubscribe);
             endOrders();
         }
         int work = 0;

@@ -30,7 +30,7 @@ public final class Market {
     private final Set<ChannelSubscription> pending = new LinkedHashSet<>();
     private final List<FeedMessage.Trade> newTrades = new ArrayList<>();
     private final TradeMarks marks = new TradeMarks();
-    private final ToldTrades told = new ToldTrades();
+    private final TradeDeduplicator deduplicator = new TradeDeduplicator();
     private final int instrumentId;
     private final AtomicInteger orderListeners;
     private String symbol = "";
@@ -120,7 +120,7 @@ public final class Market {
             }
             lastPastId = Math.min(lastPastId, trade.tradeId() - 1);
             tradesChanged = true;
-            if (told.isNew(trade)) {
+            if (deduplicator.isNew(trade)) {
                 newTrades.add(trade);
             }
         } else if (message instanceof FeedMessage.MissingTrades missing) {
@@ -129,7 +129,7 @@ public final class Market {
             trades.clear();
             marks.clear();
             pastKnown = false;
-            missingAfter = told.hasTold(missing.before()) ? missingAfter : missing.after();
+            missingAfter = deduplicator.isPublished(missing.before()) ? missingAfter : missing.after();
         } else if (message instanceof FeedMessage.Ticker now) {
             ticker = now;
             tickerChanged = true;
@@ -138,7 +138,7 @@ public final class Market {
 
     /** Applies an early trade to the trades channel only. All other state stays in step with the feed. */
     void on(final TradeShortcut.Early early) {
-        if (told.isNext(early)) {
+        if (deduplicator.isNext(early)) {
             newTrades.add(early.trade());
         }
     }
@@ -201,7 +201,7 @@ public final class Market {
                 final MarketMessage update = new MarketMessage(
                         () -> missingAfter == NOTHING
                                 ? MarketJson.trades(this, newTrades, false)
-                                : MarketJson.tradesBehindGap(this, newTrades, missingAfter),
+                                : MarketJson.tradesAfterGap(this, newTrades, missingAfter),
                         () -> MarketSbe.trades(this, newTrades, false, missingAfter));
                 tradeMembers.forEach(member -> member.offer(update));
             }
@@ -272,8 +272,8 @@ public final class Market {
             case LEVEL3 -> orders.snapshot();
             case TRADES ->
                 new MarketMessage(
-                        () -> MarketJson.trades(this, toldTrades(SNAPSHOT_TRADES), true),
-                        () -> MarketSbe.trades(this, toldTrades(SNAPSHOT_TRADES), true, NOTHING));
+                        () -> MarketJson.trades(this, publishedTrades(SNAPSHOT_TRADES), true),
+                        () -> MarketSbe.trades(this, publishedTrades(SNAPSHOT_TRADES), true, NOTHING));
             default -> tickerMessage(true);
         };
     }
@@ -284,16 +284,16 @@ public final class Market {
     }
 
     /** Returns the latest trades, including those received only through the shortcut so far. */
-    List<FeedMessage.Trade> toldTrades(final int count) {
+    List<FeedMessage.Trade> publishedTrades(final int count) {
         final List<FeedMessage.Trade> all = Stream.concat(
                         trades.stream(),
-                        told.aheadOf(trades.isEmpty() ? 0 : trades.getLast().sequence()))
+                        deduplicator.aheadOf(trades.isEmpty() ? 0 : trades.getLast().sequence()))
                 .toList();
         return all.subList(Math.max(0, all.size() - count), all.size());
     }
 
     /** Returns the retained trades after a trade id, oldest first. Id 0 selects those received from the feed. */
-    public List<FeedMessage.Trade> tradesBehind(final long tradeId) {
+    public List<FeedMessage.Trade> tradesAfter(final long tradeId) {
         final long last = tradeId == 0 ? lastPastId : tradeId;
         final ArrayDeque<FeedMessage.Trade> found = new ArrayDeque<>();
         for (final Iterator<FeedMessage.Trade> latest = trades.descendingIterator(); latest.hasNext(); ) {
@@ -310,12 +310,12 @@ public final class Market {
      * Returns the depth to serve. Each distinct depth costs one comparison per update, so beyond a limit new depths are
      * rounded up to a common one.
      */
-    int servedDepth(final int asked) {
-        if (groups.containsKey(asked) || groups.size() < MAX_EXACT_DEPTHS) {
-            return asked;
+    int servedDepth(final int requested) {
+        if (groups.containsKey(requested) || groups.size() < MAX_EXACT_DEPTHS) {
+            return requested;
         }
         for (final int common : COMMON_DEPTHS) {
-            if (common >= asked) {
+            if (common >= requested) {
                 return common;
             }
         }

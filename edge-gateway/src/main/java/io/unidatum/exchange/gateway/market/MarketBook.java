@@ -61,7 +61,7 @@ public final class MarketBook {
         bids.apply(update.bids());
         asks.apply(update.asks());
         changes.forEach(collected -> collected.add(update.bids(), update.asks()));
-        stand(update.sequence(), update.timeNs(), update.status());
+        advance(update.sequence(), update.timeNs(), update.status());
     }
 
     /**
@@ -69,27 +69,27 @@ public final class MarketBook {
      * be, so clients see a gap in the sequences.
      */
     void on(final FeedMessage.Book book) {
-        final boolean isBehindGap = isKnown && book.sequence() > sequence;
-        if (isBehindGap && book.truncated()) {
+        final boolean isAfterGap = isKnown && book.sequence() > sequence;
+        if (isAfterGap && book.truncated()) {
             bids.clear();
             asks.clear();
         }
-        if (!isKnown || isBehindGap && book.truncated()) {
+        if (!isKnown || isAfterGap && book.truncated()) {
             changes.forEach(collected -> collected.restart(book.sequence() + 1));
         }
-        final boolean isToBeTold = isBehindGap && !book.truncated() && !changes.isEmpty();
-        bids.reset(book.bids(), book.truncated(), isToBeTold ? told(DepthChanges::bids) : null);
-        asks.reset(book.asks(), book.truncated(), isToBeTold ? told(DepthChanges::asks) : null);
+        final boolean emitsChanges = isAfterGap && !book.truncated() && !changes.isEmpty();
+        bids.reset(book.bids(), book.truncated(), emitsChanges ? changeSink(DepthChanges::bids) : null);
+        asks.reset(book.asks(), book.truncated(), emitsChanges ? changeSink(DepthChanges::asks) : null);
         isKnown = true;
-        stand(book.sequence(), book.timeNs(), book.status());
+        advance(book.sequence(), book.timeNs(), book.status());
     }
 
-    private BiConsumer<Long, Long> told(final Function<DepthChanges, Map<Long, Long>> side) {
+    private BiConsumer<Long, Long> changeSink(final Function<DepthChanges, Map<Long, Long>> side) {
         return (price, quantity) ->
                 changes.forEach(collected -> side.apply(collected).put(price, quantity));
     }
 
-    private void stand(final long newSequence, final long newTimeNs, final InstrumentStatus newStatus) {
+    private void advance(final long newSequence, final long newTimeNs, final InstrumentStatus newStatus) {
         sequence = newSequence;
         timeNs = newTimeNs;
         status = newStatus;

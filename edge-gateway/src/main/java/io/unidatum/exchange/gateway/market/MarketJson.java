@@ -67,7 +67,7 @@ public final class MarketJson {
         return trades(market, trades, message(Channel.TRADES, snapshot));
     }
 
-    static String tradesBehindGap(final Market market, final List<FeedMessage.Trade> trades, final long missingAfter) {
+    static String tradesAfterGap(final Market market, final List<FeedMessage.Trade> trades, final long missingAfter) {
         return trades(market, trades, message(Channel.TRADES, false).put("missing_after", missingAfter));
     }
 

@@ -24,7 +24,7 @@ final class OrderFeedDecoder {
     private static final class Followed {
         private int image;
         private long sequence;
-        private long heardNs;
+        private long lastMessageNs;
 
         /** A sequence that another publisher had at {@link #aheadSinceNs}. */
         private long ahead;
@@ -61,7 +61,7 @@ final class OrderFeedDecoder {
         }
         followed.image = image;
         followed.sequence = book.sequence();
-        followed.heardNs = nowNs;
+        followed.lastMessageNs = nowNs;
 
         final List<BookEntry> orders = new ArrayList<>();
         for (final OrderBookDecoder.OrdersDecoder order : book.orders()) {
@@ -72,7 +72,7 @@ final class OrderFeedDecoder {
 
     private boolean isNext(final Followed followed, final int image, final boolean isSnapshot, final long nowNs) {
         if (image == followed.image) {
-            followed.heardNs = nowNs;
+            followed.lastMessageNs = nowNs;
             return isSnapshot ? book.sequence() > followed.sequence : book.previousSequence() == followed.sequence;
         }
         if (followed.ahead <= followed.sequence) {
@@ -82,6 +82,6 @@ final class OrderFeedDecoder {
         final boolean lags = followed.ahead > followed.sequence && nowNs - followed.aheadSinceNs > MAX_LAG_NS;
         return isSnapshot
                 && book.sequence() >= followed.sequence
-                && (lags || nowNs - followed.heardNs > MAX_SILENCE_NS);
+                && (lags || nowNs - followed.lastMessageNs > MAX_SILENCE_NS);
     }
 }

@@ -9,7 +9,7 @@ import io.unidatum.exchange.gateway.market.FeedMessage.Levels;
  */
 public record SideChange(Levels before, Levels now, Levels changed) {
     /** Whether any level has changed. */
-    public boolean isOne() {
+    public boolean hasChanges() {
         return changed.prices().length > 0;
     }
 }

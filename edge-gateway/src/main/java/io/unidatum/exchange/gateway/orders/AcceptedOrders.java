@@ -19,23 +19,23 @@ final class AcceptedOrders {
     private AcceptedOrders() {}
 
     static OrderRecord ofRequest(final NewOrderRequest request, final CommandResult result) {
-        return leftBy(asked(request, result.orderId(), OrderListing.NONE, result), result);
+        return leftBy(requested(request, result.orderId(), OrderListing.NONE, result), result);
     }
 
     /** Builds the stop leg of an OCO pair from the request, since the outcome has no details about it. */
     static OrderRecord stopLegOf(final OcoRequest request, final CommandResult result) {
-        return asked(request.stopLeg(result.orderId()), result.orderId() + 1, OrderListing.NONE, result);
+        return requested(request.stopLeg(result.orderId()), result.orderId() + 1, OrderListing.NONE, result);
     }
 
     /** Builds one order of a list. The outcome describes only the first. */
     static OrderRecord ofList(final OrderListRequest list, final int index, final CommandResult result) {
         final OrderListing listing =
                 new OrderListing(result.orderId(), list.type(), list.orders().size(), list.clientListId());
-        final OrderRecord order = asked(list.orders().get(index), result.orderId() + index, listing, result);
+        final OrderRecord order = requested(list.orders().get(index), result.orderId() + index, listing, result);
         return index == 0 ? leftBy(order, result) : order;
     }
 
-    private static OrderRecord asked(
+    private static OrderRecord requested(
             final NewOrderRequest request, final long orderId, final OrderListing list, final CommandResult result) {
         final OrderDetails details = new OrderDetails(
                 request.prevention(),

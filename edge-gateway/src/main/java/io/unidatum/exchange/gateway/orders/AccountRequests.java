@@ -11,8 +11,8 @@ import io.unidatum.exchange.sbe.common.Side;
 public final class AccountRequests {
     private static final int MAX_REASON = 64;
     private static final long NS_PER_MS = 1_000_000;
-    private static final long LEAST_TIMEOUT_MS = 1_000;
-    private static final long MOST_TIMEOUT_MS = 86_400_000;
+    private static final long MIN_TIMEOUT_MS = 1_000;
+    private static final long MAX_TIMEOUT_MS = 86_400_000;
 
     private AccountRequests() {}
 
@@ -22,7 +22,7 @@ public final class AccountRequests {
      * @throws io.unidatum.exchange.gateway.api.ApiException 400 if it is neither buy nor sell.
      */
     public static Side side(final String text) {
-        return OrderWords.side(text);
+        return OrderEnums.side(text);
     }
 
     /**
@@ -32,13 +32,13 @@ public final class AccountRequests {
      * @throws io.unidatum.exchange.gateway.api.ApiException 400 if it is not 0 or 1 s to 1 day.
      */
     public static long timeoutMs(final ObjectNode json) {
-        BodyFields.TIMER.refuseOthers(json);
+        BodyFields.TIMER.rejectUnknown(json);
         if (!Fields.isGiven(json, "timeout_ms")) {
             throw ApiError.missing("timeout_ms");
         }
-        final long timeoutMs = Fields.number(json, "timeout_ms", 0, 0, MOST_TIMEOUT_MS);
-        if (timeoutMs != 0 && timeoutMs < LEAST_TIMEOUT_MS) {
-            throw ApiError.badRequest("INVALID_FIELD", "timeout_ms must be 0, or from 1000 to " + MOST_TIMEOUT_MS);
+        final long timeoutMs = Fields.number(json, "timeout_ms", 0, 0, MAX_TIMEOUT_MS);
+        if (timeoutMs != 0 && timeoutMs < MIN_TIMEOUT_MS) {
+            throw ApiError.badRequest("INVALID_FIELD", "timeout_ms must be 0, or from 1000 to " + MAX_TIMEOUT_MS);
         }
         return timeoutMs;
     }
@@ -50,7 +50,7 @@ public final class AccountRequests {
      * @throws io.unidatum.exchange.gateway.api.ApiException 400 unless it is 1 to 64 printable ASCII characters.
      */
     public static String killReason(final ObjectNode json) {
-        BodyFields.KILL_SWITCH.refuseOthers(json);
+        BodyFields.KILL_SWITCH.rejectUnknown(json);
         final String reason = Fields.text(json, "reason");
         if (reason == null) {
             return "kill switch";
@@ -73,13 +73,13 @@ public final class AccountRequests {
         if (!Fields.isGiven(json, "window_ms")) {
             throw ApiError.missing("window_ms");
         }
-        final long mostMs = ProtocolLimits.MAX_PROTECTION_NS / NS_PER_MS;
+        final long maxMs = ProtocolLimits.MAX_PROTECTION_NS / NS_PER_MS;
         return new ProtectionView(
                 account,
                 instrument.instrumentId(),
                 quantity,
-                Fields.number(json, "window_ms", 0, 1, mostMs) * NS_PER_MS,
-                Fields.number(json, "freeze_ms", 0, 0, mostMs) * NS_PER_MS,
+                Fields.number(json, "window_ms", 0, 1, maxMs) * NS_PER_MS,
+                Fields.number(json, "freeze_ms", 0, 0, maxMs) * NS_PER_MS,
                 0);
     }
 }

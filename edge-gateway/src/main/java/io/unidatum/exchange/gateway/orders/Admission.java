@@ -100,8 +100,8 @@ public final class Admission {
      *
      * @return null if they were admitted and charged to the rate limit, otherwise the reason.
      */
-    Refusal judge(final Caller caller, final int orders) {
-        if (!Access.TRADE.isGivenTo(caller)) {
+    Refusal tryAdmit(final Caller caller, final int orders) {
+        if (!Access.TRADE.isGrantedTo(caller)) {
             return Refusal.NOT_PERMITTED;
         }
         return rateLimit.tryAdmit(caller.account(), orders) ? null : Refusal.RATE_LIMITED;

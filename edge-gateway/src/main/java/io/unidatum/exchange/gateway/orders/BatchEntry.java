@@ -11,10 +11,10 @@ public sealed interface BatchEntry {
     record PlaceOco(OcoRequest orders) implements BatchEntry {}
 
     /** A cancel. */
-    record Cancel(OrderName target) implements BatchEntry {}
+    record Cancel(OrderRef target) implements BatchEntry {}
 
     /** An amendment. */
-    record Amend(OrderName target, AmendRequest terms) implements BatchEntry {}
+    record Amend(OrderRef target, AmendRequest terms) implements BatchEntry {}
 
     /** An invalid entry. It is skipped, and the rest of the batch is sent. */
     record Unreadable(ApiError error) implements BatchEntry {}

@@ -23,7 +23,7 @@ public final class BatchParser {
      * @throws ApiException 400 if {@code orders} is not an array of that size.
      */
     public List<BatchEntry> parse(final ObjectNode json) {
-        BodyFields.BATCH.refuseOthers(json);
+        BodyFields.BATCH.rejectUnknown(json);
         final JsonNode list = json.get("orders");
         if (list == null || list.isNull()) {
             throw ApiError.missing("orders");
@@ -45,7 +45,7 @@ public final class BatchParser {
                 throw ApiError.badRequest("INVALID_BATCH", "an entry of orders must be an object");
             }
             final String operation = Fields.text(json, "op");
-            return switch (operation == null ? "new" : OrderWords.normal(operation)) {
+            return switch (operation == null ? "new" : OrderEnums.normal(operation)) {
                 case "new" -> {
                     if (ExitParser.hasExits(json)) {
                         throw ApiError.unsupported("an order with take_profit or stop_loss must be sent by itself");
@@ -54,11 +54,11 @@ public final class BatchParser {
                 }
                 case "oco" -> new BatchEntry.PlaceOco(orders.parseOco(without(json)));
                 case "cancel" -> {
-                    BodyFields.BATCHED_CANCEL.refuseOthers(json);
+                    BodyFields.BATCHED_CANCEL.rejectUnknown(json);
                     yield new BatchEntry.Cancel(target(json));
                 }
                 case "amend" -> {
-                    BodyFields.BATCHED_AMENDMENT.refuseOthers(json);
+                    BodyFields.BATCHED_AMENDMENT.rejectUnknown(json);
                     yield new BatchEntry.Amend(target(json), OrderParser.terms(json));
                 }
                 default -> throw ApiError.badRequest("INVALID_BATCH", "op must be new, cancel, amend or oco");
@@ -74,12 +74,12 @@ public final class BatchParser {
         return order;
     }
 
-    private static OrderName target(final ObjectNode json) {
+    private static OrderRef target(final ObjectNode json) {
         final long orderId = Fields.orderId(json, "order_id");
         final String clientOrderId = Fields.clientOrderId(json, "client_order_id");
         if ((orderId == 0) == clientOrderId.isEmpty()) {
             throw ApiError.badRequest("MISSING_FIELD", "name the order by order_id or client_order_id");
         }
-        return new OrderName(orderId, clientOrderId);
+        return new OrderRef(orderId, clientOrderId);
     }
 }

@@ -7,4 +7,4 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
  *
  * @param requiredStatus the status that the order must have; NULL_VAL for any.
  */
-public record Cancellation(OrderName order, OrderStatus requiredStatus) {}
+public record Cancellation(OrderRef order, OrderStatus requiredStatus) {}

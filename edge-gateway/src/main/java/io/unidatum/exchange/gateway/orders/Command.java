@@ -123,13 +123,13 @@ record Command(DirectBuffer buffer, int length) {
         return of(command);
     }
 
-    static Command cancel(final Header header, final OrderName target) {
+    static Command cancel(final Header header, final OrderRef target) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.cancelOrder().orderId(target.orderId()).clientOrderId(target.clientOrderId());
         return of(command);
     }
 
-    static Command amend(final Header header, final OrderName target, final AmendRequest terms) {
+    static Command amend(final Header header, final OrderRef target, final AmendRequest terms) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.amendOrder()
                 .orderId(target.orderId())

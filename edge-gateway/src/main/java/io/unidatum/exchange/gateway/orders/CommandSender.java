@@ -38,7 +38,7 @@ public final class CommandSender {
     private final long timeoutNs;
     private final long leaderTimeoutNs;
     private final RoundTrips roundTrips;
-    private final MinNotionalRule smallest;
+    private final MinNotionalRule minNotional;
 
     /**
      * Creates a sender.
@@ -53,10 +53,10 @@ public final class CommandSender {
             final Duration timeout,
             final Duration leaderTimeout,
             final RoundTrips roundTrips,
-            final MinNotionalRule smallest) {
+            final MinNotionalRule minNotional) {
         this.client = client;
         this.admission = admission;
-        this.smallest = smallest;
+        this.minNotional = minNotional;
         this.roundTrips = roundTrips;
         this.leaderTimeoutNs = leaderTimeout.toNanos();
         this.timeoutNs = timeout.toNanos();
@@ -79,7 +79,7 @@ public final class CommandSender {
                 origin,
                 origin.isReplayOnly()
                         ? ValidUntil.REPLAY_ONLY
-                        : client.clusterTimeNs() + OrderEntry.REMEMBERED.toNanos());
+                        : client.clusterTimeNs() + OrderEntry.DEDUPLICATION_WINDOW.toNanos());
     }
 
     /**
@@ -89,7 +89,7 @@ public final class CommandSender {
      * @return the outcome, which may be a reject; fails with an {@link ApiException} if there is none.
      */
     CompletableFuture<CommandResult> send(final Command command, final String clientOrderId) {
-        if (smallest.refuses(command.buffer(), 0)) {
+        if (minNotional.refuses(command.buffer(), 0)) {
             return CompletableFuture.failedFuture(
                     RejectTable.of(RejectReason.ORDER_TOO_SMALL).exception());
         }
@@ -109,7 +109,7 @@ public final class CommandSender {
     CompletableFuture<OrderVerdict> test(final Caller caller, final Function<Command.Header, Command> encoding) {
         final Command.Header header = header(new CommandOrigin(caller, RequestId.random(), 0), Access.TRADE, 0);
         final Command command = encoding.apply(header);
-        if (smallest.refuses(command.buffer(), 0)) {
+        if (minNotional.refuses(command.buffer(), 0)) {
             return CompletableFuture.completedFuture(OrderVerdict.rejected(RejectReason.ORDER_TOO_SMALL));
         }
         if (isWithoutLeader()) {
@@ -126,7 +126,7 @@ public final class CommandSender {
      * Sends up to one batch of commands in a single message. Returns their outcomes in order, as {@link #send} does.
      */
     List<CompletableFuture<CommandResult>> sendAll(final List<Command> commands) {
-        if (commands.stream().anyMatch(command -> smallest.refuses(command.buffer(), 0))) {
+        if (commands.stream().anyMatch(command -> minNotional.refuses(command.buffer(), 0))) {
             return commands.stream().map(command -> send(command, null)).toList();
         }
         final Outcome[] outcomes = new Outcome[commands.size()];
@@ -173,7 +173,7 @@ public final class CommandSender {
             final long validUntilNs,
             final CommandListener[] listeners,
             final int count) {
-        final Admission.Refusal refusal = admission.judge(caller, orders);
+        final Admission.Refusal refusal = admission.tryAdmit(caller, orders);
         if (refusal != null) {
             return refusal;
         }
@@ -191,17 +191,17 @@ public final class CommandSender {
     }
 
     /** Whether the cluster supports order lists and spending limits, and refuses stops that would trigger at once. */
-    public boolean knowsLists() {
-        return smallest.encodingVersion() >= EncodingVersions.LISTS_AND_LIMITS;
+    public boolean supportsLists() {
+        return minNotional.encodingVersion() >= EncodingVersions.LISTS_AND_LIMITS;
     }
 
     /** Whether the cluster supports exit options and amendments of linked exits. */
-    boolean knowsLastingStops() {
-        return smallest.encodingVersion() >= EncodingVersions.LASTING_STOPS;
+    boolean supportsLastingStops() {
+        return minNotional.encodingVersion() >= EncodingVersions.LASTING_STOPS;
     }
 
-    boolean knowsReplace() {
-        return smallest.encodingVersion() >= EncodingVersions.LASTING_STOPS;
+    boolean supportsReplace() {
+        return minNotional.encodingVersion() >= EncodingVersions.LASTING_STOPS;
     }
 
     /** Whether the cluster can be sent commands now. */

@@ -53,7 +53,7 @@ public final class EarlierOrders {
         return newest(
                         account,
                         placement,
-                        OrderName.of(placement.orders().get(leg).clientOrderId()))
+                        OrderRef.of(placement.orders().get(leg).clientOrderId()))
                 .thenCompose(found -> found.isEmpty() || placement.hasIdsOf(found)
                         ? CompletableFuture.completedFuture(found)
                         : findByLeg(account, placement, leg + 1));
@@ -63,7 +63,7 @@ public final class EarlierOrders {
      * Finds the newest order with the given id, and the rest of its list if the request is a list. A lookup that fails
      * is IN_DOUBT, because clients take any other error to mean that nothing was placed.
      */
-    CompletableFuture<List<OrderRecord>> newest(final long account, final Placement placement, final OrderName name) {
+    CompletableFuture<List<OrderRecord>> newest(final long account, final Placement placement, final OrderRef name) {
         return finder.latest(account, name.orderId(), name.clientOrderId())
                 .thenCompose(order -> withList(placement, order))
                 .exceptionally(failure -> {
@@ -87,7 +87,7 @@ public final class EarlierOrders {
     }
 
     /** Finds the order that was cancelled for a replacement, which may have taken over its client order id. */
-    public CompletableFuture<OrderRecord> replacedBy(final OrderRecord replacement, final OrderName name) {
+    public CompletableFuture<OrderRecord> replacedBy(final OrderRecord replacement, final OrderRef name) {
         final CompletableFuture<OrderRecord> lookup = name.orderId() != 0
                 ? finder.order(replacement.account(), name.orderId(), replacement.sequence())
                 : closedBefore(replacement, name.clientOrderId());
@@ -113,7 +113,7 @@ public final class EarlierOrders {
     }
 
     private boolean isRecent(final List<OrderRecord> orders) {
-        final long sinceNs = entry.clusterTimeNs() - OrderEntry.REMEMBERED.toNanos();
+        final long sinceNs = entry.clusterTimeNs() - OrderEntry.DEDUPLICATION_WINDOW.toNanos();
         return orders.stream().anyMatch(order -> order.isOpen() || order.createdNs() > sinceNs);
     }
 

@@ -42,7 +42,7 @@ final class ExitParser {
         final boolean isLoss = field.equals(STOP_LOSS);
         final String needed = isLoss ? "stop_price" : "price";
         final ObjectNode json = given instanceof ObjectNode object ? object : Json.object();
-        BodyFields.EXIT.refuseOthers(json);
+        BodyFields.EXIT.rejectUnknown(json);
         final long price = Fields.amount(json, "price", "INVALID_PRICE");
         final long stopPrice = Fields.amount(json, "stop_price", "INVALID_STOP_PRICE");
         if (stopPrice == 0 && (isLoss || price == 0)) {
@@ -50,7 +50,7 @@ final class ExitParser {
                     RejectReason.INVALID_EXIT.name(),
                     field + " must be an object such as {\"" + needed + "\": \"100\"}");
         }
-        final SelfTradePrevention prevention = OrderWords.prevention(json);
+        final SelfTradePrevention prevention = OrderEnums.prevention(json);
         // Exits inherit this flag, because cancelling them on disconnect would also cancel the entry.
         final boolean keepOnDisconnect =
                 Fields.flag(json, "keep_on_disconnect") || entry.exitOptions().keepOnDisconnect();

@@ -65,23 +65,23 @@ public final class Fields {
         return value == 0 ? 0 : above0(value, field, code);
     }
 
-    /** Returns an amount that is required if {@code mayBe} is true, and forbidden otherwise. */
+    /** Returns an amount that is required if {@code isAllowed} is true, and forbidden otherwise. */
     static long requiredAmount(
-            final ObjectNode json, final String field, final String code, final boolean mayBe, final String whyNot) {
-        if (mayBe) {
+            final ObjectNode json, final String field, final String code, final boolean isAllowed, final String message) {
+        if (isAllowed) {
             return requiredAmount(json, field, code);
         }
-        rejectAmount(json, field, code, whyNot);
+        rejectAmount(json, field, code, message);
         return 0;
     }
 
-    /** Returns an amount that is optional if {@code mayBe} is true, and forbidden otherwise. */
+    /** Returns an amount that is optional if {@code isAllowed} is true, and forbidden otherwise. */
     static long amount(
-            final ObjectNode json, final String field, final String code, final boolean mayBe, final String whyNot) {
-        if (mayBe) {
+            final ObjectNode json, final String field, final String code, final boolean isAllowed, final String message) {
+        if (isAllowed) {
             return amount(json, field, code);
         }
-        rejectAmount(json, field, code, whyNot);
+        rejectAmount(json, field, code, message);
         return 0;
     }
 
@@ -144,8 +144,8 @@ public final class Fields {
 
     /** Returns an integer within inclusive bounds. */
     static long number(
-            final ObjectNode json, final String field, final long absent, final long least, final long most) {
-        return number(json, field, absent, least, most, "INVALID_FIELD");
+            final ObjectNode json, final String field, final long absent, final long min, final long max) {
+        return number(json, field, absent, min, max, "INVALID_FIELD");
     }
 
     /** Returns an integer within inclusive bounds, or fails with the given error code. */
@@ -153,8 +153,8 @@ public final class Fields {
             final ObjectNode json,
             final String field,
             final long absent,
-            final long least,
-            final long most,
+            final long min,
+            final long max,
             final String code) {
         if (!isGiven(json, field)) {
             return absent;
@@ -162,9 +162,9 @@ public final class Fields {
         final JsonNode node = json.get(field);
         final BigDecimal value = node.isIntegralNumber() ? node.decimalValue() : null;
         if (value == null
-                || value.compareTo(BigDecimal.valueOf(least)) < 0
-                || value.compareTo(BigDecimal.valueOf(most)) > 0) {
-            throw ApiError.badRequest(code, field + " must be a whole number from " + least + " to " + most);
+                || value.compareTo(BigDecimal.valueOf(min)) < 0
+                || value.compareTo(BigDecimal.valueOf(max)) > 0) {
+            throw ApiError.badRequest(code, field + " must be a whole number from " + min + " to " + max);
         }
         return value.longValueExact();
     }

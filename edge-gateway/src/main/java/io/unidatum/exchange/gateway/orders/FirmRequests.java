@@ -22,7 +22,7 @@ public final class FirmRequests {
     public record Limits(int instrumentId, LimitsView limits) {}
 
     public static String name(final ObjectNode json) {
-        BodyFields.SUB_ACCOUNT.refuseOthers(json);
+        BodyFields.SUB_ACCOUNT.rejectUnknown(json);
         final String name = Fields.requiredText(json, "name");
         if (name.isBlank() || !AccountNames.isValid(name)) {
             throw RejectTable.of(RejectReason.INVALID_NAME).exception();
@@ -31,7 +31,7 @@ public final class FirmRequests {
     }
 
     public static Limits limits(final ObjectNode json, final InstrumentDirectory instruments) {
-        BodyFields.LIMITS.refuseOthers(json);
+        BodyFields.LIMITS.rejectUnknown(json);
         return new Limits(
                 instruments.idOrAll(Fields.text(json, "symbol")),
                 new LimitsView(
@@ -41,7 +41,7 @@ public final class FirmRequests {
     }
 
     public static Transfer transfer(final ObjectNode json) {
-        BodyFields.TRANSFER.refuseOthers(json);
+        BodyFields.TRANSFER.rejectUnknown(json);
         final Transfer transfer = new Transfer(
                 account(json, "from_account"),
                 account(json, "to_account"),

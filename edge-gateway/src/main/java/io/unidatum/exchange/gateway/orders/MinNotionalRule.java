@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
  * values in the command are used, so amendments and market orders by quantity are not covered. Thread safe.
  */
 public final class MinNotionalRule {
-    private static final int CLUSTER_JUDGES = 6;
+    private static final int ENFORCED_FROM_VERSION = 6;
     private static final long UNITS = 100_000_000;
 
     private volatile int encodingVersion;
@@ -29,7 +29,7 @@ public final class MinNotionalRule {
 
     /** Whether the command at an offset must be rejected. The entries of a batch must be checked individually. */
     public boolean refuses(final DirectBuffer buffer, final int offset) {
-        return encodingVersion < CLUSTER_JUDGES && isTooSmall(buffer, offset);
+        return encodingVersion < ENFORCED_FROM_VERSION && isTooSmall(buffer, offset);
     }
 
     private static boolean isTooSmall(final DirectBuffer buffer, final int offset) {

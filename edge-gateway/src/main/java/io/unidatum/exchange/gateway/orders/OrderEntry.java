@@ -33,7 +33,7 @@ public final class OrderEntry {
      * The cluster's deduplication window, and thus the lifetime of an Idempotency-Key. It exceeds both the order
      * timeout and the 20 s in which a signature is accepted, with a margin for clock skew between gateways.
      */
-    public static final Duration REMEMBERED = Duration.ofSeconds(25);
+    public static final Duration DEDUPLICATION_WINDOW = Duration.ofSeconds(25);
 
     static final Duration VIEW_WAIT = Duration.ofSeconds(2);
 
@@ -41,7 +41,7 @@ public final class OrderEntry {
     private final CommandSender sender;
     private final ReadModel readModel;
     private final OrderFinder orders;
-    private final OrderTrials trials;
+    private final OrderDryRuns trials;
     private final InstrumentDirectory instruments;
 
     public OrderEntry(
@@ -54,7 +54,7 @@ public final class OrderEntry {
         this.sender = sender;
         this.readModel = readModel;
         this.orders = orders;
-        this.trials = new OrderTrials(sender, readModel);
+        this.trials = new OrderDryRuns(sender, readModel);
         this.instruments = instruments;
     }
 
@@ -91,8 +91,8 @@ public final class OrderEntry {
     }
 
     /** Whether the cluster itself rejects stops that would trigger at once. */
-    boolean judgesTriggers() {
-        return sender.knowsLists();
+    boolean clusterChecksTriggers() {
+        return sender.supportsLists();
     }
 
     /**
@@ -101,7 +101,7 @@ public final class OrderEntry {
      */
     private NewOrderRequest sendable(final NewOrderRequest order) {
         checkExitOptions(order);
-        if (!order.rejectIfTriggered() || judgesTriggers()) {
+        if (!order.rejectIfTriggered() || clusterChecksTriggers()) {
             return order;
         }
         final long stopPrice = order.terms().stopPrice();
@@ -119,7 +119,7 @@ public final class OrderEntry {
         if (order.exitOptions().persistent() && !OrderTypes.stopsLoss(order.type())) {
             throw ApiError.unsupported("only a stop can be persistent: with exits, set it on the stop-loss");
         }
-        if (!order.exitOptions().equals(ExitOptions.NONE) && !sender.knowsLastingStops()) {
+        if (!order.exitOptions().equals(ExitOptions.NONE) && !sender.supportsLastingStops()) {
             throw ApiError.unsupported(
                     "this exchange has not switched persistent and keep_on_disconnect on yet: leave them out");
         }
@@ -149,13 +149,13 @@ public final class OrderEntry {
 
     /** Validates a replacement without executing it, treating the old order's hold as released. */
     public CompletableFuture<Void> checkReplacement(
-            final Caller caller, final OrderName replaced, final NewOrderRequest order) {
+            final Caller caller, final OrderRef replaced, final NewOrderRequest order) {
         return trials.checkReplacement(caller, replaced, sendable(order));
     }
 
     /** Whether the cluster cancels and replaces an order in one command. */
     public boolean replacesAtomically() {
-        return sender.knowsReplace();
+        return sender.supportsReplace();
     }
 
     /** Sends a replacement. A reject is an outcome, not a failure. */
@@ -186,7 +186,7 @@ public final class OrderEntry {
     /** Sends a list. A reject is an outcome, not a failure. */
     CompletableFuture<Submission> submit(final CommandOrigin origin, final OrderListRequest list) {
         list.orders().forEach(this::checkExitOptions);
-        if (!sender.knowsLists()) {
+        if (!sender.supportsLists()) {
             final OcoRequest pair = list.asPair();
             if (pair == null) {
                 throw ApiError.unsupported(
@@ -215,14 +215,14 @@ public final class OrderEntry {
     }
 
     /** Cancels an open order and returns its resulting state. */
-    public CompletableFuture<PlacedOrder> cancel(final CommandOrigin origin, final OrderName target) {
+    public CompletableFuture<PlacedOrder> cancel(final CommandOrigin origin, final OrderRef target) {
         return sender.send(Command.cancel(sender.header(origin, Access.CANCEL, 0), target), null)
                 .thenCompose(result -> changed(target, result));
     }
 
     /** Cancels an open order. Fails without effect if the order belongs to another instrument. */
     public CompletableFuture<PlacedOrder> cancel(
-            final CommandOrigin origin, final OrderName target, final Instrument instrument) {
+            final CommandOrigin origin, final OrderRef target, final Instrument instrument) {
         return readModel
                 .orderNow(origin.account(), target.orderId(), target.clientOrderId())
                 // If the read model does not have the order yet, cancel it without checking the instrument.
@@ -241,7 +241,7 @@ public final class OrderEntry {
 
     /** Amends an open order and returns its resulting state. */
     public CompletableFuture<PlacedOrder> amend(
-            final CommandOrigin origin, final OrderName target, final AmendRequest terms) {
+            final CommandOrigin origin, final OrderRef target, final AmendRequest terms) {
         return sender.send(Command.amend(sender.header(origin, Access.TRADE, 1), target, terms), null)
                 .thenCompose(result -> changed(target, result));
     }
@@ -253,8 +253,8 @@ public final class OrderEntry {
      * @return one future per entry, with its order or OCO pair; each can fail independently with an
      *     {@link ApiException}.
      */
-    public List<CompletableFuture<List<PlacedOrder>>> batch(final CommandOrigin origin, final List<BatchEntry> asked) {
-        final List<BatchEntry> entries = asked.stream().map(this::sendable).toList();
+    public List<CompletableFuture<List<PlacedOrder>>> batch(final CommandOrigin origin, final List<BatchEntry> requested) {
+        final List<BatchEntry> entries = requested.stream().map(this::sendable).toList();
         final int count = (int) entries.stream().filter(BatchEntry::isOrder).count();
         final long fingerprint = IntStream.range(0, entries.size())
                 .filter(i -> entries.get(i).isOrder())
@@ -270,16 +270,16 @@ public final class OrderEntry {
             }
         }
         final var results = commands.isEmpty() ? List.<CompletableFuture<CommandResult>>of() : sender.sendAll(commands);
-        final var answers = new ArrayList<CompletableFuture<List<PlacedOrder>>>(entries.size());
+        final var responses = new ArrayList<CompletableFuture<List<PlacedOrder>>>(entries.size());
         int sent = 0;
         for (final BatchEntry entry : entries) {
             if (entry instanceof BatchEntry.Unreadable unreadable) {
-                answers.add(CompletableFuture.failedFuture(unreadable.error().exception()));
+                responses.add(CompletableFuture.failedFuture(unreadable.error().exception()));
             } else {
-                answers.add(results.get(sent++).thenCompose(result -> answer(entry, result)));
+                responses.add(results.get(sent++).thenCompose(result -> response(entry, result)));
             }
         }
-        return answers;
+        return responses;
     }
 
     private BatchEntry sendable(final BatchEntry entry) {
@@ -309,14 +309,14 @@ public final class OrderEntry {
         return null;
     }
 
-    private CompletableFuture<List<PlacedOrder>> answer(final BatchEntry entry, final CommandResult result) {
+    private CompletableFuture<List<PlacedOrder>> response(final BatchEntry entry, final CommandResult result) {
         if (entry instanceof BatchEntry.Place place) {
             return placed(place.order(), result).thenApply(List::of);
         }
         if (entry instanceof BatchEntry.PlaceOco oco) {
             return placed(oco.orders(), result);
         }
-        final OrderName target =
+        final OrderRef target =
                 entry instanceof BatchEntry.Cancel cancel ? cancel.target() : ((BatchEntry.Amend) entry).target();
         return changed(target, result).thenApply(List::of);
     }
@@ -333,10 +333,10 @@ public final class OrderEntry {
                 .thenCombine(further(AcceptedOrders.stopLegOf(oco, result), result), List::of);
     }
 
-    private CompletableFuture<PlacedOrder> changed(final OrderName target, final CommandResult result) {
-        if (result.rejectReason() == RejectReason.UNSUPPORTED && sender.knowsLists()) {
+    private CompletableFuture<PlacedOrder> changed(final OrderRef target, final CommandResult result) {
+        if (result.rejectReason() == RejectReason.UNSUPPORTED && sender.supportsLists()) {
             return CompletableFuture.failedFuture(ApiError.unsupported(
-                    sender.knowsLastingStops()
+                    sender.supportsLastingStops()
                             ? "this order is linked: only the prices of exits and persistent pairs can be amended"
                             : "this order is linked to another and cannot be amended"));
         }

@@ -44,11 +44,11 @@ public final class OrderParser {
      * @throws ApiException 400, 404 or 422 with a stable code if it is invalid.
      */
     public NewOrderRequest parseOrder(final ObjectNode json) {
-        BodyFields.ORDER.refuseOthers(json);
+        BodyFields.ORDER.rejectUnknown(json);
         final var instrument = instruments.require(Fields.requiredText(json, "symbol"));
-        final Side side = OrderWords.side(Fields.requiredText(json, "side"));
-        final OrderType type = OrderWords.type(json);
-        final TimeInForce timeInForce = OrderWords.timeInForce(json, type);
+        final Side side = OrderEnums.side(Fields.requiredText(json, "side"));
+        final OrderType type = OrderEnums.type(json);
+        final TimeInForce timeInForce = OrderEnums.timeInForce(json, type);
         final long quoteAmount = Fields.amount(
                 json,
                 "quote_amount",
@@ -66,7 +66,7 @@ public final class OrderParser {
                         side,
                         type,
                         timeInForce,
-                        OrderWords.prevention(json),
+                        OrderEnums.prevention(json),
                         Fields.flag(json, "post_only"),
                         Fields.flag(json, "reduce_only"),
                         Fields.requiredAmount(
@@ -83,7 +83,7 @@ public final class OrderParser {
                                         "stop_price",
                                         "INVALID_STOP_PRICE",
                                         Term.STOP_PRICE.isOf(type),
-                                        "only " + OrderWords.WITH_STOP_PRICE + " orders have a stop_price"),
+                                        "only " + OrderEnums.WITH_STOP_PRICE + " orders have a stop_price"),
                                 Fields.amount(
                                         json,
                                         "display_quantity",
@@ -106,10 +106,10 @@ public final class OrderParser {
      * @throws ApiException 400, 404 or 422 with a stable code if it is invalid.
      */
     public OcoRequest parseOco(final ObjectNode json) {
-        BodyFields.OCO.refuseOthers(json);
+        BodyFields.OCO.rejectUnknown(json);
         final var instrument = instruments.require(Fields.requiredText(json, "symbol"));
-        final Side side = OrderWords.side(Fields.requiredText(json, "side"));
-        final TimeInForce timeInForce = OrderWords.timeInForce(json, OrderType.LIMIT);
+        final Side side = OrderEnums.side(Fields.requiredText(json, "side"));
+        final TimeInForce timeInForce = OrderEnums.timeInForce(json, OrderType.LIMIT);
         final String clientOrderId = Fields.clientOrderId(json, "client_order_id");
         final String stopClientOrderId = Fields.clientOrderId(json, "stop_client_order_id");
         if (!clientOrderId.isEmpty() && clientOrderId.equals(stopClientOrderId)) {
@@ -120,7 +120,7 @@ public final class OrderParser {
                 instrument,
                 side,
                 timeInForce,
-                OrderWords.prevention(json),
+                OrderEnums.prevention(json),
                 Fields.flag(json, "post_only"),
                 Fields.flag(json, "reduce_only"),
                 Fields.requiredAmount(json, "quantity", "INVALID_QUANTITY"),
@@ -140,7 +140,7 @@ public final class OrderParser {
      * @throws ApiException 400 with a stable code if they cannot be read.
      */
     public AmendRequest parseAmend(final ObjectNode json) {
-        BodyFields.AMENDMENT.refuseOthers(json);
+        BodyFields.AMENDMENT.rejectUnknown(json);
         return terms(json);
     }
 

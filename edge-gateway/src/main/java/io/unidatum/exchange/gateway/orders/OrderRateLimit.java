@@ -55,12 +55,12 @@ public final class OrderRateLimit {
         if (orders == 0) {
             return;
         }
-        final int most = ofAnAccount();
-        if (orders > most) {
+        final int max = accountLimit();
+        if (orders > max) {
             throw new ApiError(
                             429,
                             "RATE_LIMITED",
-                            "at most " + most + " orders a second: make the batch smaller",
+                            "at most " + max + " orders a second: make the batch smaller",
                             1,
                             null)
                     .exception();
@@ -86,36 +86,36 @@ public final class OrderRateLimit {
     }
 
     /** A limit in orders per second, and its remaining capacity. */
-    public record Left(int limit, long remaining) {
+    public record Quota(int limit, long remaining) {
         public long used() {
             return limit - remaining;
         }
     }
 
     /** Returns the account's or the gateway's quota, whichever has less remaining. Pass 0 if the account is unknown. */
-    public Left left(final long account) {
-        final Left shared = leftOfGateway();
-        final Left own = account == 0 ? null : leftOfAccount(account);
+    public Quota left(final long account) {
+        final Quota shared = gatewayQuota();
+        final Quota own = account == 0 ? null : accountQuota(account);
         return own == null || shared.remaining() < own.remaining() ? shared : own;
     }
 
     /** Returns the maximum orders per second that one account can send through this gateway. */
-    public int ofAnAccount() {
+    public int accountLimit() {
         return perAccountPerSecond > 0 ? Math.min(perSecond, perAccountPerSecond) : perSecond;
     }
 
     /** Returns the gateway's quota, which all accounts share. */
-    public Left leftOfGateway() {
-        return new Left(perSecond, all.getAvailableTokens());
+    public Quota gatewayQuota() {
+        return new Quota(perSecond, all.getAvailableTokens());
     }
 
     /** Returns an account's quota at this gateway, or null if there is no per-account limit. */
-    public Left leftOfAccount(final long account) {
+    public Quota accountQuota(final long account) {
         if (perAccountPerSecond <= 0) {
             return null;
         }
         final Bucket bucket = accounts.get(firmOf.applyAsLong(account));
-        return new Left(perAccountPerSecond, bucket == null ? perAccountPerSecond : bucket.getAvailableTokens());
+        return new Quota(perAccountPerSecond, bucket == null ? perAccountPerSecond : bucket.getAvailableTokens());
     }
 
     private Bucket own(final long account) {

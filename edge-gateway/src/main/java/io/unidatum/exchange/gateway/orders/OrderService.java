@@ -52,31 +52,31 @@ public final class OrderService {
      * The response to a request. It is marked as replayed if it repeats the outcome of an earlier request with the same
      * id.
      */
-    public record Answer(int status, ObjectNode json, boolean replayed) {}
+    public record Response(int status, ObjectNode json, boolean replayed) {}
 
     /**
      * Places an order and its exits. As in all methods here, an {@link ApiException} may be thrown directly or fail the
      * future.
      */
-    public CompletableFuture<Answer> place(final CommandOrigin origin, final ObjectNode order) {
+    public CompletableFuture<Response> place(final CommandOrigin origin, final ObjectNode order) {
         admission.permit(origin.caller(), Access.TRADE);
         final NewOrderRequest request = parser.parseOrder(order);
         final List<NewOrderRequest> exits = ExitParser.parse(order, request);
         return withConnection(origin, checked -> place(checked, request, exits));
     }
 
-    private CompletableFuture<Answer> place(
+    private CompletableFuture<Response> place(
             final CommandOrigin origin, final NewOrderRequest request, final List<NewOrderRequest> exits) {
         if (exits.isEmpty()) {
-            return entry.place(origin, request).thenApply(placed -> answer(201, placed));
+            return entry.place(origin, request).thenApply(placed -> response(201, placed));
         }
         final List<NewOrderRequest> all =
                 Stream.concat(Stream.of(request), exits.stream()).toList();
         return entry.place(origin, new OrderListRequest(ListType.BRACKET, "", all))
                 .thenApply(placed -> {
-                    final Answer answer = answer(201, placed.get(0));
-                    answer.json().set("exits", Json.array(placed.subList(1, placed.size()), OrderService::order));
-                    return answer;
+                    final Response response = response(201, placed.get(0));
+                    response.json().set("exits", Json.array(placed.subList(1, placed.size()), OrderService::order));
+                    return response;
                 });
     }
 
@@ -87,28 +87,28 @@ public final class OrderService {
     }
 
     /** Places an OCO pair. */
-    public CompletableFuture<Answer> placeOco(final CommandOrigin origin, final ObjectNode pair) {
+    public CompletableFuture<Response> placeOco(final CommandOrigin origin, final ObjectNode pair) {
         admission.permit(origin.caller(), Access.TRADE);
         final OcoRequest request = parser.parseOco(pair);
         return withConnection(origin, checked -> entry.place(checked, request))
-                .thenApply(legs -> new Answer(201, pair(legs), legs.get(0).replayed()));
+                .thenApply(legs -> new Response(201, pair(legs), legs.get(0).replayed()));
     }
 
     /** Places, amends and cancels in one message to the cluster, with a result for each entry. */
-    public CompletableFuture<Answer> batch(final CommandOrigin origin, final ObjectNode batch) {
+    public CompletableFuture<Response> batch(final CommandOrigin origin, final ObjectNode batch) {
         admission.permit(origin.caller(), Access.CANCEL);
         final List<BatchEntry> entries = batchParser.parse(batch);
         return withConnection(origin, checked -> batch(checked, entries));
     }
 
-    private CompletableFuture<Answer> batch(final CommandOrigin origin, final List<BatchEntry> entries) {
-        final List<CompletableFuture<List<PlacedOrder>>> answers = entry.batch(origin, entries);
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+    private CompletableFuture<Response> batch(final CommandOrigin origin, final List<BatchEntry> entries) {
+        final List<CompletableFuture<List<PlacedOrder>>> responses = entry.batch(origin, entries);
+        return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
                 .handle((done, failure) -> {
-                    if (origin.isReplayOnly() && answers.stream().anyMatch(OrderService::hasExpired)) {
+                    if (origin.isReplayOnly() && responses.stream().anyMatch(OrderService::hasExpired)) {
                         throw RejectTable.of(RejectReason.EXPIRED_COMMAND).exception();
                     }
-                    return results(entries, answers);
+                    return results(entries, responses);
                 });
     }
 
@@ -122,22 +122,22 @@ public final class OrderService {
         return Failures.hasCode(failure, RejectReason.EXPIRED_COMMAND.name());
     }
 
-    public CompletableFuture<Answer> amend(final CommandOrigin origin, final OrderName target, final ObjectNode terms) {
+    public CompletableFuture<Response> amend(final CommandOrigin origin, final OrderRef target, final ObjectNode terms) {
         admission.permit(origin.caller(), Access.TRADE);
         final AmendRequest request = parser.parseAmend(terms);
-        return entry.amend(origin, target, request).thenApply(placed -> answer(200, placed));
+        return entry.amend(origin, target, request).thenApply(placed -> response(200, placed));
     }
 
     /** Cancels an order. If a symbol is given, it must match the order's. */
-    public CompletableFuture<Answer> cancel(final CommandOrigin origin, final OrderName target, final String symbol) {
+    public CompletableFuture<Response> cancel(final CommandOrigin origin, final OrderRef target, final String symbol) {
         admission.permit(origin.caller(), Access.CANCEL);
         final CompletableFuture<PlacedOrder> cancelled =
                 symbol == null ? entry.cancel(origin, target) : entry.cancel(origin, target, parser.instrument(symbol));
-        return cancelled.thenApply(placed -> answer(200, placed));
+        return cancelled.thenApply(placed -> response(200, placed));
     }
 
     /** Cancels all matching open orders and reports their number. A null symbol or side matches any. */
-    public CompletableFuture<Answer> cancelMany(
+    public CompletableFuture<Response> cancelMany(
             final CommandOrigin origin, final String symbol, final String side, final boolean withSubAccounts) {
         admission.permit(origin.caller(), Access.CANCEL);
         return commands.massCancel(
@@ -145,7 +145,7 @@ public final class OrderService {
                         symbol == null ? 0 : parser.instrument(symbol).instrumentId(),
                         side == null ? Side.NULL_VAL : AccountRequests.side(side),
                         withSubAccounts)
-                .thenApply(result -> new Answer(
+                .thenApply(result -> new Response(
                         200,
                         Json.object()
                                 .put("account", Long.toUnsignedString(origin.account()))
@@ -155,13 +155,13 @@ public final class OrderService {
     }
 
     /** Sets market-maker protection in one market. */
-    public CompletableFuture<Answer> protect(final CommandOrigin origin, final ObjectNode json) {
+    public CompletableFuture<Response> protect(final CommandOrigin origin, final ObjectNode json) {
         admission.permit(origin.caller(), Access.TRADE);
-        BodyFields.PROTECTION.refuseOthers(json);
+        BodyFields.PROTECTION.rejectUnknown(json);
         final Instrument instrument = parser.instrument(Fields.requiredText(json, "symbol"));
         final ProtectionView protection = AccountRequests.protection(origin.account(), instrument, json);
         return commands.protect(origin, protection)
-                .thenApply(receipt -> new Answer(
+                .thenApply(receipt -> new Response(
                         200,
                         AccountFacts.protection(protection, instrument.symbol(), receipt.timeNs())
                                 .put("sequence", receipt.sequence()),
@@ -190,15 +190,15 @@ public final class OrderService {
                         "the gateway is still starting and does not know all connections yet: send it again");
     }
 
-    private static Answer results(
-            final List<BatchEntry> entries, final List<CompletableFuture<List<PlacedOrder>>> answers) {
+    private static Response results(
+            final List<BatchEntry> entries, final List<CompletableFuture<List<PlacedOrder>>> responses) {
         final ObjectNode json = Json.object();
         final ArrayNode results = json.putArray("results");
         long sequence = 0;
-        for (int i = 0; i < answers.size(); i++) {
+        for (int i = 0; i < responses.size(); i++) {
             final ObjectNode result = results.addObject();
             try {
-                final List<PlacedOrder> orders = answers.get(i).join();
+                final List<PlacedOrder> orders = responses.get(i).join();
                 final boolean isNew =
                         entries.get(i) instanceof BatchEntry.Place || entries.get(i) instanceof BatchEntry.PlaceOco;
                 result.put("status", isNew ? 201 : 200);
@@ -217,7 +217,7 @@ public final class OrderService {
                 result.putObject("error").put("code", error.code()).put("message", error.message());
             }
         }
-        return new Answer(200, json.put("sequence", sequence), false);
+        return new Response(200, json.put("sequence", sequence), false);
     }
 
     private static ObjectNode pair(final List<PlacedOrder> legs) {
@@ -232,7 +232,7 @@ public final class OrderService {
         return placed.complete() ? json : json.put("fills_pending", true);
     }
 
-    private static Answer answer(final int status, final PlacedOrder placed) {
-        return new Answer(status, order(placed), placed.replayed());
+    private static Response response(final int status, final PlacedOrder placed) {
+        return new Response(status, order(placed), placed.replayed());
     }
 }

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * A request that places orders, in the form that {@link OrderOnce} needs to recognise and repeat it.
+ * A request that places orders, in the form that {@link IdempotentOrders} needs to recognise and repeat it.
  *
  * @param orders one order, or those of a list in the list's order.
  * @param clientListId empty if there is none.

@@ -113,23 +113,23 @@ final class PreviewBook implements MatchListener<BookOrder> {
      * @param selfTrade the self-trade prevention mode.
      */
     long lotsFor(final BigInteger amount, final SelfTradePrevention selfTrade) {
-        final long most = instrument.maxOrderQuantity() / instrument.lotSize();
+        final long max = instrument.maxOrderQuantity() / instrument.lotSize();
         BigInteger rest = amount;
         long lots = 0;
         for (PriceLevel level = book.best(side.opposite());
-                level != null && level.price() * instrument.tickSize() <= worstPrice && lots < most;
+                level != null && level.price() * instrument.tickSize() <= worstPrice && lots < max;
                 level = book.worse(side.opposite(), level)) {
             final BigInteger lotPrice = PreviewFill.value(level.price() * instrument.tickSize(), instrument.lotSize());
             final long affordable = whole(rest.divide(lotPrice));
             final long onOffer = onOffer(level, prevention(selfTrade) == Prevention.CANCEL_OLDEST);
             if (affordable < onOffer) {
-                return Math.min(lots + affordable, most);
+                return Math.min(lots + affordable, max);
             }
             lots += onOffer;
             rest = rest.subtract(lotPrice.multiply(BigInteger.valueOf(onOffer)));
         }
         final long beyond = whole(rest.divide(PreviewFill.value(worstPrice, instrument.lotSize())));
-        return lots >= most ? most : lots + Math.min(beyond, most - lots);
+        return lots >= max ? max : lots + Math.min(beyond, max - lots);
     }
 
     @Override

@@ -20,7 +20,7 @@ public final class QuoteParser {
      * @throws io.unidatum.exchange.gateway.api.ApiException 400 with a stable code if it cannot be read.
      */
     public static QuoteRequest parse(final Instrument instrument, final ObjectNode json) {
-        BodyFields.QUOTE.refuseOthers(json);
+        BodyFields.QUOTE.rejectUnknown(json);
         final List<QuoteRequest.Level> bids = levels(json, "bids", Side.BUY);
         final List<QuoteRequest.Level> asks = levels(json, "asks", Side.SELL);
         if (bids.size() + asks.size() > QuoteRequest.MAX_LEVELS) {
@@ -36,7 +36,7 @@ public final class QuoteParser {
             }
         }
         return new QuoteRequest(
-                instrument, Fields.flag(json, "post_only"), OrderWords.prevention(json), List.copyOf(levels));
+                instrument, Fields.flag(json, "post_only"), OrderEnums.prevention(json), List.copyOf(levels));
     }
 
     private static List<QuoteRequest.Level> levels(final ObjectNode json, final String field, final Side side) {
@@ -63,7 +63,7 @@ public final class QuoteParser {
             price = node.get(0);
             quantity = node.get(1);
         } else if (node instanceof ObjectNode object) {
-            BodyFields.LEVEL.refuseOthers(object);
+            BodyFields.LEVEL.rejectUnknown(object);
             price = object.get("price");
             quantity = object.get("quantity");
         } else {

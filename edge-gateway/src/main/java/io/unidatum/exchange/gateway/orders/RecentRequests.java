@@ -33,7 +33,7 @@ final class RecentRequests {
         final int known = find(fingerprint);
         final int slot = known == ABSENT ? oldestInSet(fingerprint) : known;
         fingerprints[slot] = fingerprint;
-        expiriesNs[slot] = elapsedNs() + OrderEntry.REMEMBERED.toNanos();
+        expiriesNs[slot] = elapsedNs() + OrderEntry.DEDUPLICATION_WINDOW.toNanos();
         freeRetries[slot] = MAX_FREE_RETRIES;
     }
 

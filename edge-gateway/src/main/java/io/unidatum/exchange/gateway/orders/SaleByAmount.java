@@ -36,7 +36,7 @@ public final class SaleByAmount {
         if (order.side() != Side.SELL || order.terms().quoteAmount() == 0) {
             return CompletableFuture.completedFuture(order);
         }
-        return readModel.ask(account, 0, OrderEntry.VIEW_WAIT, view -> {
+        return readModel.query(account, 0, OrderEntry.VIEW_WAIT, view -> {
             final long quantity = new Count(view, order, account).quantity();
             return new NewOrderRequest(
                     order.instrument(),
@@ -57,7 +57,7 @@ public final class SaleByAmount {
     private static final class Count {
         private final InstrumentView instrument;
         private final Set<Long> firm;
-        private final long mostLots;
+        private final long maxLots;
         private BigInteger rest;
         private long bestPrice;
         private long lots;
@@ -68,7 +68,7 @@ public final class SaleByAmount {
                     .firm()
                     .map(AccountView::account)
                     .collect(Collectors.toSet());
-            this.mostLots = instrument.maxOrderQuantity() / instrument.lotSize();
+            this.maxLots = instrument.maxOrderQuantity() / instrument.lotSize();
             this.rest = BigInteger.valueOf(order.terms().quoteAmount());
         }
 
@@ -79,7 +79,7 @@ public final class SaleByAmount {
             }
             // Hidden liquidity may absorb the remainder. Size it at the best price, so that the sale does not exceed
             // the amount.
-            lots = Math.min(mostLots, lots + lotsFor(bestPrice));
+            lots = Math.min(maxLots, lots + lotsFor(bestPrice));
             if (lots == 0) {
                 throw RejectTable.of(RejectReason.INVALID_QUOTE_AMOUNT).exception();
             }
@@ -95,12 +95,12 @@ public final class SaleByAmount {
             final long sold = Math.min(offered, lotsFor(bid.price()));
             lots += sold;
             rest = rest.subtract(PreviewFill.value(bid.price(), sold * instrument.lotSize()));
-            return sold == offered && lots < mostLots;
+            return sold == offered && lots < maxLots;
         }
 
         private long lotsFor(final long price) {
             return rest.divide(PreviewFill.value(price, instrument.lotSize()))
-                    .min(BigInteger.valueOf(mostLots))
+                    .min(BigInteger.valueOf(maxLots))
                     .longValue();
         }
     }

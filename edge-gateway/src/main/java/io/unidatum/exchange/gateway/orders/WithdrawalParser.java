@@ -32,7 +32,7 @@ public final class WithdrawalParser {
      *     withdrawals are disabled on the network, or 503 if a network is named before the networks have loaded.
      */
     public static WithdrawalRequest parse(final ObjectNode json, final AssetNetworks networks) {
-        BodyFields.WITHDRAWAL.refuseOthers(json);
+        BodyFields.WITHDRAWAL.rejectUnknown(json);
         final String asset = assetName(Fields.requiredText(json, "asset"));
         final long amount = Fields.requiredAmount(json, "amount", INVALID_AMOUNT);
         final long maxFee = Fields.isGiven(json, "max_fee")
@@ -44,7 +44,7 @@ public final class WithdrawalParser {
         final String address = Fields.requiredText(json, "address");
         final String named = Fields.text(json, "network");
         if (named != null) {
-            networks.requireHeard();
+            networks.requireLoaded();
         }
         final List<Network> choices = networks.of(asset);
         final Network network = choose(asset, named, choices);

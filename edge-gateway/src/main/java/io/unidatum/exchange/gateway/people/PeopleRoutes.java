@@ -38,14 +38,14 @@ public final class PeopleRoutes {
      */
     private static final Duration MAX_HOLD = Duration.ofSeconds(2);
 
-    private final PeopleClient people;
+    private final AccountsClient people;
     private final SessionTokens sessions;
     private final Authenticator authenticator;
     private final ReadModel readModel;
     private final BooleanSupplier hasSpendingLimits;
 
     public PeopleRoutes(
-            final PeopleClient people,
+            final AccountsClient people,
             final Authenticator authenticator,
             final ReadModel readModel,
             final BooleanSupplier hasSpendingLimits) {
@@ -82,21 +82,21 @@ public final class PeopleRoutes {
     }
 
     private void serve(final RoutingContext ctx, final PeopleRoute route) {
-        final Future<ObjectNode> answer;
+        final Future<ObjectNode> response;
         try {
             final ObjectNode body = body(ctx, route);
             checkSpendingLimits(body.path("spending_limits"));
-            answer = switch (route.operation()) {
-                case "GET " -> people.isServed() ? ask(ctx, route, body) : Future.succeededFuture(nobody());
+            response = switch (route.operation()) {
+                case "GET " -> people.isServed() ? forward(ctx, route, body) : Future.succeededFuture(loginDisabled());
                 case "GET session" -> Future.succeededFuture(session(ctx.request()));
                 case "POST session/signature" -> Future.succeededFuture(sign(ctx.request(), body));
-                default -> ask(ctx, route, body);
+                default -> forward(ctx, route, body);
             };
         } catch (final ApiException ex) {
             fail(ctx, ex);
             return;
         }
-        answer.onSuccess(json -> ctx.response().end(Json.text(json))).onFailure(failure -> fail(ctx, failure));
+        response.onSuccess(json -> ctx.response().end(Json.text(json))).onFailure(failure -> fail(ctx, failure));
     }
 
     private static ObjectNode body(final RoutingContext ctx, final PeopleRoute route) {
@@ -128,18 +128,18 @@ public final class PeopleRoutes {
         }
     }
 
-    private static ObjectNode nobody() {
+    private static ObjectNode loginDisabled() {
         return Json.object().put("log_in", false).put("sign_up", false);
     }
 
     /** Reports the logged-in account, without calling the database or the accounts service. */
     private ObjectNode session(final HttpServerRequest request) {
         final SessionTokens.Session session = sessions.find(SessionCookie.read(request));
-        final ObjectNode answer = Json.object().put("logged_in", session != null);
+        final ObjectNode response = Json.object().put("logged_in", session != null);
         if (session != null) {
-            answer.put("account", Long.toString(session.key().account()));
+            response.put("account", Long.toString(session.key().account()));
         }
-        return answer;
+        return response;
     }
 
     /**
@@ -170,38 +170,38 @@ public final class PeopleRoutes {
         return session;
     }
 
-    private Future<ObjectNode> ask(final RoutingContext ctx, final PeopleRoute route, final ObjectNode body) {
+    private Future<ObjectNode> forward(final RoutingContext ctx, final PeopleRoute route, final ObjectNode body) {
         final HttpServerRequest request = ctx.request();
-        final ObjectNode question = Json.object()
+        final ObjectNode envelope = Json.object()
                 .put("operation", route.operation())
                 .put("address", ClientAddress.of(request, authenticator.isBehindProxy()))
                 .put("device", SessionCookie.readDevice(request))
                 .put("agent", BrowserName.of(request.getHeader("User-Agent")));
-        question.set("body", body);
+        envelope.set("body", body);
         if (request.getHeader(SessionCookie.ACCOUNT_HEADER) != null) {
-            putSession(question, require(request));
+            putSession(envelope, require(request));
         }
         if (ctx.pathParam("id") != null) {
-            question.put("id", ctx.pathParam("id"));
+            envelope.put("id", ctx.pathParam("id"));
         }
         final long startNs = System.nanoTime();
-        return people.ask(question)
+        return people.call(envelope)
                 .compose(
-                        answer -> answer.has(KEY_ID) ? onceKnown(ctx, answer, startNs) : Future.succeededFuture(answer))
-                .map(answer -> finish(ctx, route, answer));
+                        response -> response.has(KEY_ID) ? onceKnown(ctx, response, startNs) : Future.succeededFuture(response))
+                .map(response -> finish(ctx, route, response));
     }
 
     /**
      * Delays the response until this gateway has seen the new session or key, so that its first use succeeds. The wait
      * is bounded and never fails the response: the key exists, and its secret is shown only once.
      */
-    private Future<ObjectNode> onceKnown(final RoutingContext ctx, final ObjectNode answer, final long startNs) {
+    private Future<ObjectNode> onceKnown(final RoutingContext ctx, final ObjectNode response, final long startNs) {
         final Duration left = MAX_HOLD.minusNanos(System.nanoTime() - startNs);
         return Future.fromCompletionStage(
-                        readModel.journalEnd().thenCompose(end -> readModel.ask(0, end, left, view -> answer)),
+                        readModel.journalEnd().thenCompose(end -> readModel.query(0, end, left, view -> response)),
                         ctx.vertx().getOrCreateContext())
                 .timeout(Math.max(1, left.toMillis()), TimeUnit.MILLISECONDS)
-                .otherwise(answer);
+                .otherwise(response);
     }
 
     static void putSession(final ObjectNode request, final SessionTokens.Session session) {
@@ -224,19 +224,19 @@ public final class PeopleRoutes {
     }
 
     /** Adds the parts that derive from the master secret: the session cookie or the API key's secret. */
-    private ObjectNode finish(final RoutingContext ctx, final PeopleRoute route, final ObjectNode answer) {
-        final ObjectNode body = bodyOf(answer);
-        ctx.response().setStatusCode(answer.path("status").asInt());
-        if (answer.has("device")) {
-            SessionCookie.writeDevice(ctx.request(), answer.path("device").asText());
+    private ObjectNode finish(final RoutingContext ctx, final PeopleRoute route, final ObjectNode response) {
+        final ObjectNode body = bodyOf(response);
+        ctx.response().setStatusCode(response.path("status").asInt());
+        if (response.has("device")) {
+            SessionCookie.writeDevice(ctx.request(), response.path("device").asText());
         }
-        if (answer.has(KEY_ID)) {
-            final long id = answer.path(KEY_ID).asLong();
-            final int generation = (int) answer.path(GENERATION).asLong();
-            if (answer.has("token")) {
-                final long leftMs = answer.path("expires_at").asLong() - System.currentTimeMillis();
+        if (response.has(KEY_ID)) {
+            final long id = response.path(KEY_ID).asLong();
+            final int generation = (int) response.path(GENERATION).asLong();
+            if (response.has("token")) {
+                final long leftMs = response.path("expires_at").asLong() - System.currentTimeMillis();
                 final String session =
-                        sessions.text(id, generation, answer.path("token").asText());
+                        sessions.text(id, generation, response.path("token").asText());
                 SessionCookie.write(ctx.request(), session, TimeUnit.MILLISECONDS.toSeconds(leftMs));
             } else {
                 body.put("api_key", Long.toString(id));

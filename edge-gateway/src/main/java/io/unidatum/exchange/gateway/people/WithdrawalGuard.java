@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
  * Verifies the second factor for a browser session's withdrawal with the accounts service. The withdrawal is rejected
  * if the service does not respond. Thread safe.
  */
-public record WithdrawalGuard(PeopleClient people) {
+public record WithdrawalGuard(AccountsClient people) {
     /**
      * Checks a withdrawal before it is sent to the cluster.
      *
@@ -47,7 +47,7 @@ public record WithdrawalGuard(PeopleClient people) {
                                         withdrawal.amount(),
                                         withdrawal.maxFee(),
                                         withdrawal.address()));
-        return ask(session, "POST withdrawal", fields)
+        return call(session, "POST withdrawal", fields)
                 .map(WithdrawalGuard::receipt)
                 .recover(failure ->
                         failure instanceof ApiException ex && ex.error().code().equals("NOT_FOUND")
@@ -62,7 +62,7 @@ public record WithdrawalGuard(PeopleClient people) {
      * withdraw.
      */
     private Future<Optional<Receipt>> checkWithOlderService(final SessionTokens.Session session) {
-        return ask(session, "GET profile", Json.object()).map(profile -> {
+        return call(session, "GET profile", Json.object()).map(profile -> {
             if (profile.path("second_factor").asBoolean(true)
                     || profile.path("account").asLong() != session.key().account()) {
                 throw ApiError.unavailable(
@@ -72,10 +72,10 @@ public record WithdrawalGuard(PeopleClient people) {
         });
     }
 
-    private Future<ObjectNode> ask(final SessionTokens.Session session, final String operation, final ObjectNode body) {
+    private Future<ObjectNode> call(final SessionTokens.Session session, final String operation, final ObjectNode body) {
         final ObjectNode request = Json.object().put("operation", operation).set("body", body);
         PeopleRoutes.putSession(request, session);
-        return people.ask(request).map(PeopleRoutes::bodyOf);
+        return people.call(request).map(PeopleRoutes::bodyOf);
     }
 
     private static Optional<Receipt> receipt(final JsonNode response) {

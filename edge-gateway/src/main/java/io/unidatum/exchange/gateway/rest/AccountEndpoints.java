@@ -20,14 +20,14 @@ import java.util.function.BiConsumer;
 record AccountEndpoints(Core core) {
 
     CompletableFuture<Reply> balance(final ApiRequest request) {
-        return ask(
+        return query(
                 request,
                 request.reader(),
                 (account, json) -> json.set("balances", Json.array(account.balances(), Balance::toJson)));
     }
 
     CompletableFuture<Reply> positions(final ApiRequest request) {
-        return ask(request, request.reader(), (account, json) -> {
+        return query(request, request.reader(), (account, json) -> {
             json.set("positions", account.positions());
             json.set("by_symbol", account.positionsBySymbol());
         });
@@ -35,7 +35,7 @@ record AccountEndpoints(Core core) {
 
     CompletableFuture<Reply> info(final ApiRequest request) {
         final Caller caller = request.reader();
-        return ask(request, caller, (account, json) -> {
+        return query(request, caller, (account, json) -> {
             json.put("status", OrderRecord.name(account.status()));
             json.put("fee_tier", account.feeTier());
             FeeFacts.put(json, account.rates(0));
@@ -62,7 +62,7 @@ record AccountEndpoints(Core core) {
     }
 
     CompletableFuture<Reply> risk(final ApiRequest request) {
-        return ask(request, request.reader(), (account, json) -> {
+        return query(request, request.reader(), (account, json) -> {
             json.put("open_orders", account.openOrderCount());
             final ArrayNode holds = json.putArray("holds");
             for (final Balance balance : account.balances()) {
@@ -79,16 +79,16 @@ record AccountEndpoints(Core core) {
     }
 
     CompletableFuture<Reply> fees(final ApiRequest request) {
-        return ask(request, request.reader(), (account, json) -> json.setAll(account.fees(now(account))));
+        return query(request, request.reader(), (account, json) -> json.setAll(account.fees(now(account))));
     }
 
     CompletableFuture<Reply> feeSchedule(final ApiRequest request) {
         return core.readModel()
-                .ask(0, request.minSequence(), core.readWait(), view -> Reply.ok(FeeFacts.schedule(view)));
+                .query(0, request.minSequence(), core.readWait(), view -> Reply.ok(FeeFacts.schedule(view)));
     }
 
     CompletableFuture<Reply> protections(final ApiRequest request) {
-        return ask(
+        return query(
                 request,
                 request.reader(),
                 (account, json) -> json.set("protections", account.protections(now(account))));
@@ -97,7 +97,7 @@ record AccountEndpoints(Core core) {
     CompletableFuture<Reply> protect(final ApiRequest request) {
         return core.orders()
                 .protect(request.origin(Access.TRADE), request.json())
-                .thenApply(answer -> new Reply(answer.status(), answer.json(), answer.replayed(), 0));
+                .thenApply(response -> new Reply(response.status(), response.json(), response.replayed(), 0));
     }
 
     /**
@@ -109,19 +109,19 @@ record AccountEndpoints(Core core) {
     }
 
     static ObjectNode limits(final Core core, final AccountFacts account) {
-        final OrderRateLimit.Left own = core.rateLimit().leftOfAccount(account.id());
+        final OrderRateLimit.Quota own = core.rateLimit().accountQuota(account.id());
         return account.limits()
                 .put(
                         "gateway_orders_per_second",
-                        core.rateLimit().leftOfGateway().limit())
+                        core.rateLimit().gatewayQuota().limit())
                 .put("gateway_orders_per_second_per_account", own == null ? null : Integer.valueOf(own.limit()));
     }
 
-    private CompletableFuture<Reply> ask(
-            final ApiRequest request, final Caller caller, final BiConsumer<AccountFacts, ObjectNode> question) {
+    private CompletableFuture<Reply> query(
+            final ApiRequest request, final Caller caller, final BiConsumer<AccountFacts, ObjectNode> query) {
         return core.account(caller.account(), request.minSequence(), account -> {
             final ObjectNode json = Json.ofAccount(caller.account());
-            question.accept(account, json);
+            query.accept(account, json);
             json.put("sequence", account.sequence());
             final String warning = core.readModel().warning();
             return Reply.ok(warning == null ? json : json.put("warning", warning));

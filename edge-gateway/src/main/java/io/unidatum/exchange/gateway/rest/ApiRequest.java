@@ -11,7 +11,7 @@ import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.auth.Credentials;
 import io.unidatum.exchange.gateway.auth.SessionTokens;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
-import io.unidatum.exchange.gateway.orders.OrderName;
+import io.unidatum.exchange.gateway.orders.OrderRef;
 import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.orders.RequestId;
 import io.unidatum.exchange.gateway.people.ClientAddress;
@@ -123,16 +123,16 @@ final class ApiRequest {
     }
 
     /** The order that the query names; null if it names none. */
-    OrderName orderInQuery() {
+    OrderRef orderInQuery() {
         final String orderId = query("order_id");
         final String clientOrderId = query("client_order_id");
         if (orderId != null && clientOrderId != null) {
             throw ApiError.badRequest("INVALID_PARAMETER", "give either order_id or client_order_id");
         }
         if (orderId != null) {
-            return OrderName.of(id(orderId, "INVALID_ORDER_ID", "order_id"));
+            return OrderRef.of(id(orderId, "INVALID_ORDER_ID", "order_id"));
         }
-        return clientOrderId == null ? null : OrderName.of(OrderParser.checkClientOrderId(clientOrderId));
+        return clientOrderId == null ? null : OrderRef.of(OrderParser.checkClientOrderId(clientOrderId));
     }
 
     /** Returns a declared query parameter, or null if absent. */
@@ -140,17 +140,17 @@ final class ApiRequest {
         return query.get(name);
     }
 
-    long number(final String name, final long absent, final long least, final long most) {
+    long number(final String name, final long absent, final long min, final long max) {
         final String text = query(name);
         if (text == null) {
             return absent;
         }
         final long value = Digits.parse(text, MAX_DIGITS);
-        if (value < least || value > most) {
+        if (value < min || value > max) {
             throw ApiError.badRequest(
                     "INVALID_PARAMETER",
                     name + " must be a whole number"
-                            + (most == Long.MAX_VALUE ? " from " + least + " on" : " from " + least + " to " + most));
+                            + (max == Long.MAX_VALUE ? " from " + min + " on" : " from " + min + " to " + max));
         }
         return value;
     }

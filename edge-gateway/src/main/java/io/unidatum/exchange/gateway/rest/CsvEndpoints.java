@@ -44,7 +44,7 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
 
     CompletableFuture<Reply> statement(final ApiRequest request) {
         final long account = request.reader().account();
-        final boolean isOfFirm = request.flag("firm");
+        final boolean includesFirm = request.flag("firm");
         final String asset = request.query("asset") == null ? null : WithdrawalParser.assetName(request.query("asset"));
         final LedgerEntry.Kind kind = request.query("kind") == null ? null : kind(request.query("kind"));
         return download(
@@ -52,7 +52,7 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
                 "statement.csv",
                 "time,utc_time,kind,asset,amount,symbol,reference,reason,sequence",
                 new Rows<>(
-                        span -> core.ledger().ledger(account, isOfFirm, asset, span, 0),
+                        span -> core.ledger().ledger(account, includesFirm, asset, span, 0),
                         entry -> kind == null || entry.kind() == kind,
                         LedgerEntry::sequence,
                         LedgerEntry::account),
@@ -62,7 +62,7 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
                         .amount(entry.amount())
                         .text(entry.cause().symbol())
                         .text(entry.cause().id())
-                        .text(reason(entry, isOfFirm))
+                        .text(reason(entry, includesFirm))
                         .id(entry.sequence()));
     }
 
@@ -75,8 +75,8 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
     }
 
     /** Names the other account of a transfer, unless that account has its own row in the file. */
-    private static String reason(final LedgerEntry entry, final boolean isOfFirm) {
-        if (isOfFirm || entry.counterAccount() == 0) {
+    private static String reason(final LedgerEntry entry, final boolean includesFirm) {
+        if (includesFirm || entry.counterAccount() == 0) {
             return entry.cause().reason();
         }
         return (entry.amount() < 0 ? "to account " : "from account ") + entry.counterAccount();
@@ -84,7 +84,7 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
 
     CompletableFuture<Reply> fills(final ApiRequest request) {
         final long account = request.reader().account();
-        final boolean isOfFirm = request.flag("firm");
+        final boolean includesFirm = request.flag("firm");
         final int instrumentId = core.instruments().idOrAll(request.query("symbol"));
         final Side side = request.query("side") == null ? null : AccountRequests.side(request.query("side"));
         return download(
@@ -92,7 +92,7 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
                 "fills.csv",
                 "time,utc_time,symbol,side,price,quantity,quote_quantity,fee,fee_asset,role,trade_id,order_id",
                 new Rows<>(
-                        span -> core.history().fills(new FillFilter(account, isOfFirm, instrumentId, 0, span), 0),
+                        span -> core.history().fills(new FillFilter(account, includesFirm, instrumentId, 0, span), 0),
                         fill -> side == null || fill.side() == side,
                         Fill::tradeId,
                         Fill::account),
@@ -111,12 +111,12 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
 
     CompletableFuture<Reply> deposits(final ApiRequest request) {
         final long account = request.reader().account();
-        final boolean isOfFirm = request.flag("firm");
+        final boolean includesFirm = request.flag("firm");
         return download(
                 request,
                 "deposits.csv",
                 "time,utc_time,asset,amount,deposit_id",
-                fundRows(span -> core.ledger().deposits(account, isOfFirm, span)),
+                fundRows(span -> core.ledger().deposits(account, includesFirm, span)),
                 (csv, row) -> csv.time(row.timeNs())
                         .text(row.asset())
                         .amount(row.amount())
@@ -163,13 +163,13 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
         final ZoneId zone = zone(request.query("zone"));
         final Span span = Span.newest(TradingHistory.MAX_ROWS)
                 .during(time(request, "from", 0, zone), time(request, "to", Long.MAX_VALUE, zone));
-        final boolean isOfFirm = request.flag("firm");
-        final CsvText csv = new CsvText(zone).header((isOfFirm ? columns + ",account" : columns).split(","));
+        final boolean includesFirm = request.flag("firm");
+        final CsvText csv = new CsvText(zone).header((includesFirm ? columns + ",account" : columns).split(","));
         return CompletableFuture.completedFuture(Reply.download(new Download(
                 fileName, from -> rows.read().apply(span.startingAt(from)).thenApply(page -> {
                     page.rows().stream().filter(rows.isWanted()).forEach(row -> {
                         write.accept(csv, row);
-                        if (isOfFirm) {
+                        if (includesFirm) {
                             csv.id(rows.account().applyAsLong(row));
                         }
                         csv.end();

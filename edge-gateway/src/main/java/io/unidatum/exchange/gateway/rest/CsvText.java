@@ -13,7 +13,7 @@ import org.apache.commons.csv.CSVFormat;
 
 /** Builds CSV for spreadsheets, escaping text that would be interpreted as a formula. Not thread safe. */
 final class CsvText {
-    private static final String FORMULA_BEGINNINGS = "=+-@\t\r\n";
+    private static final String FORMULA_PREFIXES = "=+-@\t\r\n";
     private static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS");
 
     private final StringBuilder text = new StringBuilder();
@@ -26,7 +26,7 @@ final class CsvText {
 
     /** Appends an untrusted text cell. Null gives an empty cell. */
     CsvText text(final String value) {
-        final boolean isFormula = value != null && !value.isEmpty() && FORMULA_BEGINNINGS.indexOf(value.charAt(0)) >= 0;
+        final boolean isFormula = value != null && !value.isEmpty() && FORMULA_PREFIXES.indexOf(value.charAt(0)) >= 0;
         return print(isFormula ? "'" + value : value);
     }
 

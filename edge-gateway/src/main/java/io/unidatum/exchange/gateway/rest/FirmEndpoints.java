@@ -163,8 +163,8 @@ record FirmEndpoints(Core core) {
     }
 
     private <T> CompletableFuture<T> asMaster(
-            final Caller caller, final long minSequence, final Function<AccountFacts, T> question) {
-        return core.account(caller.account(), minSequence, account -> question.apply(account.requireMaster()));
+            final Caller caller, final long minSequence, final Function<AccountFacts, T> query) {
+        return core.account(caller.account(), minSequence, account -> query.apply(account.requireMaster()));
     }
 
     private static long id(final ApiRequest request) {

@@ -162,7 +162,7 @@ final class FundEndpoints {
                 .thenCompose(exists -> networks.get())
                 .thenCompose(known -> {
                     if (!known.takesDeposits(name, network)) {
-                        known.requireHeard();
+                        known.requireLoaded();
                         throw new ApiException(
                                 422,
                                 "DEPOSITS_DISABLED",
@@ -171,14 +171,14 @@ final class FundEndpoints {
                     }
                     return ledger.depositAddress(caller.account(), name, network);
                 })
-                .thenApply(answer -> Reply.ok(withCode ? drawn(answer) : answer));
+                .thenApply(response -> Reply.ok(withCode ? withQrCode(response) : response));
     }
 
     /** Adds a QR code of the address. */
-    private static ObjectNode drawn(final ObjectNode answer) {
-        final String address = answer.path("address").asText();
-        answer.putObject("qr").put("path", QrCodes.path(address)).put("size", QrCodes.size(address));
-        return answer;
+    private static ObjectNode withQrCode(final ObjectNode response) {
+        final String address = response.path("address").asText();
+        response.putObject("qr").put("path", QrCodes.path(address)).put("size", QrCodes.size(address));
+        return response;
     }
 
     /**
@@ -221,22 +221,22 @@ final class FundEndpoints {
         final long limit = limit(request);
         return ledger.get(caller.account(), request.minSequence(), path.toString())
                 .thenApply(json -> {
-                    final ObjectNode answer = Json.ofAccount(caller.account());
+                    final ObjectNode response = Json.ofAccount(caller.account());
                     final JsonNode rows = json.path(list);
                     for (final JsonNode row : rows) {
                         // Older adapters identify a deposit only by its transaction id.
                         ((ObjectNode) row).putIfAbsent(idField, row.get("transaction_id"));
                     }
-                    answer.set(list, rows.isArray() ? rows : Json.array());
+                    response.set(list, rows.isArray() ? rows : Json.array());
                     if (json.has("next_before")) {
-                        answer.set("next_before", json.get("next_before"));
+                        response.set("next_before", json.get("next_before"));
                     } else if (rows.size() == limit && rows.get(rows.size() - 1).has(idField)) {
-                        answer.set("next_before", rows.get(rows.size() - 1).get(idField));
+                        response.set("next_before", rows.get(rows.size() - 1).get(idField));
                     }
                     if (json.has("sequence")) {
-                        answer.set("sequence", json.get("sequence"));
+                        response.set("sequence", json.get("sequence"));
                     }
-                    return Reply.ok(answer);
+                    return Reply.ok(response);
                 });
     }
 

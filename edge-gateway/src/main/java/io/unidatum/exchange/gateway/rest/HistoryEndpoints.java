@@ -69,22 +69,22 @@ record HistoryEndpoints(Core core) {
                         fill -> fill(fill, filter.withSubAccounts())));
     }
 
-    private ObjectNode fill(final Fill fill, final boolean isOfFirm) {
+    private ObjectNode fill(final Fill fill, final boolean includesFirm) {
         final ObjectNode json = fill.toJson(
                         core.instruments().find(fill.instrumentId()).symbol())
                 .put("quote_quantity", Amounts.text(fill.notional()));
-        return isOfFirm ? json.put("account", Long.toUnsignedString(fill.account())) : json;
+        return includesFirm ? json.put("account", Long.toUnsignedString(fill.account())) : json;
     }
 
     CompletableFuture<Reply> ledger(final ApiRequest request) {
         final long account = request.reader().account();
         final String asset = request.query("asset");
         final Span span = SpanParameters.of(request, DEFAULT_ROWS, TradingHistory.MAX_ROWS);
-        final boolean isOfFirm = request.flag("firm");
+        final boolean includesFirm = request.flag("firm");
         return core.ledger()
                 .ledger(
                         account,
-                        isOfFirm,
+                        includesFirm,
                         asset == null ? null : WithdrawalParser.assetName(asset),
                         span,
                         request.minSequence())
@@ -94,7 +94,7 @@ record HistoryEndpoints(Core core) {
                         span,
                         page,
                         LedgerEntry::sequence,
-                        entry -> isOfFirm
+                        entry -> includesFirm
                                 ? entry.toJson().put("account", Long.toUnsignedString(entry.account()))
                                 : entry.toJson()));
     }

@@ -6,7 +6,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.history.TradingHistory;
 import io.unidatum.exchange.gateway.market.FeedMessage;
-import io.unidatum.exchange.gateway.market.MarketAnswers;
+import io.unidatum.exchange.gateway.market.MarketResponses;
 import io.unidatum.exchange.gateway.market.MarketJson;
 import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.gateway.view.Span;
@@ -31,7 +31,7 @@ record MarketEndpoints(Core core) {
     CompletableFuture<Reply> orderBook(final ApiRequest request) {
         final Instrument instrument = request.marketInPath(core.instruments());
         final int depth = (int) request.number("depth", DEFAULT_DEPTH, 1, MAX_DEPTH);
-        return ask(answers -> answers.book(instrument, depth));
+        return query(responses -> responses.book(instrument, depth));
     }
 
     /** Serves recent trades from memory, and older ones from the history. */
@@ -52,8 +52,8 @@ record MarketEndpoints(Core core) {
         final int limit = (int) request.number("limit", DEFAULT_TRADES, 1, MAX_TRADES);
         return core.history()
                 .completeLatest(instrument, limit)
-                .thenCompose(complete -> ask(answers -> {
-                    final ObjectNode json = answers.trades(instrument, limit);
+                .thenCompose(complete -> query(responses -> {
+                    final ObjectNode json = responses.trades(instrument, limit);
                     return complete
                             ? json
                             : json.put("warning", "older trades may be missing, because PostgreSQL did not answer");
@@ -62,28 +62,28 @@ record MarketEndpoints(Core core) {
 
     CompletableFuture<Reply> ticker(final ApiRequest request) {
         final Instrument instrument = request.marketInPath(core.instruments());
-        return ask(answers -> answers.ticker(instrument));
+        return query(responses -> responses.ticker(instrument));
     }
 
     /** Returns the 24-hour tickers of all markets. */
     CompletableFuture<Reply> tickers(final ApiRequest request) {
-        return ask(answers ->
-                Json.object().set("tickers", answers.tickers(core.instruments().all())));
+        return query(responses ->
+                Json.object().set("tickers", responses.tickers(core.instruments().all())));
     }
 
     CompletableFuture<Reply> bestPrices(final ApiRequest request) {
-        final List<Instrument> asked = core.instruments().oneOrAll(request.query("symbol"));
-        return ask(answers -> Json.object().set("best_prices", answers.bestPrices(asked)));
+        final List<Instrument> requested = core.instruments().oneOrAll(request.query("symbol"));
+        return query(responses -> Json.object().set("best_prices", responses.bestPrices(requested)));
     }
 
     CompletableFuture<Reply> auction(final ApiRequest request) {
         final Instrument instrument = request.marketInPath(core.instruments());
-        return ask(answers -> answers.auction(instrument));
+        return query(responses -> responses.auction(instrument));
     }
 
-    private CompletableFuture<Reply> ask(final Function<MarketAnswers, JsonNode> question) {
+    private CompletableFuture<Reply> query(final Function<MarketResponses, JsonNode> query) {
         return CompletableFuture.supplyAsync(
-                () -> Reply.ok(question.apply(new MarketAnswers(core.markets().hub()))),
+                () -> Reply.ok(query.apply(new MarketResponses(core.markets().hub()))),
                 core.markets().loop());
     }
 }

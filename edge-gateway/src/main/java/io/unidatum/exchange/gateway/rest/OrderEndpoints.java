@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.core.Core;
-import io.unidatum.exchange.gateway.orders.OrderName;
+import io.unidatum.exchange.gateway.orders.OrderRef;
 import io.unidatum.exchange.gateway.orders.OrderService;
 import io.unidatum.exchange.gateway.view.OrderFilter;
 import io.unidatum.exchange.gateway.view.OrderRecord;
@@ -39,10 +39,10 @@ record OrderEndpoints(Core core) {
     }
 
     CompletableFuture<Reply> cancel(final ApiRequest request) {
-        return cancel(request, OrderName.of(request.idInPath("id")));
+        return cancel(request, OrderRef.of(request.idInPath("id")));
     }
 
-    private CompletableFuture<Reply> cancel(final ApiRequest request, final OrderName target) {
+    private CompletableFuture<Reply> cancel(final ApiRequest request, final OrderRef target) {
         return reply(core.orders().cancel(request.origin(Access.CANCEL), target, request.query("symbol")));
     }
 
@@ -51,7 +51,7 @@ record OrderEndpoints(Core core) {
         final String symbol = request.query("symbol");
         final String side = request.query("side");
         final String all = request.query("all");
-        final OrderName one = request.orderInQuery();
+        final OrderRef one = request.orderInQuery();
         if (one != null) {
             if (side != null || all != null || request.flag("firm")) {
                 throw ApiError.badRequest(
@@ -78,23 +78,23 @@ record OrderEndpoints(Core core) {
     }
 
     CompletableFuture<Reply> amend(final ApiRequest request) {
-        return amend(request, OrderName.of(request.idInPath("id")));
+        return amend(request, OrderRef.of(request.idInPath("id")));
     }
 
     CompletableFuture<Reply> amendNamed(final ApiRequest request) {
-        final OrderName target = request.orderInQuery();
+        final OrderRef target = request.orderInQuery();
         if (target == null) {
             throw ApiError.badRequest("MISSING_FIELD", "name the order: /api/v1/orders/{id} or ?client_order_id=");
         }
         return amend(request, target);
     }
 
-    private CompletableFuture<Reply> amend(final ApiRequest request, final OrderName target) {
+    private CompletableFuture<Reply> amend(final ApiRequest request, final OrderRef target) {
         return reply(core.orders().amend(request.origin(Access.TRADE), target, request.json()));
     }
 
-    private static CompletableFuture<Reply> reply(final CompletableFuture<OrderService.Answer> answer) {
-        return answer.thenApply(known -> new Reply(known.status(), known.json(), known.replayed(), 0));
+    private static CompletableFuture<Reply> reply(final CompletableFuture<OrderService.Response> response) {
+        return response.thenApply(known -> new Reply(known.status(), known.json(), known.replayed(), 0));
     }
 
     CompletableFuture<Reply> get(final ApiRequest request) {

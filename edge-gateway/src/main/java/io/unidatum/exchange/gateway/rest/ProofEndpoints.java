@@ -32,7 +32,7 @@ final class ProofEndpoints {
     private final Core core;
     private final LedgerClient ledger;
     private CompletableFuture<ObjectNode> newest;
-    private long askedNs;
+    private long requestedNs;
 
     ProofEndpoints(final Core core, final LedgerClient ledger) {
         this.core = core;
@@ -49,12 +49,12 @@ final class ProofEndpoints {
         final long number = request.number("number", 0, 1, Long.MAX_VALUE);
         return number == 0
                 ? newest().thenApply(json -> Reply.ok(json.deepCopy()))
-                : ask(older, () -> ledger.get(PATH + "?number=" + number));
+                : query(older, () -> ledger.get(PATH + "?number=" + number));
     }
 
     private synchronized CompletableFuture<ObjectNode> newest() {
-        if (newest == null || newest.isDone() && System.nanoTime() - askedNs > CACHE_NS) {
-            askedNs = System.nanoTime();
+        if (newest == null || newest.isDone() && System.nanoTime() - requestedNs > CACHE_NS) {
+            requestedNs = System.nanoTime();
             newest = ledger.get(PATH);
         }
         return newest;
@@ -63,12 +63,12 @@ final class ProofEndpoints {
     private CompletableFuture<Reply> own(final ApiRequest request) {
         final long account = request.reader().account();
         if (!request.flag("firm")) {
-            return ask(customers, () -> proofOf(account));
+            return query(customers, () -> proofOf(account));
         }
         return core.account(account, 0, facts -> facts.firm().subAccounts().stream()
                         .map(AccountFacts::id)
                         .toList())
-                .thenCompose(subAccounts -> ask(
+                .thenCompose(subAccounts -> query(
                         subAccounts.isEmpty() ? customers : firmProofs,
                         new FirmProof(this::proofOf, account, subAccounts)::fetch));
     }
@@ -77,7 +77,7 @@ final class ProofEndpoints {
         return ledger.get(PATH + "?account=" + Long.toUnsignedString(account));
     }
 
-    private static CompletableFuture<Reply> ask(
+    private static CompletableFuture<Reply> query(
             final Semaphore inFlight, final Supplier<CompletableFuture<ObjectNode>> fetch) {
         if (!inFlight.tryAcquire()) {
             throw ApiError.unavailable("LEDGER_UNAVAILABLE", "too many proofs are being fetched: try again later");

@@ -19,7 +19,7 @@ public final class RequestMetrics {
 
     private record Meters(String method, Timer latency, Map<Integer, Counter> byStatus) {}
 
-    void onAnswer(final String method, final int status, final long durationNs) {
+    void onResponse(final String method, final int status, final long durationNs) {
         final Meters meters = byMethod.computeIfAbsent(known(method), this::meters);
         meters.latency().record(durationNs, TimeUnit.NANOSECONDS);
         meters.byStatus()

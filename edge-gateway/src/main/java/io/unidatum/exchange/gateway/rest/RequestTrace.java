@@ -16,7 +16,7 @@ record RequestTrace(Tracing tracing) {
         ctx.put(COMMAND_ID, id);
     }
 
-    void onAnswer(final RoutingContext ctx, final long startNs) {
+    void onResponse(final RoutingContext ctx, final long startNs) {
         final RequestId id = ctx.get(COMMAND_ID);
         if (id == null || !tracing.isTraced(id.high(), id.low())) {
             return;

@@ -30,7 +30,7 @@ final class ResponseHeaders {
         }
     }
 
-    static void putRateLimit(final HttpServerResponse response, final OrderRateLimit.Left left) {
+    static void putRateLimit(final HttpServerResponse response, final OrderRateLimit.Quota left) {
         response.headers()
                 .set(LIMIT, Integer.toString(left.limit()))
                 .set(REMAINING, Long.toString(left.remaining()))

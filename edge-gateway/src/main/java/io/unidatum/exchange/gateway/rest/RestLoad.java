@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 public final class RestLoad {
     private static final Logger LOGGER = LoggerFactory.getLogger(RestLoad.class);
     private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long DRAIN_POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** Our load balancer drops a gateway after two failed health checks, a second apart. */
     private static final long BALANCER_NOTICE_NS = TimeUnit.SECONDS.toNanos(3);
@@ -92,7 +92,7 @@ public final class RestLoad {
         isDraining = true;
         while ((inFlight.get() > 0 || clock.nanoTime() - lastRequestNs < quietNs || clock.nanoTime() - noticedNs < 0)
                 && clock.nanoTime() - startNs < limit.toNanos()) {
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(DRAIN_POLL_NS);
         }
     }
 }

@@ -65,7 +65,7 @@ public final class RestVerticle extends VerticleBase {
     private final RequestTrace trace;
     private final Consumer<Router> pages;
     private Timeouts bodyTimeouts;
-    private Timeouts answerTimeouts;
+    private Timeouts responseTimeouts;
     private HttpServer server;
     private volatile int port;
 
@@ -98,7 +98,7 @@ public final class RestVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         bodyTimeouts = new Timeouts(vertx, BodyCollector.DEADLINE_MS);
-        answerTimeouts = new Timeouts(vertx, deadlineMs);
+        responseTimeouts = new Timeouts(vertx, deadlineMs);
         server = vertx.createHttpServer(settings.serverOptions()
                 .setMaxInitialLineLength(16_384)
                 // A client order id may contain a semicolon.
@@ -192,8 +192,8 @@ public final class RestVerticle extends VerticleBase {
         final long startNs = System.nanoTime();
         final HttpServerResponse response = ctx.response();
         response.endHandler(done -> {
-            metrics.onAnswer(ctx.request().method().name(), response.getStatusCode(), System.nanoTime() - startNs);
-            trace.onAnswer(ctx, startNs);
+            metrics.onResponse(ctx.request().method().name(), response.getStatusCode(), System.nanoTime() - startNs);
+            trace.onResponse(ctx, startNs);
         });
         ResponseHeaders.begin(response, requestId);
         if (load.onRequest() && ctx.request().version() != HttpVersion.HTTP_2) {
@@ -252,7 +252,7 @@ public final class RestVerticle extends VerticleBase {
                         fail(ctx, new ApiError(503, "OVERLOADED", "too many requests at once: send it again", 1, null));
                         return;
                     }
-                    answer(ctx, endpoint, body);
+                    respond(ctx, endpoint, body);
                 },
                 error -> {
                     if (ctx.request().version() != HttpVersion.HTTP_2) {
@@ -263,7 +263,7 @@ public final class RestVerticle extends VerticleBase {
         collector.collect(ctx.request());
     }
 
-    private void answer(
+    private void respond(
             final RoutingContext ctx, final Function<byte[], CompletableFuture<Reply>> endpoint, final byte[] body) {
         final CompletableFuture<Reply> future = Failures.attempt(() -> endpoint.apply(body));
         if (future.isDone()) {
@@ -272,7 +272,7 @@ public final class RestVerticle extends VerticleBase {
         }
 
         final Timeouts.Timeout timeout =
-                answerTimeouts.begin(() -> future.completeExceptionally(new TimeoutException()));
+                responseTimeouts.begin(() -> future.completeExceptionally(new TimeoutException()));
         future.whenComplete((reply, failure) -> context.runOnContext(done -> {
             timeout.cancel();
             finish(ctx, future);

@@ -33,8 +33,8 @@ record RiskEndpoints(Core core) {
             final long own = account.maxOrdersPerSecond();
             final ObjectNode json = Json.ofAccount(caller.account());
             final ArrayNode limits = json.putArray("orders_per_second");
-            putLimit(limits, "gateway", core.rateLimit().leftOfGateway());
-            putLimit(limits, "account_at_gateway", core.rateLimit().leftOfAccount(caller.account()));
+            putLimit(limits, "gateway", core.rateLimit().gatewayQuota());
+            putLimit(limits, "account_at_gateway", core.rateLimit().accountQuota(caller.account()));
             if (own > 0) {
                 limits.addObject().put("scope", "account").put("limit", own).putNull("remaining");
             }
@@ -62,7 +62,7 @@ record RiskEndpoints(Core core) {
         }
     }
 
-    private static void putLimit(final ArrayNode limits, final String scope, final OrderRateLimit.Left left) {
+    private static void putLimit(final ArrayNode limits, final String scope, final OrderRateLimit.Quota left) {
         if (left != null) {
             limits.addObject().put("scope", scope).put("limit", left.limit()).put("remaining", left.remaining());
         }

@@ -77,7 +77,7 @@ public final class WebhookEndpoints {
     private CompletableFuture<Reply> register(final ApiRequest request) {
         final Caller caller = owner(request);
         final ObjectNode json = request.json();
-        REGISTRATION.refuseOthers(json);
+        REGISTRATION.rejectUnknown(json);
         final String url = Fields.requiredText(json, "url").strip();
         try {
             WebhookUrl.parse(url, isDevelopment);
@@ -96,7 +96,7 @@ public final class WebhookEndpoints {
     private CompletableFuture<Reply> replay(final ApiRequest request) {
         return change(request, (caller, id) -> {
             final ObjectNode json = request.json();
-            REPLAY.refuseOthers(json);
+            REPLAY.rejectUnknown(json);
             if (!json.hasNonNull(FROM)) {
                 throw ApiError.missing(FROM);
             }

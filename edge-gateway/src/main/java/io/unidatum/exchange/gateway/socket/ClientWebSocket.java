@@ -44,12 +44,12 @@ public class ClientWebSocket {
     }
 
     /** Refunds the last message, because it is subject to a separate limit. */
-    public final void forgiveMessage() {
+    public final void refundMessage() {
         messages.addTokens(1);
     }
 
     /** Records activity from the client. */
-    public final void onSign() {
+    public final void onActivity() {
         unanswered = 0;
     }
 

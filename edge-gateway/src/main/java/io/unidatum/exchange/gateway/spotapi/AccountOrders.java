@@ -9,7 +9,7 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.history.FillFilter;
 import io.unidatum.exchange.gateway.history.Page;
 import io.unidatum.exchange.gateway.history.TradingHistory;
-import io.unidatum.exchange.gateway.orders.OrderName;
+import io.unidatum.exchange.gateway.orders.OrderRef;
 import io.unidatum.exchange.gateway.view.Fill;
 import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.gateway.view.OrderFilter;
@@ -22,14 +22,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Spot API queries for an account's current and past orders and fills. Thread safe. */
-record AccountOrders(Core core, ClientNames newNames) {
+record AccountOrders(Core core, ClientIdAliases newNames) {
     private static final int MAX_OPEN = 100_000;
 
     CompletableFuture<JsonNode> order(final Request request) {
         final Parameters parameters = request.parameters();
         final Instrument instrument = parameters.market(core.instruments());
         final Target target = Target.of(parameters, "orderId", "origClientOrderId");
-        parameters.refuseOthers();
+        parameters.rejectUnknown();
         return find(request.account(), target.name()).thenApply(found -> {
             if (found == null || !instrument.symbol().equals(found.symbol())) {
                 throw unknown();
@@ -43,7 +43,7 @@ record AccountOrders(Core core, ClientNames newNames) {
 
     CompletableFuture<JsonNode> open(final Request request) {
         final int instrumentId = core.instruments().idOrAll(request.parameters().text("symbol"));
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         return open(request.account(), instrumentId).thenApply(orders -> Json.array(orders, OrderJson::found));
     }
 
@@ -52,8 +52,8 @@ record AccountOrders(Core core, ClientNames newNames) {
         final Instrument instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
         final long fromId = parameters.number("orderId", -1, 0);
-        final Span times = PastMarket.span(parameters, limit);
-        parameters.refuseOthers();
+        final Span times = MarketHistory.span(parameters, limit);
+        parameters.rejectUnknown();
         return past(request.account(), instrument.instrumentId(), fromId < 0 ? times : times.startingAt(fromId))
                 .thenApply(orders -> Json.array(orders, OrderJson::found));
     }
@@ -63,8 +63,8 @@ record AccountOrders(Core core, ClientNames newNames) {
         final Instrument instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
         final long orderId = parameters.number("orderId", -1, 0);
-        final Span span = PastMarket.span(parameters, limit);
-        parameters.refuseOthers();
+        final Span span = MarketHistory.span(parameters, limit);
+        parameters.rejectUnknown();
         if (orderId == 0) {
             // No order has id 0, but the filter would treat it as a wildcard.
             return CompletableFuture.completedFuture(Json.array());
@@ -83,7 +83,7 @@ record AccountOrders(Core core, ClientNames newNames) {
     }
 
     /** Finds an order by id, client id or alias. Completes with null if there is none. */
-    CompletableFuture<OrderRecord> find(final long account, final OrderName name) {
+    CompletableFuture<OrderRecord> find(final long account, final OrderRef name) {
         if (name.orderId() != 0) {
             return core.finder().order(account, name.orderId(), 0);
         }

@@ -19,7 +19,7 @@ record Accounts(Core core) {
 
     CompletableFuture<JsonNode> account(final Request request) {
         final boolean withoutZero = request.parameters().flag("omitZeroBalances", false);
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         final Caller caller = request.caller();
         return core.account(caller.account(), 0, account -> {
             final boolean isActive = account.status() == AccountStatus.ACTIVE;
@@ -47,7 +47,7 @@ record Accounts(Core core) {
 
     CompletableFuture<JsonNode> commission(final Request request) {
         final Instrument instrument = request.parameters().market(core.instruments());
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         return core.account(request.account(), 0, account -> {
             final Fees fees = Fees.of(account, instrument.instrumentId());
             final ObjectNode json = Json.object().put("symbol", MarketNames.joined(instrument.symbol()));
@@ -63,7 +63,7 @@ record Accounts(Core core) {
     CompletableFuture<JsonNode> tradeFees(final Request request) {
         final List<Instrument> wanted =
                 core.instruments().oneOrAll(request.parameters().text("symbol"));
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         return core.account(request.account(), 0, account -> {
             return Json.array(wanted, instrument -> {
                 final ObjectNode rates =
@@ -78,7 +78,7 @@ record Accounts(Core core) {
 
     /** Returns the account's usage of the order rate limit at this gateway. */
     CompletableFuture<JsonNode> orderCount(final Request request) {
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         return CompletableFuture.completedFuture(Json.array().add(Rules.ordersSent(core, request.account())));
     }
 

@@ -33,11 +33,11 @@ record CancelReplace(Trading trading, OrderEntry entry) {
             Target target,
             String cancelId,
             String restriction,
-            Trading.Wanted wanted,
+            Trading.ParsedOrder wanted,
             boolean placesWithoutCancel,
             boolean cancelsBeyondLimit) {}
 
-    CompletableFuture<JsonNode> carryOut(final Request request) {
+    CompletableFuture<JsonNode> execute(final Request request) {
         final Terms terms = read(request);
         return entry.replacesAtomically()
                 ? inOneCommand(request.countedIfPossible(entry), terms)
@@ -54,9 +54,9 @@ record CancelReplace(Trading trading, OrderEntry entry) {
         final Target target = Target.of(parameters, "cancelOrderId", "cancelOrigClientOrderId");
         final String cancelId = parameters.text("cancelNewClientOrderId");
         final String restriction = parameters.word("cancelRestrictions");
-        final Trading.Wanted wanted = trading.wanted(request);
+        final Trading.ParsedOrder wanted = trading.wanted(request);
         final String exceededMode = parameters.word("orderRateLimitExceededMode");
-        parameters.refuseOthers();
+        parameters.rejectUnknown();
         final boolean cancelsBeyondLimit = "CANCEL_ONLY".equals(exceededMode);
         if (exceededMode != null && !cancelsBeyondLimit && !exceededMode.equals("DO_NOTHING")) {
             throw ApiError.badRequest(
@@ -67,7 +67,7 @@ record CancelReplace(Trading trading, OrderEntry entry) {
 
     private CompletableFuture<JsonNode> inOneCommand(final Request request, final Terms terms) {
         return trading.replace(request, terms.target(), terms.restriction(), terms.wanted())
-                .thenApply(replaced -> answer(
+                .thenApply(replaced -> response(
                         new Half("SUCCESS", OrderJson.cancelled(replaced.cancelled(), terms.cancelId())),
                         new Half(
                                 "SUCCESS",
@@ -126,7 +126,7 @@ record CancelReplace(Trading trading, OrderEntry entry) {
             final CompletableFuture<Half> placed = cancelled.isDone() || terms.placesWithoutCancel()
                     ? half(place)
                     : CompletableFuture.completedFuture(Half.NOT_ATTEMPTED);
-            return placed.thenApply(replaced -> answer(cancelled, replaced));
+            return placed.thenApply(replaced -> response(cancelled, replaced));
         });
     }
 
@@ -147,7 +147,7 @@ record CancelReplace(Trading trading, OrderEntry entry) {
         });
     }
 
-    private static JsonNode answer(final Half cancelled, final Half placed) {
+    private static JsonNode response(final Half cancelled, final Half placed) {
         final ObjectNode data =
                 Json.object().put("cancelResult", cancelled.result()).put("newOrderResult", placed.result());
         data.set("cancelResponse", cancelled.response());

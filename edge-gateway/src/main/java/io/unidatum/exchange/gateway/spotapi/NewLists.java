@@ -39,7 +39,7 @@ final class NewLists {
         listName = given == null ? "" : given;
         instrument = parameters.market(instruments);
         stopOptions = new ExitOptions(parameters.flag("persistent", false), false);
-        prevention = Words.prevention(parameters.word("selfTradePreventionMode"));
+        prevention = SpotEnums.prevention(parameters.word("selfTradePreventionMode"));
     }
 
     /** Parses an OCO pair from the {@code above} and {@code below} parameters. */
@@ -71,7 +71,7 @@ final class NewLists {
                 instrument,
                 shared.side(),
                 stopLimitPrice == 0 ? OrderType.STOP : OrderType.STOP_LIMIT,
-                timeInForce == null ? TimeInForce.GTC : Words.timeInForce(timeInForce),
+                timeInForce == null ? TimeInForce.GTC : SpotEnums.timeInForce(timeInForce),
                 prevention,
                 false,
                 false,
@@ -130,7 +130,7 @@ final class NewLists {
 
     private NewOrders.Shared shared(final String side, final String quantity) {
         return new NewOrders.Shared(
-                instrument, Words.side(parameters.requiredWord(side)), parameters.requiredAmount(quantity), prevention);
+                instrument, SpotEnums.side(parameters.requiredWord(side)), parameters.requiredAmount(quantity), prevention);
     }
 
     private String name(final String parameter, final String unnamed) {

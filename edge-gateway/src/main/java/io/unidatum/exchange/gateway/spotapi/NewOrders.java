@@ -30,10 +30,10 @@ final class NewOrders {
     static NewOrderRequest read(
             final Parameters parameters, final Caller caller, final InstrumentDirectory instruments) {
         final Instrument instrument = parameters.market(instruments);
-        final Side side = Words.side(parameters.requiredWord("side"));
+        final Side side = SpotEnums.side(parameters.requiredWord("side"));
         final String typeWord = parameters.requiredWord("type");
         final long trailingBips = parameters.number("trailingDelta", 0, 1);
-        final OrderType type = Words.type(typeWord, trailingBips != 0);
+        final OrderType type = SpotEnums.type(typeWord, trailingBips != 0);
         final boolean isMaker = typeWord.equals("LIMIT_MAKER");
         final TimeInForce timeInForce = timeInForce(parameters, type, isMaker);
         final long quoteAmount = Term.QUOTE_AMOUNT.isOf(type) ? parameters.amount("quoteOrderQty") : 0;
@@ -44,7 +44,7 @@ final class NewOrders {
                         side,
                         type,
                         timeInForce,
-                        Words.prevention(parameters.word("selfTradePreventionMode")),
+                        SpotEnums.prevention(parameters.word("selfTradePreventionMode")),
                         isMaker,
                         false,
                         Term.PRICE.isOf(type) ? parameters.requiredAmount("price") : 0,
@@ -73,7 +73,7 @@ final class NewOrders {
             final Parameters parameters, final String prefix, final Shared shared, final String unnamed) {
         final String typeWord = parameters.requiredWord(prefix + "Type");
         final long trailingBips = parameters.number(prefix + "TrailingDelta", 0, 1);
-        final OrderType type = Words.type(typeWord, trailingBips != 0);
+        final OrderType type = SpotEnums.type(typeWord, trailingBips != 0);
         final String timeInForce = parameters.word(prefix + "TimeInForce");
         final String name = parameters.text(prefix + "ClientOrderId");
         parameters.skipLabels(prefix + "Strategy");
@@ -82,7 +82,7 @@ final class NewOrders {
                         shared.side(),
                         type,
                         OrderTerms.timeInForce(
-                                type, timeInForce == null ? TimeInForce.GTC : Words.timeInForce(timeInForce)),
+                                type, timeInForce == null ? TimeInForce.GTC : SpotEnums.timeInForce(timeInForce)),
                         shared.prevention(),
                         typeWord.equals("LIMIT_MAKER"),
                         false,
@@ -121,7 +121,7 @@ final class NewOrders {
             if (word == null) {
                 throw ApiError.missing("timeInForce");
             }
-            return Words.timeInForce(word);
+            return SpotEnums.timeInForce(word);
         }
         if (word != null && !word.equals("GTC")) {
             throw new ApiException(400, "NOT_NEEDED", "an order of this type has no timeInForce");

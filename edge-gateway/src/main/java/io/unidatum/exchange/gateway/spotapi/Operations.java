@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.orders.OrderEntry;
-import io.unidatum.exchange.gateway.orders.OrderOnce;
+import io.unidatum.exchange.gateway.orders.IdempotentOrders;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -17,14 +17,14 @@ public final class Operations {
 
     private final Map<String, Operation> routes = new HashMap<>();
     private final Map<String, Operation> methods = new HashMap<>();
-    private final ClientNames listNames = new ClientNames();
+    private final ClientIdAliases listNames = new ClientIdAliases();
 
     public Operations(final Core core) {
-        addMarkets(new Rules(core), new PresentMarket(core), new PastMarket(core));
-        final ClientNames newNames = new ClientNames();
+        addMarkets(new Rules(core), new LiveMarketData(core), new MarketHistory(core));
+        final ClientIdAliases newNames = new ClientIdAliases();
         final OrderListJson lists = new OrderListJson(listNames);
         final AccountOrders orders = new AccountOrders(core, newNames);
-        final OrderOnce once = new OrderOnce(core.entry(), core.readModel(), core.finder(), core.instruments());
+        final IdempotentOrders once = new IdempotentOrders(core.entry(), core.readModel(), core.finder(), core.instruments());
         addOrders(new Trading(core, once, newNames, lists), core.entry());
         addLists(new OrderLists(core, once, orders, lists));
         addAccount(new Accounts(core), orders);
@@ -46,14 +46,14 @@ public final class Operations {
     }
 
     /** Checks the caller's permission and executes an operation. Errors are thrown or fail the future. */
-    public CompletableFuture<? extends JsonNode> carryOut(final Operation operation, final Request request) {
-        if (!operation.access().isGivenTo(request.caller())) {
+    public CompletableFuture<? extends JsonNode> execute(final Operation operation, final Request request) {
+        if (!operation.access().isGrantedTo(request.caller())) {
             throw new ApiException(403, "NOT_PERMITTED", "this API key does not have the permission for this");
         }
         return operation.work().apply(request);
     }
 
-    private void addMarkets(final Rules rules, final PresentMarket present, final PastMarket past) {
+    private void addMarkets(final Rules rules, final LiveMarketData present, final MarketHistory past) {
         add("GET", "ping", "ping", Access.PUBLIC, rules::ping);
         add("GET", "time", "time", Access.PUBLIC, rules::time);
         add("GET", "exchangeInfo", "exchangeInfo", Access.PUBLIC, rules::exchangeInfo);
@@ -78,7 +78,7 @@ public final class Operations {
         add("DELETE", "openOrders", "openOrders.cancelAll", Access.CANCEL, trading::cancelAll);
         add("PUT", "order/amend/keepPriority", "order.amend.keepPriority", Access.TRADE, trading::amend);
         final CancelReplace replace = new CancelReplace(trading, entry);
-        add("POST", "order/cancelReplace", "order.cancelReplace", Access.TRADE, replace::carryOut);
+        add("POST", "order/cancelReplace", "order.cancelReplace", Access.TRADE, replace::execute);
     }
 
     private void addLists(final OrderLists lists) {

@@ -105,15 +105,15 @@ public final class OrderJson {
         json.put("executedQty", Decimals.text(order.filledQuantity()));
         json.put("origQuoteOrderQty", Decimals.text(terms.quoteAmount()));
         json.put("cummulativeQuoteQty", Decimals.text(order.filledNotional()));
-        final String status = Words.status(order);
+        final String status = SpotEnums.status(order);
         json.put("status", status);
         if (status.equals("EXPIRED")) {
-            json.put("expiryReason", Words.expiryReason(order.cancelReason()));
+            json.put("expiryReason", SpotEnums.expiryReason(order.cancelReason()));
         }
-        json.put("timeInForce", Words.timeInForce(order.type(), order.timeInForce()));
+        json.put("timeInForce", SpotEnums.timeInForce(order.type(), order.timeInForce()));
         json.put(
                 "type",
-                Words.of(
+                SpotEnums.of(
                         order.type(), order.details() != null && order.details().postOnly()));
         json.put("side", order.side().name());
         if (terms.stopPrice() != 0) {
@@ -127,7 +127,7 @@ public final class OrderJson {
         }
         json.put(
                 "selfTradePreventionMode",
-                Words.of(
+                SpotEnums.of(
                         order.details() == null
                                 ? SelfTradePrevention.NULL_VAL
                                 : order.details().prevention()));

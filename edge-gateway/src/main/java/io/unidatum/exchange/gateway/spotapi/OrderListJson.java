@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * @param names client ids of lists that the cluster does not store; the default is the first order's client id.
  */
-public record OrderListJson(ClientNames names) {
+public record OrderListJson(ClientIdAliases names) {
     ObjectNode placed(final List<OrderRecord> list, final ResponseType type) {
         return reported(list, order -> OrderJson.placed(order, type));
     }

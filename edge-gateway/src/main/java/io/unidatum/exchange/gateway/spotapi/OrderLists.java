@@ -7,8 +7,8 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.history.TradingHistory;
 import io.unidatum.exchange.gateway.orders.OrderListRequest;
-import io.unidatum.exchange.gateway.orders.OrderName;
-import io.unidatum.exchange.gateway.orders.OrderOnce;
+import io.unidatum.exchange.gateway.orders.OrderRef;
+import io.unidatum.exchange.gateway.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.Span;
 import io.unidatum.exchange.sbe.common.ListType;
@@ -22,14 +22,14 @@ import java.util.function.Function;
  * Spot API operations on order lists. A list has the id of its first order and, by default, also that order's client
  * id. Thread safe.
  */
-record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson json) {
+record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderListJson json) {
     CompletableFuture<JsonNode> place(final Request request, final Function<NewLists, OrderListRequest> reader) {
         final OrderListRequest list = reader.apply(new NewLists(request, core.instruments()));
         final String name = list.clientListId();
         final String firstName = list.first().clientOrderId();
         final String word = request.parameters().word("newOrderRespType");
         final ResponseType type = word == null ? ResponseType.RESULT : ResponseType.of(word, OrderType.LIMIT, true);
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         final boolean isNamed = !name.isEmpty() && !name.equals(firstName);
         final Request counted = request.countedIfPossible(core.entry());
         final String key = firstName.isEmpty() ? null : once.keyOf(list);
@@ -43,11 +43,11 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
                     }
                     return once.place(counted, key, once.placement(list))
                             .exceptionallyCompose(OrderLists::refused)
-                            .thenCompose(OrderOnce.Outcome::orders);
+                            .thenCompose(IdempotentOrders.Outcome::orders);
                 })
                 .<JsonNode>thenApply(whole -> {
                     if (isNamed) {
-                        json.names().give(request.account(), name, OrderJson.listId(whole.get(0)));
+                        json.names().assign(request.account(), name, OrderJson.listId(whole.get(0)));
                     }
                     return json.placed(whole, type);
                 })
@@ -55,7 +55,7 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
     }
 
     /** Maps WOULD_TRIGGER to INVALID_OCO, because the spot API reports it as a wrong price relationship. */
-    private static CompletableFuture<OrderOnce.Outcome> refused(final Throwable failure) {
+    private static CompletableFuture<IdempotentOrders.Outcome> refused(final Throwable failure) {
         return CompletableFuture.failedFuture(
                 Failures.hasCode(failure, RejectReason.WOULD_TRIGGER.name())
                         ? RejectTable.of(RejectReason.INVALID_OCO).exception()
@@ -67,7 +67,7 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
         final String symbol = parameters.required("symbol");
         final Target target = Target.of(parameters, "orderListId", "listClientOrderId");
         final String cancelId = parameters.text("newClientOrderId");
-        parameters.refuseOthers();
+        parameters.rejectUnknown();
         return whole(request.account(), target)
                 .thenCompose(whole -> {
                     if (!whole.get(0)
@@ -83,29 +83,29 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
                                             || order.list().isExit(order.orderId())))
                             .reduce((first, second) -> second.isPersistentStop() ? second : first)
                             .orElseThrow(Trading::rejected);
-                    return core.entry().cancel(request.origin(), OrderName.of(open.orderId()));
+                    return core.entry().cancel(request.origin(), OrderRef.of(open.orderId()));
                 })
                 .thenCompose(cancelled -> whole(
                         request.account(),
-                        new Target(OrderName.of(cancelled.order().orderId()), null)))
+                        new Target(OrderRef.of(cancelled.order().orderId()), null)))
                 .thenApply(whole -> json.cancelled(whole, cancelId));
     }
 
     CompletableFuture<JsonNode> find(final Request request) {
         final Target target = Target.of(request.parameters(), "orderListId", "origClientOrderId");
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         return whole(request.account(), target).thenApply(json::of);
     }
 
     CompletableFuture<JsonNode> open(final Request request) {
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         return orders.open(request.account(), 0).thenCompose(this::lists);
     }
 
     CompletableFuture<JsonNode> all(final Request request) {
         final int limit = request.parameters().limit(500, TradingHistory.MAX_ROWS);
-        final Span span = PastMarket.span(request.parameters(), limit);
-        request.parameters().refuseOthers();
+        final Span span = MarketHistory.span(request.parameters(), limit);
+        request.parameters().rejectUnknown();
         return orders.past(request.account(), 0, span).thenCompose(this::lists);
     }
 
@@ -132,16 +132,16 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
      * Resolves a client list id. Any gateway can do so for an open list, but only the one that placed it for a closed
      * list.
      */
-    private CompletableFuture<OrderName> named(final long account, final OrderName name) {
+    private CompletableFuture<OrderRef> named(final long account, final OrderRef name) {
         if (name.orderId() != 0) {
             return CompletableFuture.completedFuture(name);
         }
         final long known = json.names().find(account, name.clientOrderId());
         return orders.open(account, 0).thenApply(open -> open.stream()
                 .filter(order -> order.list().clientId().equals(name.clientOrderId()))
-                .map(order -> OrderName.of(order.orderId()))
+                .map(order -> OrderRef.of(order.orderId()))
                 .findFirst()
-                .orElse(known == 0 ? name : OrderName.of(known)));
+                .orElse(known == 0 ? name : OrderRef.of(known)));
     }
 
     private CompletableFuture<JsonNode> lists(final List<OrderRecord> found) {

@@ -22,13 +22,13 @@ import java.util.Map;
 public final class Parameters {
     private static final int MAX_PARAMETERS = 64;
     private static final int MAX_DIGITS = 18;
-    private static final long MOST = 999_999_999_999_999_999L;
+    private static final long MAX_NUMBER = 999_999_999_999_999_999L;
 
     /**
      * Values from here upwards are microseconds (the year 2001). As milliseconds, they would be well after the year
      * 9999, which some clients use for "no end".
      */
-    private static final long LEAST_MICROSECONDS = 1_000_000_000_000_000L;
+    private static final long MIN_MICROSECONDS = 1_000_000_000_000_000L;
 
     /** unicorn-binance-websocket-api uses this spelling in cancelReplace. */
     private static final Map<String, String> ALIASES = Map.of("NewClientOrderId", "newClientOrderId");
@@ -123,22 +123,22 @@ public final class Parameters {
         return value;
     }
 
-    /** Consumes {@code limit}, capped at {@code most}, or returns {@code absent}. */
-    int limit(final int absent, final int most) {
-        return (int) Math.min(most, number("limit", absent, 1));
+    /** Consumes {@code limit}, capped at {@code max}, or returns {@code absent}. */
+    int limit(final int absent, final int max) {
+        return (int) Math.min(max, number("limit", absent, 1));
     }
 
     /** Consumes a whole number; {@code absent} if it was not sent. */
-    long number(final String name, final long absent, final long least) {
+    long number(final String name, final long absent, final long min) {
         final String value = text(name);
         if (value == null) {
             return absent;
         }
         final boolean isNumber = value.chars().allMatch(c -> c >= '0' && c <= '9');
         // Some clients send the maximum integer to mean "no end".
-        final long number = !isNumber ? -1 : value.length() > MAX_DIGITS ? MOST : Long.parseLong(value);
-        if (number < least) {
-            throw ApiError.badRequest("INVALID_PARAMETER", name + " must be a whole number from " + least + " on");
+        final long number = !isNumber ? -1 : value.length() > MAX_DIGITS ? MAX_NUMBER : Long.parseLong(value);
+        if (number < min) {
+            throw ApiError.badRequest("INVALID_PARAMETER", name + " must be a whole number from " + min + " on");
         }
         return number;
     }
@@ -150,7 +150,7 @@ public final class Parameters {
 
     /** Converts a time in milliseconds or microseconds, distinguished by magnitude, to milliseconds. */
     static long inMilliseconds(final long time) {
-        return time >= LEAST_MICROSECONDS ? time / 1_000 : time;
+        return time >= MIN_MICROSECONDS ? time / 1_000 : time;
     }
 
     /** Consumes and ignores the client's strategy id and strategy type. */
@@ -207,7 +207,7 @@ public final class Parameters {
     }
 
     /** Rejects the request if any parameter has not been consumed. */
-    void refuseOthers() {
+    void rejectUnknown() {
         if (!values.isEmpty()) {
             final String name = values.keySet().iterator().next();
             throw ApiError.badRequest(

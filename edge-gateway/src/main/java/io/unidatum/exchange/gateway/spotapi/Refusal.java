@@ -55,28 +55,28 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
 
     public static Refusal of(final ApiError error) {
         return switch (error.code()) {
-            case "MISSING_FIELD" -> said(error, -1102);
-            case "UNKNOWN_PARAMETER" -> said(error, -1104);
-            case "EMPTY_PARAMETER" -> said(error, -1105);
-            case "DUPLICATE_PARAMETER" -> said(error, -1101);
-            case "NOT_NEEDED" -> said(error, -1106);
-            case "BAD_PRECISION" -> said(error, -1111);
-            case "INVALID_TIME_IN_FORCE" -> said(error, -1115);
-            case "INVALID_TYPE" -> said(error, -1116);
-            case "INVALID_SIDE" -> said(error, -1117);
-            case "INVALID_INTERVAL" -> said(error, -1120);
+            case "MISSING_FIELD" -> badRequest(error, -1102);
+            case "UNKNOWN_PARAMETER" -> badRequest(error, -1104);
+            case "EMPTY_PARAMETER" -> badRequest(error, -1105);
+            case "DUPLICATE_PARAMETER" -> badRequest(error, -1101);
+            case "NOT_NEEDED" -> badRequest(error, -1106);
+            case "BAD_PRECISION" -> badRequest(error, -1111);
+            case "INVALID_TIME_IN_FORCE" -> badRequest(error, -1115);
+            case "INVALID_TYPE" -> badRequest(error, -1116);
+            case "INVALID_SIDE" -> badRequest(error, -1117);
+            case "INVALID_INTERVAL" -> badRequest(error, -1120);
             case "UNKNOWN_SYMBOL", "UNKNOWN_INSTRUMENT" -> new Refusal(400, -1121, "Invalid symbol.", 0);
-            case "BAD_COMBINATION" -> said(error, -1128);
-            case "MALFORMED_JSON" -> said(error, -1135);
-            case "UNSUPPORTED" -> said(error, -1014);
-            case "STALE_TIMESTAMP" -> said(error, -1021);
-            case "INVALID_SIGNATURE" -> said(error, -1022);
+            case "BAD_COMBINATION" -> badRequest(error, -1128);
+            case "MALFORMED_JSON" -> badRequest(error, -1135);
+            case "UNSUPPORTED" -> badRequest(error, -1014);
+            case "STALE_TIMESTAMP" -> badRequest(error, -1021);
+            case "INVALID_SIGNATURE" -> badRequest(error, -1022);
             case "INVALID_CREDENTIALS", "MISSING_CREDENTIALS" -> new Refusal(401, -2014, error.message(), 0);
             case "INVALID_API_KEY", "NOT_PERMITTED", "NOT_A_TEST_ACCOUNT" ->
                 new Refusal(401, -2015, error.message(), 0);
             case "NOT_FOUND", "METHOD_NOT_ALLOWED" -> new Refusal(error.status(), -1020, error.message(), 0);
-            case "SELF_TRADES_PREVENTED" -> said(error, FILTER);
-            case "INVALID_RESTRICTION" -> said(error, -1145);
+            case "SELF_TRADES_PREVENTED" -> badRequest(error, FILTER);
+            case "INVALID_RESTRICTION" -> badRequest(error, -1145);
             case "NO_BINARY_ANSWERS" -> new Refusal(406, -1155, error.message(), 0);
             case "OTHER_CLIENT_ORDER_ID" ->
                 new Refusal(400, -2039, "Client order ID is not correct for this order ID.", 0);
@@ -84,7 +84,7 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
             case "CANCEL_RESTRICTED" ->
                 new Refusal(400, -2011, "Order was not canceled due to cancel restrictions.", 0);
             case "UNKNOWN_ORDER" -> new Refusal(400, -2013, "Order does not exist.", 0);
-            case "ALREADY_SUBSCRIBED" -> said(error, -2035);
+            case "ALREADY_SUBSCRIBED" -> badRequest(error, -2035);
             case "RATE_LIMITED" -> new Refusal(429, -1015, error.message(), error.retryAfterSeconds());
             case "IN_DOUBT" -> new Refusal(504, -1007, error.message(), 0);
             default -> ofOrder(error);
@@ -131,7 +131,7 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
                 code == ORDER_REJECTED ? 400 : error.status(), code, error.message(), error.retryAfterSeconds());
     }
 
-    private static Refusal said(final ApiError error, final int code) {
+    private static Refusal badRequest(final ApiError error, final int code) {
         return new Refusal(400, code, error.message(), 0);
     }
 

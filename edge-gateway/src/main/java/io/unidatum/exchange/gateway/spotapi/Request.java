@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.spotapi;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.orders.OrderEntry;
-import io.unidatum.exchange.gateway.orders.OrderOnce;
+import io.unidatum.exchange.gateway.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.orders.RequestId;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 public record Request(
         Parameters parameters, Caller caller, long signedMs, int part, boolean isCounted, Consumer<RequestId> onCommand)
-        implements OrderOnce.Request {
+        implements IdempotentOrders.Request {
     /** A timestamp may be a second ahead, and the clocks of the exchange's machines differ a little. */
     private static final long CLOCK_SKEW_MS = 1_100;
 

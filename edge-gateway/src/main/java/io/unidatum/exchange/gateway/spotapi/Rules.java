@@ -28,15 +28,15 @@ public record Rules(Core core) {
             .put("limit", 1_000_000);
 
     /** The advertised maximum, 9,000,000,000. The exchange supports larger values, but some clients do not. */
-    private static final long LARGEST = 900_000_000_000_000_000L;
+    private static final long MAX_AMOUNT = 900_000_000_000_000_000L;
 
     CompletableFuture<JsonNode> ping(final Request request) {
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         return CompletableFuture.completedFuture(Json.object());
     }
 
     CompletableFuture<JsonNode> time(final Request request) {
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         return CompletableFuture.completedFuture(Json.object().set("serverTime", Timestamp.now()));
     }
 
@@ -46,20 +46,20 @@ public record Rules(Core core) {
         final List<String> permissions = parameters.list("permissions");
         final boolean withPermissions = parameters.flag("showPermissionSets", true);
         final String status = parameters.word("symbolStatus");
-        parameters.refuseOthers();
+        parameters.rejectUnknown();
         if (named != null && (permissions != null || status != null)) {
             throw ApiError.badRequest("BAD_COMBINATION", "give either symbols, or permissions and symbolStatus");
         }
         final ObjectNode json = Json.object().put("timezone", "UTC").set("serverTime", Timestamp.now());
         json.putArray("rateLimits")
                 .add(WEIGHT_LIMIT.deepCopy())
-                .add(orderLimit(core.rateLimit().ofAnAccount()));
+                .add(orderLimit(core.rateLimit().accountLimit()));
         json.putArray("exchangeFilters");
         final ArrayNode symbols = json.putArray("symbols");
         if (permissions == null || permissions.stream().anyMatch("SPOT"::equalsIgnoreCase)) {
             for (final Instrument instrument :
                     named == null ? core.instruments().all() : named) {
-                if (status == null || status.equals(Words.of(instrument.status()))) {
+                if (status == null || status.equals(SpotEnums.of(instrument.status()))) {
                     symbols.add(symbol(instrument, withPermissions));
                 }
             }
@@ -69,7 +69,7 @@ public record Rules(Core core) {
 
     /** Renders an account's usage of the order rate limit at this gateway. */
     public static ObjectNode ordersSent(final Core core, final long account) {
-        final OrderRateLimit.Left left = core.rateLimit().left(account);
+        final OrderRateLimit.Quota left = core.rateLimit().left(account);
         return orderLimit(left.limit()).put("count", left.used());
     }
 
@@ -84,7 +84,7 @@ public record Rules(Core core) {
     private static ObjectNode symbol(final Instrument instrument, final boolean withPermissions) {
         final ObjectNode json = Json.object()
                 .put("symbol", MarketNames.joined(instrument.symbol()))
-                .put("status", Words.of(instrument.status()))
+                .put("status", SpotEnums.of(instrument.status()))
                 .put("baseAsset", instrument.base())
                 .put("baseAssetPrecision", DECIMALS)
                 .put("quoteAsset", instrument.quote())
@@ -93,8 +93,8 @@ public record Rules(Core core) {
                 .put("baseCommissionPrecision", DECIMALS)
                 .put("quoteCommissionPrecision", DECIMALS);
         final ArrayNode types = json.putArray("orderTypes");
-        OrderTypes.ALL.stream().map(type -> Words.of(type, false)).distinct().forEach(types::add);
-        types.add(Words.of(OrderType.LIMIT, true));
+        OrderTypes.ALL.stream().map(type -> SpotEnums.of(type, false)).distinct().forEach(types::add);
+        types.add(SpotEnums.of(OrderType.LIMIT, true));
         json.put("icebergAllowed", true)
                 .put("ocoAllowed", true)
                 .put("otoAllowed", true)
@@ -112,11 +112,11 @@ public record Rules(Core core) {
         if (withPermissions) {
             sets.addArray().add("SPOT");
         }
-        json.put("defaultSelfTradePreventionMode", Words.of(SelfTradePrevention.CANCEL_NEWEST));
+        json.put("defaultSelfTradePreventionMode", SpotEnums.of(SelfTradePrevention.CANCEL_NEWEST));
         final ArrayNode modes = json.putArray("allowedSelfTradePreventionModes");
         for (final SelfTradePrevention mode : SelfTradePrevention.values()) {
             if (mode != SelfTradePrevention.NULL_VAL) {
-                modes.add(Words.of(mode));
+                modes.add(SpotEnums.of(mode));
             }
         }
         return json;
@@ -128,7 +128,7 @@ public record Rules(Core core) {
         filters.addObject()
                 .put("filterType", "PRICE_FILTER")
                 .put("minPrice", tick)
-                .put("maxPrice", Decimals.text(LARGEST / instrument.tickSize() * instrument.tickSize()))
+                .put("maxPrice", Decimals.text(MAX_AMOUNT / instrument.tickSize() * instrument.tickSize()))
                 .put("tickSize", tick);
         final String lot = Decimals.text(instrument.lotSize());
         for (final String name : List.of("LOT_SIZE", "MARKET_LOT_SIZE")) {
@@ -142,7 +142,7 @@ public record Rules(Core core) {
                 .put("filterType", "NOTIONAL")
                 .put("minNotional", Decimals.text(ProtocolLimits.MIN_NOTIONAL))
                 .put("applyMinToMarket", true)
-                .put("maxNotional", Decimals.text(LARGEST))
+                .put("maxNotional", Decimals.text(MAX_AMOUNT))
                 .put("applyMaxToMarket", false)
                 .put("avgPriceMins", 0);
         return filters;

@@ -83,7 +83,7 @@ public final class Signatures {
         if (!keys.isComplete()) {
             throw ApiError.unavailable("STARTING", "the gateway does not know all API keys yet: ask again in a moment");
         }
-        throw keys.isGood(apiKey, address)
+        throw keys.isValid(apiKey, address)
                 ? new ApiException(
                         400,
                         "INVALID_SIGNATURE",

@@ -11,8 +11,8 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.orders.AmendRequest;
 import io.unidatum.exchange.gateway.orders.Cancellation;
 import io.unidatum.exchange.gateway.orders.NewOrderRequest;
-import io.unidatum.exchange.gateway.orders.OrderName;
-import io.unidatum.exchange.gateway.orders.OrderOnce;
+import io.unidatum.exchange.gateway.orders.OrderRef;
+import io.unidatum.exchange.gateway.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.gateway.view.OrderFilter;
@@ -23,34 +23,34 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Places, amends and cancels orders. Thread safe. */
-record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson lists) {
+record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, OrderListJson lists) {
     private static final int MAX_CANCELLED = 1_000;
 
     CompletableFuture<JsonNode> place(final Request request) {
-        final Wanted wanted = wanted(request);
-        request.parameters().refuseOthers();
+        final ParsedOrder wanted = wanted(request);
+        request.parameters().rejectUnknown();
         return place(request.countedIfPossible(core.entry()), wanted);
     }
 
     /** A parsed new-order request. */
-    record Wanted(NewOrderRequest order, ResponseType responseType, boolean isNamed) {}
+    record ParsedOrder(NewOrderRequest order, ResponseType responseType, boolean isNamed) {}
 
-    Wanted wanted(final Request request) {
+    ParsedOrder wanted(final Request request) {
         final Parameters parameters = request.parameters();
         final boolean isNamed = parameters.has("newClientOrderId");
         final String responseType = parameters.word("newOrderRespType");
         final NewOrderRequest order = NewOrders.read(parameters, request.caller(), core.instruments());
-        return new Wanted(order, ResponseType.of(responseType, order.type(), order.postOnly()), isNamed);
+        return new ParsedOrder(order, ResponseType.of(responseType, order.type(), order.postOnly()), isNamed);
     }
 
     /** Places a parsed order, deduplicating retries. */
-    CompletableFuture<JsonNode> place(final Request request, final Wanted wanted) {
+    CompletableFuture<JsonNode> place(final Request request, final ParsedOrder wanted) {
         final String key = wanted.isNamed() ? once.keyOf(wanted.order()) : null;
         return once.checkStop(request, wanted.order())
                 .thenCompose(earlier -> earlier != null
                         ? CompletableFuture.completedFuture(earlier)
                         : once.place(request, key, once.placement(wanted.order())))
-                .thenCompose(OrderOnce.Outcome::orders)
+                .thenCompose(IdempotentOrders.Outcome::orders)
                 .thenApply(orders -> OrderJson.placed(orders.get(0), wanted.responseType()));
     }
 
@@ -59,12 +59,12 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
 
     /** Cancels an order and places another in one command. If it fails with a reject, neither has happened. */
     CompletableFuture<Replaced> replace(
-            final Request request, final Target target, final String restriction, final Wanted wanted) {
+            final Request request, final Target target, final String restriction, final ParsedOrder wanted) {
         final OrderStatus status = requiredStatus(restriction);
         final long renamed = newNames.find(request.account(), target.name().clientOrderId());
         if (renamed != 0) {
             // The replacement may have taken over the alias, but a retry still refers to the original order.
-            final Cancellation earlier = new Cancellation(OrderName.of(renamed), status);
+            final Cancellation earlier = new Cancellation(OrderRef.of(renamed), status);
             if (core.entry().hasSent(request.origin(keyOf(earlier, wanted)))) {
                 return replace(request, earlier, wanted);
             }
@@ -73,16 +73,16 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
                 .thenCompose(name -> replace(request, new Cancellation(name, status), wanted));
     }
 
-    private CompletableFuture<Replaced> replace(final Request request, final Cancellation old, final Wanted wanted) {
+    private CompletableFuture<Replaced> replace(final Request request, final Cancellation old, final ParsedOrder wanted) {
         return once.replace(request, keyOf(old, wanted), old, wanted.order())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(cancelFailure(failure)))
-                .thenCompose(OrderOnce.Outcome::orders)
+                .thenCompose(IdempotentOrders.Outcome::orders)
                 .thenCompose(placed -> once.earlier()
                         .replacedBy(placed.get(0), old.order())
                         .thenApply(cancelled -> new Replaced(cancelled, placed.get(0))));
     }
 
-    private String keyOf(final Cancellation old, final Wanted wanted) {
+    private String keyOf(final Cancellation old, final ParsedOrder wanted) {
         return wanted.isNamed() ? once.keyOf(old, wanted.order()) : null;
     }
 
@@ -97,8 +97,8 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
     /** Fails as {@link #place} would, and places nothing. */
     CompletableFuture<JsonNode> test(final Request request) {
         final boolean wantsFees = request.parameters().flag("computeCommissionRates", false);
-        final Wanted wanted = wanted(request);
-        request.parameters().refuseOthers();
+        final ParsedOrder wanted = wanted(request);
+        request.parameters().rejectUnknown();
         final CompletableFuture<ObjectNode> preview = once.check(request, wanted.order())
                 .thenCompose(sized -> core.entry().test(request.caller(), sized, List.of()));
         if (!wantsFees) {
@@ -121,7 +121,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
         final Target target = Target.of(parameters, "orderId", "origClientOrderId");
         final String cancelId = parameters.text("newClientOrderId");
         final String restriction = parameters.word("cancelRestrictions");
-        parameters.refuseOthers();
+        parameters.rejectUnknown();
         return cancel(request, instrument, target, cancelId, restriction);
     }
 
@@ -144,7 +144,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
     /** Cancels all orders in a market and lists them in the response. */
     CompletableFuture<JsonNode> cancelAll(final Request request) {
         final Instrument instrument = request.parameters().market(core.instruments());
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         final OrderFilter open = OrderFilter.open(request.account(), instrument.instrumentId(), MAX_CANCELLED);
         return core.readModel().orders(open, 0, core.readWait()).thenCompose(before -> {
             if (before.orders().isEmpty()) {
@@ -177,7 +177,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
         if (newName != null) {
             OrderParser.checkClientOrderId(newName);
         }
-        parameters.refuseOthers();
+        parameters.rejectUnknown();
         final Request counted = request.counted(core.entry());
         return found(request, target, null)
                 .thenCompose(name -> core.readModel().orderNow(request.account(), name.orderId(), name.clientOrderId()))
@@ -188,12 +188,12 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
                     if (quantity > known.quantity()) {
                         throw ApiError.unsupported("an order can only be made smaller here: cancel and replace it");
                     }
-                    final OrderName name = OrderName.of(known.orderId());
+                    final OrderRef name = OrderRef.of(known.orderId());
                     return core.entry()
                             .amend(counted.origin(), name, new AmendRequest(0, quantity, 0))
                             .thenApply(amended -> {
                                 if (newName != null && !newName.equals(known.clientOrderId())) {
-                                    newNames.give(request.account(), newName, known.orderId());
+                                    newNames.assign(request.account(), newName, known.orderId());
                                 }
                                 return OrderJson.amended(
                                         amended.order().symbol() == null ? known : amended.order(), newName);
@@ -204,9 +204,9 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
     /**
      * Resolves the target order and checks the cancel restriction. An order that is not in the read model yet passes.
      */
-    private CompletableFuture<OrderName> found(final Request request, final Target target, final String restriction) {
+    private CompletableFuture<OrderRef> found(final Request request, final Target target, final String restriction) {
         final OrderStatus needed = requiredStatus(restriction);
-        final OrderName name = target.name();
+        final OrderRef name = target.name();
         final long renamed = newNames.find(request.account(), name.clientOrderId());
         if (needed == OrderStatus.NULL_VAL && target.clientOrderId() == null && renamed == 0) {
             return CompletableFuture.completedFuture(name);
@@ -215,7 +215,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
                 .orderNow(request.account(), name.orderId(), name.clientOrderId())
                 .thenCompose(known -> {
                     if (renamed != 0 && (known == null || !known.isOpen())) {
-                        return found(request, new Target(OrderName.of(renamed), null), restriction);
+                        return found(request, new Target(OrderRef.of(renamed), null), restriction);
                     }
                     if (known != null && !target.fits(known, newNames)) {
                         throw rejected();

@@ -30,7 +30,7 @@ public final class PublicStatus implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(PublicStatus.class);
     private static final int CACHE_S = 10;
     private static final int READ_S = 5;
-    private static final long LOOK_MS = 1_000;
+    private static final long SAMPLE_INTERVAL_MS = 1_000;
 
     private final ExecutorService database = Executors.newSingleThreadExecutor(Daemons.named("gateway-status"));
     private final Vertx vertx;
@@ -39,8 +39,8 @@ public final class PublicStatus implements AutoCloseable {
     private final StatusRecorder recorder;
     private final long timer;
     private CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
-    private CompletableFuture<String> answer;
-    private long askedNs;
+    private CompletableFuture<String> response;
+    private long requestedNs;
     private volatile JsonNode history;
 
     /** Starts sampling. If {@code postgres} is null, only the current status is served. */
@@ -50,10 +50,10 @@ public final class PublicStatus implements AutoCloseable {
         this.monitor = monitor;
         records = postgres == null ? null : new StatusRecords(postgres);
         recorder = new StatusRecorder(records, metrics, Service.offered(monitor));
-        timer = postgres == null ? -1 : vertx.setPeriodic(LOOK_MS, id -> look());
+        timer = postgres == null ? -1 : vertx.setPeriodic(SAMPLE_INTERVAL_MS, id -> sample());
     }
 
-    private void look() {
+    private void sample() {
         if (recorder.note(Instant.now().getEpochSecond(), Service.working(monitor), monitor.figures())) {
             database.execute(recorder::write);
         }
@@ -65,7 +65,7 @@ public final class PublicStatus implements AutoCloseable {
     }
 
     private void serve(final RoutingContext ctx) {
-        Future.fromCompletionStage(answer(), vertx.getOrCreateContext())
+        Future.fromCompletionStage(response(), vertx.getOrCreateContext())
                 .onSuccess(json -> ctx.response()
                         .putHeader("Content-Type", "application/json")
                         .putHeader("Cache-Control", "public, max-age=" + CACHE_S)
@@ -75,17 +75,17 @@ public final class PublicStatus implements AutoCloseable {
     }
 
     /** Returns the cached response. At most one query refreshes it at a time, regardless of the request rate. */
-    private synchronized CompletableFuture<String> answer() {
-        if (answer == null || System.nanoTime() - askedNs > TimeUnit.SECONDS.toNanos(CACHE_S)) {
-            askedNs = System.nanoTime();
+    private synchronized CompletableFuture<String> response() {
+        if (response == null || System.nanoTime() - requestedNs > TimeUnit.SECONDS.toNanos(CACHE_S)) {
+            requestedNs = System.nanoTime();
             if (records != null && reading.isDone()) {
                 reading = CompletableFuture.runAsync(this::read, database);
             }
-            answer = reading.copy()
+            response = reading.copy()
                     .completeOnTimeout(null, READ_S, TimeUnit.SECONDS)
                     .thenApply(done -> compose());
         }
-        return answer;
+        return response;
     }
 
     private void read() {
@@ -113,7 +113,7 @@ public final class PublicStatus implements AutoCloseable {
         if (vertx.cancelTimer(timer)) {
             recorder.endMinute();
             CompletableFuture.runAsync(recorder::write, database)
-                    .completeOnTimeout(null, LOOK_MS, TimeUnit.MILLISECONDS)
+                    .completeOnTimeout(null, SAMPLE_INTERVAL_MS, TimeUnit.MILLISECONDS)
                     .join();
         }
         database.shutdown();

@@ -19,7 +19,7 @@ import java.util.stream.StreamSupport;
  */
 public record AssetNetworks(JsonNode entries) {
     /** The default until a ledger adapter has responded. */
-    public static final AssetNetworks UNHEARD = new AssetNetworks(
+    public static final AssetNetworks NOT_LOADED = new AssetNetworks(
             Json.array().add(Json.object().put("network", "decoin").put("asset", "DEC")));
 
     /**
@@ -55,8 +55,8 @@ public record AssetNetworks(JsonNode entries) {
     }
 
     /** Fails with 503 unless the list came from a ledger adapter. */
-    public void requireHeard() {
-        if (this == UNHEARD) {
+    public void requireLoaded() {
+        if (this == NOT_LOADED) {
             throw ApiError.unavailable(
                     "LEDGER_UNAVAILABLE", "the ledger adapter has not told this gateway its networks: try again later");
         }

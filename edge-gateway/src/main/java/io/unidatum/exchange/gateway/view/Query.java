@@ -9,18 +9,18 @@ import java.util.function.Function;
  *
  * @param minSequence that the view must have reached.
  * @param deadlineNs the timeout, on the clock of {@link System#nanoTime()}.
- * @param question runs on the read model's thread.
- * @param answer completed on the read model's thread.
+ * @param function runs on the read model's thread.
+ * @param result completed on the read model's thread.
  */
-record Query<T>(long minSequence, long deadlineNs, Function<ExchangeView, T> question, CompletableFuture<T> answer) {
+record Query<T>(long minSequence, long deadlineNs, Function<ExchangeView, T> function, CompletableFuture<T> result) {
     void run(final ExchangeView view) {
         final T value;
         try {
-            value = question.apply(view);
+            value = function.apply(view);
         } catch (final RuntimeException ex) {
-            answer.completeExceptionally(ex);
+            result.completeExceptionally(ex);
             return;
         }
-        answer.complete(value);
+        result.complete(value);
     }
 }

@@ -63,8 +63,8 @@ public final class ReadModel {
      * Whether the API keys are up to date. This becomes true before {@link #hasCaughtUp}, which also waits for
      * PostgreSQL, and is briefly false after a long pause of the process.
      */
-    public boolean hasPresentKeys() {
-        return agent.hasPresentKeys();
+    public boolean hasCurrentKeys() {
+        return agent.hasCurrentKeys();
     }
 
     /** Returns the staleness warning for query responses, or null if the data is current. */
@@ -78,7 +78,7 @@ public final class ReadModel {
      * @return null if events are current; otherwise a constant string per reason.
      */
     public String lateness() {
-        return switch (agent.heard()) {
+        return switch (agent.streamState()) {
             case PRESENT -> null;
             case CUT_OFF -> CUT_OFF;
             case CATCHING_UP -> LATE;
@@ -100,28 +100,28 @@ public final class ReadModel {
      *
      * @param minSequence that the view must have reached.
      * @param wait the maximum time for the view to catch up.
-     * @param question run on the read model's thread.
+     * @param query runs on the read model's thread.
      * @return the result; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 503 on timeout.
      */
-    public <T> CompletableFuture<T> ask(
-            final long account, final long minSequence, final Duration wait, final Function<ExchangeView, T> question) {
+    public <T> CompletableFuture<T> query(
+            final long account, final long minSequence, final Duration wait, final Function<ExchangeView, T> query) {
         final Long promised = expected.get(account);
         if (promised != null && agent.sequence() >= promised) {
             expected.remove(account, promised);
         }
-        return agent.ask(Math.max(minSequence, promised == null ? 0 : promised), wait, question);
+        return agent.query(Math.max(minSequence, promised == null ? 0 : promised), wait, query);
     }
 
-    /** An account's order, waiting for a sequence as {@link #ask} does; null if the view does not have it. */
+    /** An account's order, waiting for a sequence as {@link #query} does; null if the view does not have it. */
     public CompletableFuture<OrderRecord> order(
             final long account, final long orderId, final long minSequence, final Duration wait) {
-        return ask(account, minSequence, wait, view -> record(view, view.order(orderId), account));
+        return query(account, minSequence, wait, view -> record(view, view.order(orderId), account));
     }
 
     /** Rereads orders at a later sequence, omitting those that have been evicted. */
     public CompletableFuture<List<OrderRecord>> later(
             final long account, final List<OrderRecord> orders, final long minSequence, final Duration wait) {
-        return ask(account, minSequence, wait, view -> orders.stream()
+        return query(account, minSequence, wait, view -> orders.stream()
                 .map(order -> record(view, view.order(order.orderId()), account))
                 .filter(Objects::nonNull)
                 .toList());
@@ -134,7 +134,7 @@ public final class ReadModel {
             final String clientOrderId,
             final long minSequence,
             final Duration wait) {
-        return ask(account, minSequence, wait, view -> {
+        return query(account, minSequence, wait, view -> {
             final OrderView order = orderId != 0 ? view.order(orderId) : view.order(account, clientOrderId);
             final AccountView owner = view.account(account);
             final boolean mayBeForgotten = order == null
@@ -170,7 +170,7 @@ public final class ReadModel {
         return done;
     }
 
-    /** Queries the cluster for the global sequence that the journal has reached; fails as {@link #ask} does. */
+    /** Queries the cluster for the global sequence that the journal has reached; fails as {@link #query} does. */
     public CompletableFuture<Long> journalEnd() {
         return agent.journalEnd();
     }
@@ -188,7 +188,7 @@ public final class ReadModel {
     /** Returns an account's open mass-quote orders in an instrument: bids, then asks, each best first. */
     public CompletableFuture<List<OrderRecord>> quotes(
             final long account, final int instrumentId, final long minSequence, final Duration wait) {
-        return ask(account, minSequence, wait, view -> requireAccount(view, account).openOrders().stream()
+        return query(account, minSequence, wait, view -> requireAccount(view, account).openOrders().stream()
                 .filter(order -> order.massQuote() && order.instrumentId() == instrumentId)
                 .sorted(Comparator.comparing(OrderView::side)
                         .thenComparingLong(order -> order.side() == Side.BUY ? -order.price() : order.price()))
@@ -198,7 +198,7 @@ public final class ReadModel {
 
     /** Returns an account's matching open and recently closed orders. */
     public CompletableFuture<Orders> orders(final OrderFilter filter, final long minSequence, final Duration wait) {
-        return ask(filter.account(), minSequence, wait, view -> {
+        return query(filter.account(), minSequence, wait, view -> {
             final AccountView account = requireAccount(view, filter.account());
             final List<OrderView> found = new ArrayList<>();
             select(account.openOrders(), filter, found);
@@ -230,7 +230,7 @@ public final class ReadModel {
      * @return fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 404 if there is no such asset.
      */
     public CompletableFuture<Integer> asset(final long account, final String name, final Duration wait) {
-        return ask(account, 0, wait, view -> requireAsset(view, name).assetId());
+        return query(account, 0, wait, view -> requireAsset(view, name).assetId());
     }
 
     /**

@@ -122,13 +122,13 @@ public final class ReadModelAgent implements Agent {
             nextCheckNs = nowNs + CHECK_NS;
             check(nowNs);
         }
-        return work + answer();
+        return work + runQueries();
     }
 
     @Override
     public void onClose() {
         closeReader();
-        answerAll(ApiError.unavailable("SHUTTING_DOWN", "this gateway is closing: try again, or use another one"));
+        failAll(ApiError.unavailable("SHUTTING_DOWN", "this gateway is closing: try again, or use another one"));
     }
 
     @Override
@@ -159,12 +159,12 @@ public final class ReadModelAgent implements Agent {
         return caughtUp;
     }
 
-    boolean hasPresentKeys() {
+    boolean hasCurrentKeys() {
         return !stopped && age.hasCaughtUp(System.nanoTime());
     }
 
-    ViewAge.State heard() {
-        return age.heard(System.nanoTime());
+    ViewAge.State streamState() {
+        return age.streamState(System.nanoTime());
     }
 
     boolean isCutOff() {
@@ -178,8 +178,8 @@ public final class ReadModelAgent implements Agent {
                         ApiError.unavailable("NO_LEADER", "the cluster does not answer: try again in a moment")));
     }
 
-    <T> CompletableFuture<T> ask(
-            final long minSequence, final Duration wait, final Function<ExchangeView, T> question) {
+    <T> CompletableFuture<T> query(
+            final long minSequence, final Duration wait, final Function<ExchangeView, T> function) {
         if (!caughtUp) {
             return CompletableFuture.failedFuture(catchingUp());
         }
@@ -188,15 +188,15 @@ public final class ReadModelAgent implements Agent {
             return CompletableFuture.failedFuture(
                     ApiError.unavailable("OVERLOADED", "too many requests at once: try again in a moment"));
         }
-        final CompletableFuture<T> answer = new CompletableFuture<>();
-        answer.whenComplete((value, failure) -> queries.decrementAndGet());
-        queue.offer(new Query<>(minSequence, System.nanoTime() + wait.toNanos(), question, answer));
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        result.whenComplete((value, failure) -> queries.decrementAndGet());
+        queue.offer(new Query<>(minSequence, System.nanoTime() + wait.toNanos(), function, result));
         // Wake the thread only if the query can run now. Other queries are checked after the next journal poll, at most
         // one idle period later.
         if (minSequence <= sequence) {
             LockSupport.unpark(thread);
         }
-        return answer;
+        return result;
     }
 
     private void load() {
@@ -272,7 +272,7 @@ public final class ReadModelAgent implements Agent {
         return completion.isDone() ? "" : "fills from before the start have not been read from PostgreSQL yet";
     }
 
-    private int answer() {
+    private int runQueries() {
         int count = 0;
         Runnable task;
         while ((task = tasks.poll()) != null) {
@@ -281,7 +281,7 @@ public final class ReadModelAgent implements Agent {
         }
         if (historyLost.isDone()) {
             if (queries.get() > 0) {
-                answerAll(ApiError.historyLost());
+                failAll(ApiError.historyLost());
             }
             return count;
         }
@@ -318,11 +318,11 @@ public final class ReadModelAgent implements Agent {
             final Query<?> query = iterator.next();
             if (nowNs - query.deadlineNs() >= 0) {
                 iterator.remove();
-                query.answer()
+                query.result()
                         .completeExceptionally(
                                 age.state(nowNs) == ViewAge.State.CATCHING_UP
                                         ? catchingUp()
-                                        : notThereYet(query.minSequence()));
+                                        : sequenceNotReached(query.minSequence()));
             }
         }
     }
@@ -331,18 +331,18 @@ public final class ReadModelAgent implements Agent {
         return ApiError.unavailable("STARTING", "this gateway " + CATCHING_UP + ": try again in a moment");
     }
 
-    private ApiException notThereYet(final long minSequence) {
+    private ApiException sequenceNotReached(final long minSequence) {
         return ApiError.unavailable(
                 "SEQUENCE_NOT_REACHED",
                 "this gateway has seen events up to " + sequence + ", not yet " + minSequence + ": try again");
     }
 
-    private void answerAll(final ApiException failure) {
+    private void failAll(final ApiException failure) {
         Query<?> query;
         while ((query = queue.poll()) != null) {
             waiting.add(query);
         }
-        waiting.forEach(pending -> pending.answer().completeExceptionally(failure));
+        waiting.forEach(pending -> pending.result().completeExceptionally(failure));
         waiting.clear();
     }
 

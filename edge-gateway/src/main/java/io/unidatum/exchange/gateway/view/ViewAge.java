@@ -12,10 +12,10 @@ import java.util.function.Supplier;
  * Confined to the read model's thread unless stated otherwise. Times come from {@link System#nanoTime()}.
  */
 final class ViewAge {
-    private static final long ASK_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long POLL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long MOST_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(5);
 
     /** The freshness of the view. */
     enum State {
@@ -28,10 +28,10 @@ final class ViewAge {
     }
 
     private final Supplier<CompletableFuture<Long>> journalEnd;
-    private CompletableFuture<Long> question;
-    private long askedNs;
-    private long nextQuestionNs;
-    private long answeredNs;
+    private CompletableFuture<Long> request;
+    private long requestedNs;
+    private long nextRequestNs;
+    private long respondedNs;
     private volatile long lastStepNs;
     private volatile State lastState = State.CATCHING_UP;
     private volatile long asOfNs;
@@ -48,47 +48,47 @@ final class ViewAge {
     /** Resets the state after the view has been reloaded. */
     void forget(final long nowNs) {
         hasBeenPresent = false;
-        askAnew(nowNs);
+        invalidate(nowNs);
     }
 
-    private void askAnew(final long nowNs) {
+    private void invalidate(final long nowNs) {
         isKnown = false;
-        question = null;
-        nextQuestionNs = nowNs;
+        request = null;
+        nextRequestNs = nowNs;
     }
 
     /** Records the view's progress. Call it in each duty cycle, before reading the state. */
     void step(final long nowNs, final long sequence) {
         if (nowNs - lastStepNs > PAUSE_NS) {
-            askAnew(nowNs);
+            invalidate(nowNs);
         }
         lastStepNs = nowNs;
-        if (question == null) {
-            if (nowNs - nextQuestionNs >= 0) {
-                askedNs = nowNs;
-                question = journalEnd.get();
+        if (request == null) {
+            if (nowNs - nextRequestNs >= 0) {
+                requestedNs = nowNs;
+                request = journalEnd.get();
             }
-        } else if (question.isDone()) {
-            onAnswer(nowNs, sequence);
+        } else if (request.isDone()) {
+            onResponse(nowNs, sequence);
         }
         lastState = state(nowNs);
     }
 
-    private void onAnswer(final long nowNs, final long sequence) {
-        if (question.isCompletedExceptionally()) {
-            question = null;
-            nextQuestionNs = nowNs + RETRY_NS;
+    private void onResponse(final long nowNs, final long sequence) {
+        if (request.isCompletedExceptionally()) {
+            request = null;
+            nextRequestNs = nowNs + RETRY_NS;
             return;
         }
-        answeredNs = nowNs;
-        if (sequence >= question.join()) {
-            asOfNs = askedNs;
+        respondedNs = nowNs;
+        if (sequence >= request.join()) {
+            asOfNs = requestedNs;
             // The view has reached the last reported end, so any further staleness means that the cluster is silent.
-            answeredNs = askedNs;
+            respondedNs = requestedNs;
             isKnown = true;
             hasBeenPresent = true;
-            question = null;
-            nextQuestionNs = askedNs + ASK_NS;
+            request = null;
+            nextRequestNs = requestedNs + POLL_INTERVAL_NS;
         }
     }
 
@@ -99,7 +99,7 @@ final class ViewAge {
      * @return false if the view may lack events from before its load or from a stall.
      */
     boolean hasCaughtUp(final long nowNs) {
-        return hasBeenPresent && (nowNs - asOfNs <= MOST_NS || isKnown && nowNs - lastStepNs <= MOST_NS);
+        return hasBeenPresent && (nowNs - asOfNs <= MAX_AGE_NS || isKnown && nowNs - lastStepNs <= MAX_AGE_NS);
     }
 
     /**
@@ -107,17 +107,17 @@ final class ViewAge {
      *
      * @return the state of the last duty cycle, or CATCHING_UP if that was long ago.
      */
-    State heard(final long nowNs) {
-        return nowNs - lastStepNs > MOST_NS ? State.CATCHING_UP : lastState;
+    State streamState(final long nowNs) {
+        return nowNs - lastStepNs > MAX_AGE_NS ? State.CATCHING_UP : lastState;
     }
 
     State state(final long nowNs) {
         if (!isKnown) {
             return State.CATCHING_UP;
         }
-        if (nowNs - asOfNs <= MOST_NS) {
+        if (nowNs - asOfNs <= MAX_AGE_NS) {
             return State.PRESENT;
         }
-        return nowNs - answeredNs <= MOST_NS ? State.CATCHING_UP : State.CUT_OFF;
+        return nowNs - respondedNs <= MAX_AGE_NS ? State.CATCHING_UP : State.CUT_OFF;
     }
 }

@@ -105,8 +105,8 @@ public final class Brand {
                 : " --brand-%1$s-dark: %2$s; --brand-%1$s-light: %3$s; --brand-%1$s-soft: %4$s22;"
                         .formatted(
                                 role,
-                                colour.readableOn(Colour.DARK_GROUND),
-                                colour.readableOn(Colour.LIGHT_GROUND),
+                                colour.readableOn(Colour.DARK_BACKGROUND),
+                                colour.readableOn(Colour.LIGHT_BACKGROUND),
                                 colour);
     }
 }

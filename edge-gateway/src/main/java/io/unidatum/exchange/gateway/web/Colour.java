@@ -11,9 +11,9 @@ public record Colour(int rgb) {
     static final String ALLOWED = "six hex digits, such as 9099ff";
 
     /** The backgrounds in theme.css with the lowest text contrast. */
-    static final Colour DARK_GROUND = new Colour(0x222835);
+    static final Colour DARK_BACKGROUND = new Colour(0x222835);
 
-    static final Colour LIGHT_GROUND = new Colour(0xe1e5ec);
+    static final Colour LIGHT_BACKGROUND = new Colour(0xe1e5ec);
 
     /** The minimum contrast ratio that WCAG requires for text. */
     private static final double CONTRAST = 4.5;

@@ -19,8 +19,8 @@ public record OwnOrigin(boolean developmentMode) {
         if (authority == null) {
             return false;
         }
-        final String asked = authority.toString();
-        final boolean same = origin.equalsIgnoreCase("http://" + asked) || origin.equalsIgnoreCase("https://" + asked);
+        final String requested = authority.toString();
+        final boolean same = origin.equalsIgnoreCase("http://" + requested) || origin.equalsIgnoreCase("https://" + requested);
         return same && (!developmentMode || LOCAL_NAME.matcher(authority.host()).matches());
     }
 }

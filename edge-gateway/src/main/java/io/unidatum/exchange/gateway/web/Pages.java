@@ -11,7 +11,7 @@ import io.vertx.ext.web.RoutingContext;
 /** Serves the gateway's pages, and their files below {@code /page/}. Thread safe. */
 public final class Pages {
     private static final String FOLDER = "/page/";
-    private static final String FOR_EVER = "public, max-age=31536000, immutable";
+    private static final String CACHE_IMMUTABLE = "public, max-age=31536000, immutable";
 
     /** Forbids foreign resources, inline code and the conversion of strings to markup. */
     private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self';"
@@ -90,7 +90,7 @@ public final class Pages {
             ctx.next();
         } else {
             // During an upgrade the page may come from one gateway and its files from another.
-            write(ctx, file, version.equals(files.version()) ? FOR_EVER : "no-store");
+            write(ctx, file, version.equals(files.version()) ? CACHE_IMMUTABLE : "no-store");
         }
     }
 

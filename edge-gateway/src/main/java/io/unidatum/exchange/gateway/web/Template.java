@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 /** Inserts the brand and translations into a page, so that it renders correctly before any script has loaded. */
 final class Template {
     /** Matches a placeholder, which holds a variable name or a text to translate. */
-    private static final Pattern GAP = Pattern.compile("\\{\\{([^}]+)}}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([^}]+)}}");
 
     private Template() {}
 
     static String fill(final String html, final Brand brand, final String language, final Map<String, String> texts) {
-        return GAP.matcher(html)
-                .replaceAll(gap -> Matcher.quoteReplacement(
-                        switch (gap.group(1)) {
+        return PLACEHOLDER.matcher(html)
+                .replaceAll(placeholder -> Matcher.quoteReplacement(
+                        switch (placeholder.group(1)) {
                             case "name" -> escaped(brand.name.text());
                             case "links" -> brand.links == null ? "" : links(brand.links);
                             case "language" -> language;
@@ -27,7 +27,7 @@ final class Template {
                                 new JsonObject(new LinkedHashMap<>(texts))
                                         .encode()
                                         .replace("<", "\\u003c");
-                            default -> escaped(texts.getOrDefault(gap.group(1), gap.group(1)));
+                            default -> escaped(texts.getOrDefault(placeholder.group(1), placeholder.group(1)));
                         }));
     }
 

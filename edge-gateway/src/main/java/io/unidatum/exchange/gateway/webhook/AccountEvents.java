@@ -82,7 +82,7 @@ final class AccountEvents {
         long firstTrade = webhook.firstTrade();
         if (webhook.events().contains("fill")) {
             if (firstTrade == 0) {
-                firstTrade = StoredChanges.firstBehind(connection, "trades", "trade_id", "sequence", after);
+                firstTrade = StoredChanges.firstIdAfter(connection, "trades", "trade_id", "sequence", after);
             }
             for (final String role : List.of("maker", "taker")) {
                 final String sql = FILLS.replace("$role", role);
@@ -118,14 +118,14 @@ final class AccountEvents {
                 .limit(PAGE)
                 .toList();
         return new Page(
-                events, events.isEmpty() ? AccountChange.positionBehind(written) : webhook.position(), firstTrade);
+                events, events.isEmpty() ? AccountChange.positionAfter(written) : webhook.position(), firstTrade);
     }
 
     private static Event fill(final ResultSet row) throws SQLException {
         final Fill fill = Fill.of(FillRows.fill(row, row.getBoolean("maker")));
         return new Event(
                 "fill",
-                AccountChange.positionBehind(fill.sequence()) - (fill.maker() ? 1 : 0),
+                AccountChange.positionAfter(fill.sequence()) - (fill.maker() ? 1 : 0),
                 fill.timeNs(),
                 fill.tradeId(),
                 fill.toJson(row.getString("symbol"))
@@ -154,7 +154,7 @@ final class AccountEvents {
 
     private static Event transfer(final ResultSet row) throws SQLException {
         final TransferRow transfer = TransferRow.of(row);
-        final long position = AccountChange.positionBehind(row.getLong("sequence"));
+        final long position = AccountChange.positionAfter(row.getLong("sequence"));
         return new Event("transfer", position, transfer.timeNs(), 0, transfer.toJson());
     }
 
@@ -176,7 +176,7 @@ final class AccountEvents {
                 row.getLong("sequence"));
         return new Event(
                 "withdrawal",
-                AccountChange.positionBehind(withdrawal.sequence()),
+                AccountChange.positionAfter(withdrawal.sequence()),
                 timeNs,
                 0,
                 FundFacts.withdrawal(row.getString("name"), withdrawal, networks));

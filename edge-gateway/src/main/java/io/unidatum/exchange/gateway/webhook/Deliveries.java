@@ -27,7 +27,7 @@ public final class Deliveries {
      * The pause after a poll without events. A market maker's orders change its balances constantly, which would
      * otherwise cause continuous polling.
      */
-    private static final long REST_MS = 400;
+    private static final long IDLE_PAUSE_MS = 400;
     /** With the backoff of {@link #FAILED}, this disables an endpoint after about three days. */
     private static final int MAX_FAILURES = 80;
 
@@ -91,8 +91,8 @@ public final class Deliveries {
         final long limit = Math.min(wanted, MAX_LEASES);
         return database.run(connection -> {
             final List<Webhook> due = Sql.list(connection, CLAIM, Webhook::of, limit, LEASE_MS);
-            final ObjectNode answer = Json.object().put("lease_ms", LEASE_MS).put("more", due.size() == MAX_LEASES);
-            final ArrayNode leases = answer.putArray("leases");
+            final ObjectNode response = Json.object().put("lease_ms", LEASE_MS).put("more", due.size() == MAX_LEASES);
+            final ArrayNode leases = response.putArray("leases");
             for (final Webhook webhook : due) {
                 try {
                     lease(connection, webhook, leases);
@@ -101,7 +101,7 @@ public final class Deliveries {
                     fail(connection, webhook, "the exchange could not read the events: " + ex.getSQLState(), false);
                 }
             }
-            return answer;
+            return response;
         });
     }
 
@@ -139,7 +139,7 @@ public final class Deliveries {
             messages.add(message(webhook, "evt_" + event.position(), event.position(), body));
         }
         if (messages.isEmpty()) {
-            Sql.change(connection, RELEASED, REST_MS, webhook.id(), webhook.lease());
+            Sql.change(connection, RELEASED, IDLE_PAUSE_MS, webhook.id(), webhook.lease());
         } else {
             leases.addObject()
                     .put("webhook_id", webhook.id())

@@ -56,18 +56,18 @@ final class AccountQueue {
     /**
      * Sends the initial messages, which are exempt from the backlog limit.
      *
-     * @param asked the snapshot or the missed messages.
+     * @param requested the snapshot or the missed messages.
      * @param upTo the last sequence that they cover.
-     * @param told the warning that they include, or null.
+     * @param initialWarning the warning that they include, or null.
      */
-    void begin(final List<AccountText> asked, final long upTo, final String told) {
+    void begin(final List<AccountText> requested, final long upTo, final String initialWarning) {
         final List<AccountStreams.Message> later = List.copyOf(early);
         early.clear();
         size = 0;
-        asked.forEach(this::send);
+        requested.forEach(this::send);
         maxSize = size + MAX_WAITING;
         sequence = upTo;
-        warning = told;
+        warning = initialWarning;
         later.forEach(this::take);
     }
 
@@ -83,7 +83,7 @@ final class AccountQueue {
             message.texts().forEach(this::send);
         }
         if (size > maxSize) {
-            giveUp();
+            disconnect();
         }
     }
 
@@ -117,7 +117,7 @@ final class AccountQueue {
     }
 
     /** Ends the connection of a client that is too slow. */
-    void giveUp() {
+    void disconnect() {
         early.clear();
         waiting.clear();
         size = 0;

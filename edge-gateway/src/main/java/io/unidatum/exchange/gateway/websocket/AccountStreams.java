@@ -73,7 +73,7 @@ public final class AccountStreams implements AccountListener {
      * @param sequence the last sequence covered; live messages up to it may still arrive as duplicates.
      * @param warning the current staleness warning, or null.
      */
-    record Beginning(List<AccountText> texts, long sequence, String warning) {}
+    record InitialMessages(List<AccountText> texts, long sequence, String warning) {}
 
     /**
      * Opens an account's stream.
@@ -82,23 +82,23 @@ public final class AccountStreams implements AccountListener {
      * @return fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 409 CANNOT_RESUME if this gateway no
      *     longer has all missed messages.
      */
-    CompletableFuture<Beginning> open(
+    CompletableFuture<InitialMessages> open(
             final ReadModel readModel, final long account, final long from, final Duration wait) {
         follow(account);
         return readModel.isBeyondJournal(from).thenCompose(isBeyond -> {
             if (isBeyond) {
                 throw cannotResume();
             }
-            return AccountFacts.ask(
-                    readModel, account, from, wait, current -> beginning(current.require(), from, readModel.warning()));
+            return AccountFacts.query(
+                    readModel, account, from, wait, current -> initialMessages(current.require(), from, readModel.warning()));
         });
     }
 
-    private Beginning beginning(final AccountFacts account, final long from, final String warning) {
+    private InitialMessages initialMessages(final AccountFacts account, final long from, final String warning) {
         if (from == 0) {
             final Message snapshot = snapshot(account, warning);
             recent.begin(snapshot);
-            return new Beginning(snapshot.texts(), account.sequence(), warning);
+            return new InitialMessages(snapshot.texts(), account.sequence(), warning);
         }
         final List<Message> missed = recent.from(account.id(), from);
         if (missed == null) {
@@ -106,7 +106,7 @@ public final class AccountStreams implements AccountListener {
         }
         final List<AccountText> texts =
                 missed.stream().flatMap(message -> message.texts().stream()).toList();
-        return new Beginning(texts, account.sequence(), warning);
+        return new InitialMessages(texts, account.sequence(), warning);
     }
 
     private static ApiException cannotResume() {
@@ -128,7 +128,7 @@ public final class AccountStreams implements AccountListener {
     }
 
     @Override
-    public void onLoaded(final long account, final long toldUntil) {
+    public void onLoaded(final long account, final long deliveredUntil) {
         recent.forget(account);
         final AccountFacts loaded = feed.account(account);
         if (loaded.exists()) {

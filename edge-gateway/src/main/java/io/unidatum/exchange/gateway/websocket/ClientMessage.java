@@ -92,7 +92,7 @@ record ClientMessage(
 
     static ClientMessage of(final ObjectNode json) {
         final Kind kind = kind(json);
-        kind.fields.refuseOthers(json);
+        kind.fields.rejectUnknown(json);
         final boolean needsChannel = kind == Kind.SUBSCRIBE || kind == Kind.UNSUBSCRIBE;
         final List<Channel> channels = needsChannel ? channels(json) : List.of();
         final boolean needsSymbol = channels.stream().anyMatch(channel -> channel != Channel.ACCOUNT);

@@ -13,7 +13,7 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.orders.BodyFields;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.orders.Fields;
-import io.unidatum.exchange.gateway.orders.OrderName;
+import io.unidatum.exchange.gateway.orders.OrderRef;
 import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.orders.OrderService;
 import io.unidatum.exchange.gateway.orders.RequestId;
@@ -74,21 +74,21 @@ final class OrderMessages {
 
     /** Executes a request and responds once the cluster has committed it, echoing any id. */
     void onMessage(final Connection connection, final Kind kind, final ObjectNode json, final JsonNode id) {
-        kind.fields.refuseOthers(json);
+        kind.fields.rejectUnknown(json);
         final CommandOrigin origin = origin(connection, json);
         if (!connection.beginCommand()) {
             throw ApiError.unavailable("OVERLOADED", "too many orders in flight on this socket: wait for responses");
         }
-        final CompletableFuture<OrderService.Answer> answer;
+        final CompletableFuture<OrderService.Response> response;
         try {
-            answer = carryOut(kind, origin, json);
+            response = execute(kind, origin, json);
         } catch (final RuntimeException ex) {
             connection.endCommand();
             throw ex;
         }
-        connection.forgiveMessage();
+        connection.refundMessage();
         final Context loop = Vertx.currentContext();
-        answer.whenComplete((known, failure) -> loop.runOnContext(done -> {
+        response.whenComplete((known, failure) -> loop.runOnContext(done -> {
             connection.endCommand();
             if (failure == null) {
                 connection.send(text(known, id));
@@ -98,7 +98,7 @@ final class OrderMessages {
         }));
     }
 
-    private CompletableFuture<OrderService.Answer> carryOut(
+    private CompletableFuture<OrderService.Response> execute(
             final Kind kind, final CommandOrigin origin, final ObjectNode json) {
         return switch (kind) {
             case PLACE -> orders.place(origin, object(json, "order"));
@@ -151,16 +151,16 @@ final class OrderMessages {
         return authenticator.testAccounts().caller(named);
     }
 
-    private static OrderName target(final ObjectNode json) {
+    private static OrderRef target(final ObjectNode json) {
         final String orderId = ClientMessage.scalar(json, "order_id");
         final String clientOrderId = ClientMessage.scalar(json, "client_order_id");
         if ((orderId == null) == (clientOrderId == null)) {
             throw ApiError.badRequest("MISSING_FIELD", "name the order by order_id or client_order_id");
         }
         if (orderId == null) {
-            return OrderName.of(OrderParser.checkClientOrderId(clientOrderId));
+            return OrderRef.of(OrderParser.checkClientOrderId(clientOrderId));
         }
-        return OrderName.of(Fields.orderId(json, "order_id"));
+        return OrderRef.of(Fields.orderId(json, "order_id"));
     }
 
     private static ObjectNode object(final ObjectNode json, final String field) {
@@ -170,12 +170,12 @@ final class OrderMessages {
         throw ApiError.badRequest("MISSING_FIELD", field + " must be an object, with the fields that REST takes");
     }
 
-    private static ObjectNode text(final OrderService.Answer answer, final JsonNode id) {
-        final ObjectNode json = Subscriptions.answer("response", id).put("status", answer.status());
-        if (answer.replayed()) {
+    private static ObjectNode text(final OrderService.Response response, final JsonNode id) {
+        final ObjectNode json = Subscriptions.response("response", id).put("status", response.status());
+        if (response.replayed()) {
             json.put("replayed", true);
         }
-        json.set("result", answer.json());
+        json.set("result", response.json());
         return json;
     }
 

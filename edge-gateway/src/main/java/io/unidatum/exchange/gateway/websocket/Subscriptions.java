@@ -67,11 +67,11 @@ public final class Subscriptions {
         } else {
             warn(lateness);
         }
-        letSlowestGo();
+        dropSlowest();
     }
 
     /** Disconnects the slowest client if the combined backlog exceeds the memory limit. */
-    private void letSlowestGo() {
+    private void dropSlowest() {
         long size = 0;
         AccountQueue slowest = null;
         for (final Set<Connection> listeners : accountListeners.values()) {
@@ -82,7 +82,7 @@ public final class Subscriptions {
             }
         }
         if (size > MAX_WAITING) {
-            slowest.giveUp();
+            slowest.disconnect();
         }
     }
 
@@ -96,7 +96,7 @@ public final class Subscriptions {
     void onMessage(final Connection connection, final ClientMessage message) {
         switch (message.kind()) {
             case PING -> connection.send(pong(message));
-            case HEARTBEAT -> connection.send(answer("heartbeat", message.id()).put("time", Times.now()));
+            case HEARTBEAT -> connection.send(response("heartbeat", message.id()).put("time", Times.now()));
             case AUTH -> authenticate(connection, message);
             case LOGOUT -> logOut(connection, message);
             case SUBSCRIBE -> subscribe(connection, message);
@@ -106,7 +106,7 @@ public final class Subscriptions {
     }
 
     private ObjectNode pong(final ClientMessage message) {
-        final ObjectNode json = answer("pong", message.id()).put("time", Times.now());
+        final ObjectNode json = response("pong", message.id()).put("time", Times.now());
         return hub.status().isStale() ? json.put("stale", true) : json;
     }
 
@@ -157,12 +157,12 @@ public final class Subscriptions {
         if (!caller.mayTrade()) {
             throw new ApiException(403, "NOT_PERMITTED", "this API key cannot trade, so it has no orders to cancel");
         }
-        final ClientMessage.CancelOnDisconnect asked = message.cancelOnDisconnect();
+        final ClientMessage.CancelOnDisconnect requested = message.cancelOnDisconnect();
         final LogicalConnection logical = new LogicalConnection(
                 caller,
-                asked.connectionId() == 0 ? logicalConnections.newId() : asked.connectionId(),
+                requested.connectionId() == 0 ? logicalConnections.newId() : requested.connectionId(),
                 logicalConnections.newId(),
-                TimeUnit.MILLISECONDS.toNanos(asked.graceMs()));
+                TimeUnit.MILLISECONDS.toNanos(requested.graceMs()));
         connection.caller(caller);
         logicalConnections.open(connection, logical, Vertx.currentContext(), (error, resumed) -> {
             if (error != null) {
@@ -171,7 +171,7 @@ public final class Subscriptions {
                 connection.send(authenticated(caller, message)
                         .put("cancel_on_disconnect", true)
                         .put("connection_id", Long.toString(logical.id()))
-                        .put("grace_ms", asked.graceMs())
+                        .put("grace_ms", requested.graceMs())
                         .put("resumed", resumed));
             }
         });
@@ -180,20 +180,20 @@ public final class Subscriptions {
     private void logOut(final Connection connection, final ClientMessage message) {
         final LogicalConnection logical = connection.logical();
         if (logical == null) {
-            connection.send(answer("logged_out", message.id()));
+            connection.send(response("logged_out", message.id()));
             return;
         }
         logicalConnections.logOut(connection, Vertx.currentContext(), error -> {
             if (error != null) {
                 connection.sendError(error, message.id());
             } else {
-                connection.send(answer("logged_out", message.id()).put("connection_id", Long.toString(logical.id())));
+                connection.send(response("logged_out", message.id()).put("connection_id", Long.toString(logical.id())));
             }
         });
     }
 
     private static ObjectNode authenticated(final Caller caller, final ClientMessage message) {
-        return answer("authenticated", message.id()).put("account", Long.toUnsignedString(caller.account()));
+        return response("authenticated", message.id()).put("account", Long.toUnsignedString(caller.account()));
     }
 
     private void subscribe(final Connection connection, final ClientMessage message) {
@@ -279,12 +279,12 @@ public final class Subscriptions {
         for (final Channel channel : message.channels()) {
             if (channel == Channel.ACCOUNT) {
                 closeAccount(connection);
-                connection.send(answer("unsubscribed", message.id()).put("channel", channel.text()));
+                connection.send(response("unsubscribed", message.id()).put("channel", channel.text()));
                 continue;
             }
             for (final Instrument instrument : named) {
                 end(connection, key(message, channel, instrument));
-                final ObjectNode json = answer("unsubscribed", message.id())
+                final ObjectNode json = response("unsubscribed", message.id())
                         .put("channel", channel.text())
                         .put("symbol", instrument.symbol());
                 connection.send(
@@ -343,7 +343,7 @@ public final class Subscriptions {
 
     private static AccountText subscribedToAccount(
             final ClientMessage message, final long account, final boolean isResumed) {
-        final ObjectNode json = answer("subscribed", message.id())
+        final ObjectNode json = response("subscribed", message.id())
                 .put("channel", "account")
                 .put("account", Long.toUnsignedString(account));
         return AccountText.of(isResumed ? json.put("resumed", true) : json);
@@ -376,7 +376,7 @@ public final class Subscriptions {
         }
     }
 
-    static ObjectNode answer(final String type, final JsonNode id) {
+    static ObjectNode response(final String type, final JsonNode id) {
         final ObjectNode json = Json.object().put("type", type);
         if (id != null) {
             json.set("id", id);

@@ -104,7 +104,7 @@ public final class WebSocketVerticle extends VerticleBase {
         server.webSocketHandshakeHandler(this::onHandshake);
         server.webSocketHandler(socket -> onConnected(
                 socket, ClientAddress.of(socket, core.authenticator().isBehindProxy())));
-        server.requestHandler(WebSocketVerticle::askForUpgrade);
+        server.requestHandler(WebSocketVerticle::requireUpgrade);
         vertx.setPeriodic(LogicalConnections.TIMER_MS, timer -> onTimer());
         heartbeatNs = System.nanoTime();
         vertx.setPeriodic(limits.heartbeatInterval.toMillis(), timer -> onHeartbeat());
@@ -126,7 +126,7 @@ public final class WebSocketVerticle extends VerticleBase {
      */
     public void accept(final HttpServerRequest request, final Runnable onUpgraded) {
         if (!"websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
-            askForUpgrade(request);
+            requireUpgrade(request);
         } else if (open >= limits.maxWebSocketConnections) {
             LOGGER.warn("event=websocket_refused reason=limit open={}", open);
             request.response().setStatusCode(503).end();
@@ -145,7 +145,7 @@ public final class WebSocketVerticle extends VerticleBase {
         }
     }
 
-    private static void askForUpgrade(final HttpServerRequest request) {
+    private static void requireUpgrade(final HttpServerRequest request) {
         request.response()
                 .setStatusCode(426)
                 .putHeader("Upgrade", "websocket")
@@ -215,9 +215,9 @@ public final class WebSocketVerticle extends VerticleBase {
             subscriptions.onWritable(connection);
             socket.resume();
         }));
-        socket.pongHandler(here(data -> connection.onSign()));
+        socket.pongHandler(here(data -> connection.onActivity()));
         socket.textMessageHandler(here(text -> {
-            connection.onSign();
+            connection.onActivity();
             if (text.length() > limits.maxWebSocketFrameBytes) {
                 // Sockets upgraded on the REST port have a higher frame limit, so check here too.
                 connection.close(TOO_LARGE, "MESSAGE_NOT_ACCEPTED");
@@ -293,7 +293,7 @@ public final class WebSocketVerticle extends VerticleBase {
 
     private void onTimer() {
         subscriptions.onTimer();
-        tellOfNewSymbols();
+        publishNewSymbols();
         final List<Connection> revoked = connections.stream()
                 .filter(connection ->
                         connection.caller() != null && !core.authenticator().isUnchanged(connection.caller()))
@@ -304,7 +304,7 @@ public final class WebSocketVerticle extends VerticleBase {
         }
     }
 
-    private void tellOfNewSymbols() {
+    private void publishNewSymbols() {
         final List<String> present = core.instruments().symbols();
         if (!present.equals(symbols)) {
             symbols = present;

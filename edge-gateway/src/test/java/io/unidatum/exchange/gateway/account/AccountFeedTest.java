@@ -76,7 +76,7 @@ class AccountFeedTest {
         private final List<String> heard = new ArrayList<>();
 
         @Override
-        public void onLoaded(final long account, final long toldUntil) {}
+        public void onLoaded(final long account, final long deliveredUntil) {}
 
         @Override
         public void onExecution(final Execution execution, final OrderRecord latest) {

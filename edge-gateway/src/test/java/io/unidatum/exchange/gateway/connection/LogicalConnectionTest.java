@@ -11,16 +11,16 @@ class LogicalConnectionTest {
 
     @Test
     void shouldBeToldOnceAndAgainInEachNewSessionWithTheCluster() {
-        assertThat(connection.isToBeTold(5)).isTrue();
+        assertThat(connection.needsReport(5)).isTrue();
         connection.sending();
-        assertThat(connection.isToBeTold(5)).as("on its way").isFalse();
+        assertThat(connection.needsReport(5)).as("on its way").isFalse();
         connection.accepted(ConnectionState.OPEN, 5, 100);
-        assertThat(connection.isToBeTold(5)).isFalse();
-        assertThat(connection.isToBeTold(6)).as("a new session").isTrue();
+        assertThat(connection.needsReport(5)).isFalse();
+        assertThat(connection.needsReport(6)).as("a new session").isTrue();
         connection.sending();
         // Sent through session 6, but there is a session 7 by now.
         connection.accepted(ConnectionState.OPEN, 6, 120);
-        assertThat(connection.isToBeTold(7)).isTrue();
+        assertThat(connection.needsReport(7)).isTrue();
     }
 
     @Test
@@ -28,14 +28,14 @@ class LogicalConnectionTest {
         connection.sending();
         connection.want(ConnectionState.LOST);
         connection.accepted(ConnectionState.OPEN, 5, 100);
-        assertThat(connection.isToBeTold(5)).isTrue();
+        assertThat(connection.needsReport(5)).isTrue();
         connection.sending();
         connection.failed();
-        assertThat(connection.isToBeTold(5)).isTrue();
+        assertThat(connection.needsReport(5)).isTrue();
         assertThat(connection.isDone()).isFalse();
         connection.sending();
         connection.accepted(ConnectionState.LOST, 5, 101);
-        assertThat(connection.isToBeTold(6)).as("one that is lost").isFalse();
+        assertThat(connection.needsReport(6)).as("one that is lost").isFalse();
         assertThat(connection.isDone()).isTrue();
     }
 
@@ -53,7 +53,7 @@ class LogicalConnectionTest {
         connection.accepted(ConnectionState.OPEN, 5, 100);
         assertThat(connection.isBefore(100)).as("its own opening").isFalse();
         assertThat(connection.isBefore(101)).isTrue();
-        connection.forgetTold();
-        assertThat(connection.isToBeTold(5)).isTrue();
+        connection.resetReported();
+        assertThat(connection.needsReport(5)).isTrue();
     }
 }

@@ -206,9 +206,9 @@ class HistoryTest {
         final History.Need more = new History.Need(WRITTEN + 1, Duration.ofMillis(100));
         final Span first = Span.newest(1).startingAt(0);
 
-        assertThat(history.ask(more, trades(first)).join()).containsExactly(7L, 8L);
+        assertThat(history.query(more, trades(first)).join()).containsExactly(7L, 8L);
         for (final Span open : List.of(Span.newest(2).startingAt(0), first.startingAt(8), Span.newest(1))) {
-            assertThatThrownBy(() -> history.ask(more, trades(open)).join())
+            assertThatThrownBy(() -> history.query(more, trades(open)).join())
                     .as(open.toString())
                     .hasMessageContaining("HISTORY_UNAVAILABLE");
         }
@@ -217,11 +217,11 @@ class HistoryTest {
     @Test
     void shouldAskOnceWhatIsWrittenAndTwiceWhatIsStillToCome() throws SQLException {
         final Span all = Span.newest(10).startingAt(0);
-        assertThat(history.ask(NOW, trades(all)).join()).containsExactly(7L, 8L);
+        assertThat(history.query(NOW, trades(all)).join()).containsExactly(7L, 8L);
         assertThat(asked).hasValue(1);
 
         final History.Need more = new History.Need(WRITTEN + 1, Duration.ofSeconds(30));
-        final CompletableFuture<List<Long>> answer = history.ask(more, trades(all));
+        final CompletableFuture<List<Long>> answer = history.query(more, trades(all));
         await().until(() -> asked.get() == 2);
         moveLedgerTo(WRITTEN + 1);
         try {
@@ -233,8 +233,8 @@ class HistoryTest {
     }
 
     /** Counts how often it is asked. */
-    private GrowingRows<Long> trades(final Span span) {
-        return new GrowingRows<>(span, 1, connection -> {
+    private AppendOnlyQuery<Long> trades(final Span span) {
+        return new AppendOnlyQuery<>(span, 1, connection -> {
             asked.incrementAndGet();
             return TradeRows.read(connection, 1, span).stream()
                     .map(FeedMessage.Trade::tradeId)

@@ -79,7 +79,7 @@ class FeedDecoderTest {
         assertThat(trade(8)).extracting(FeedDecoderTest::sequence).containsExactly(8L);
         assertThat(trade(10)).extracting(FeedDecoderTest::sequence).containsExactly(10L);
         assertThat(trade(12)).hasSize(1);
-        nowNs += 2 * TradeOrder.TIMEOUT_NS;
+        nowNs += 2 * TradeSequencer.TIMEOUT_NS;
         assertThat(heartbeat()).as("nothing is missing").hasSize(1);
     }
 
@@ -93,7 +93,7 @@ class FeedDecoderTest {
         assertThat(trade(18)).as("the oldest one that is sent again").isEmpty();
         assertThat(trade(21)).isEmpty();
         assertThat(heartbeat()).hasSize(1);
-        nowNs += TradeOrder.TIMEOUT_NS;
+        nowNs += TradeSequencer.TIMEOUT_NS;
         final List<FeedMessage> messages = heartbeat();
         assertThat(messages).hasSize(4).contains(new FeedMessage.MissingTrades(1, 6, 18));
         assertThat(messages.subList(2, 4)).extracting(FeedDecoderTest::sequence).containsExactly(18L, 21L);

@@ -29,7 +29,7 @@ class MarketHubTest {
             1, "DEC/USD", 1, 2, "DEC", "USD", 1, 1, 1, 1, InstrumentStatus.OPEN, 0, Instrument.CollarRules.NONE);
 
     private final MarketHub hub = new MarketHub();
-    private final MarketAnswers answers = new MarketAnswers(hub);
+    private final MarketResponses answers = new MarketResponses(hub);
     private final TreeMap<Long, Long> bids = new TreeMap<>(Comparator.reverseOrder());
     private final TreeMap<Long, Long> asks = new TreeMap<>();
     private long sequence;
@@ -197,7 +197,7 @@ class MarketHubTest {
             if (reader.messages > before) {
                 heard.add(reader.last.get("sequence").asLong());
             }
-            assertThat(hub.market(1).toldTrades(1)).allMatch(last -> last.sequence() == heard.size());
+            assertThat(hub.market(1).publishedTrades(1)).allMatch(last -> last.sequence() == heard.size());
             read = Math.max(fed - 3, Math.min(read, fed + 3));
         }
 

@@ -20,7 +20,7 @@ class PublisherChangeTest {
     private static final int EVENTS = 12;
 
     private final List<FeedMessage> delivered = new ArrayList<>();
-    private TradeOrder order = new TradeOrder();
+    private TradeSequencer order = new TradeSequencer();
 
     @Test
     void shouldDeliverAWaitingTradeWhenTheOldPublisherClosesTheGapAndStops() {
@@ -49,7 +49,7 @@ class PublisherChangeTest {
                     .boxed()
                     .toList();
 
-            order = new TradeOrder();
+            order = new TradeSequencer();
             delivered.clear();
             live(OLD, trades, 1, 1).forEach(Runnable::run);
             final Queue<Runnable> oldFeed = live(OLD, trades, 2, oldStopsAt);
@@ -63,7 +63,7 @@ class PublisherChangeTest {
                 }
             }
             newFeed.forEach(Runnable::run);
-            order.doWork(TradeOrder.TIMEOUT_NS, delivered);
+            order.doWork(TradeSequencer.TIMEOUT_NS, delivered);
 
             assertThat(delivered)
                     .isEqualTo(trades.stream().map(PublisherChangeTest::trade).toList());

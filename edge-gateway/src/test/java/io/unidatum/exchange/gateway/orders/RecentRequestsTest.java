@@ -25,7 +25,7 @@ class RecentRequestsTest {
     void shouldForgetARequestWhenTheClusterMayExecuteItAgain() {
         recent.add(7);
 
-        nowNs.addAndGet(OrderEntry.REMEMBERED.toNanos() - 1);
+        nowNs.addAndGet(OrderEntry.DEDUPLICATION_WINDOW.toNanos() - 1);
         assertThat(recent.tryRetry(7)).isTrue();
         nowNs.incrementAndGet();
         assertThat(recent.tryRetry(7)).isFalse();

@@ -60,7 +60,7 @@ class WithdrawalParserTest {
 
     private static WithdrawalRequest parse(final String json) {
         return WithdrawalParser.parse(
-                Json.parseObject(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)), AssetNetworks.UNHEARD);
+                Json.parseObject(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)), AssetNetworks.NOT_LOADED);
     }
 
     private static void refused(final String code, final String json) {

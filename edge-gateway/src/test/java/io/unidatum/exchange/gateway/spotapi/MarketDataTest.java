@@ -33,9 +33,9 @@ class MarketDataTest {
     private static final FeedMessage.Levels NONE = new FeedMessage.Levels(new long[0], new long[0]);
 
     private final MarketHub hub = new MarketHub();
-    private final PastTrades history = new PastTrades();
+    private final TradeBackfiller history = new TradeBackfiller();
     private final Core core = core();
-    private final PastMarket past = new PastMarket(core);
+    private final MarketHistory past = new MarketHistory(core);
 
     private Core core() {
         final InstrumentDirectory instruments = new InstrumentDirectory();
@@ -120,7 +120,7 @@ class MarketDataTest {
 
     @Test
     void shouldLeaveOutAMarketThatIsTooNewToHaveABook() {
-        final PresentMarket present = new PresentMarket(core);
+        final LiveMarketData present = new LiveMarketData(core);
         assertThatThrownBy(() -> ask(present::day, "")).hasMessageContaining("no market data yet");
         knows(hub, 1);
         final List<Function<Request, CompletableFuture<JsonNode>>> questions =
@@ -132,7 +132,7 @@ class MarketDataTest {
     }
 
     /** Trades, oldest first, read as the tables are. */
-    private static final class PastTrades implements TradingHistory {
+    private static final class TradeBackfiller implements TradingHistory {
         private final List<FeedMessage.Trade> trades = new ArrayList<>();
         private long candlesFromNs;
 

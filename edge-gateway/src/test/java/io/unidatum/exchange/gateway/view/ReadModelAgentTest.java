@@ -49,12 +49,12 @@ class ReadModelAgentTest {
                 step(agent, "an image", () -> agent.status().sequence() > 0);
 
                 assertThat(agent.status().ready()).isFalse();
-                assertThat(agent.hasPresentKeys()).isFalse();
+                assertThat(agent.hasCurrentKeys()).isFalse();
                 final CompletableFuture<Integer> early = openOrders(agent);
                 assertThatThrownBy(early::join).hasMessageContaining("STARTING");
 
                 step(agent, "the journal's end", () -> agent.status().ready());
-                assertThat(agent.hasPresentKeys()).isTrue();
+                assertThat(agent.hasCurrentKeys()).isTrue();
                 final CompletableFuture<Integer> answer = openOrders(agent);
                 step(agent, "an answer", answer::isDone);
                 assertThat(answer.join()).isEqualTo(1);
@@ -65,7 +65,7 @@ class ReadModelAgentTest {
     }
 
     private static CompletableFuture<Integer> openOrders(final ReadModelAgent agent) {
-        return agent.ask(0, WAIT, view -> view.account(ACCOUNT).openOrders().size());
+        return agent.query(0, WAIT, view -> view.account(ACCOUNT).openOrders().size());
     }
 
     private static void step(

@@ -50,19 +50,19 @@ class ViewAgeTest {
         assertThat(age.hasCaughtUp(nowNs)).isFalse();
         becomePresent();
         assertThat(age.hasCaughtUp(nowNs)).isTrue();
-        assertThat(age.heard(nowNs)).isEqualTo(State.PRESENT);
+        assertThat(age.streamState(nowNs)).isEqualTo(State.PRESENT);
         nowNs += TimeUnit.SECONDS.toNanos(2);
         assertThat(age.hasCaughtUp(nowNs)).as("a short gap").isTrue();
-        assertThat(age.heard(nowNs)).as("a short gap").isEqualTo(State.PRESENT);
+        assertThat(age.streamState(nowNs)).as("a short gap").isEqualTo(State.PRESENT);
         nowNs += TimeUnit.SECONDS.toNanos(4);
         assertThat(age.hasCaughtUp(nowNs)).isFalse();
-        assertThat(age.heard(nowNs)).isEqualTo(State.CATCHING_UP);
+        assertThat(age.streamState(nowNs)).isEqualTo(State.CATCHING_UP);
         step();
         assertThat(age.hasCaughtUp(nowNs)).isFalse();
         answer(sequence);
         step();
         assertThat(age.hasCaughtUp(nowNs)).isTrue();
-        assertThat(age.heard(nowNs)).isEqualTo(State.PRESENT);
+        assertThat(age.streamState(nowNs)).isEqualTo(State.PRESENT);
     }
 
     @Test

@@ -126,11 +126,11 @@ class PageFilesTest {
     @Test
     void shouldMakeEveryColourReadableInBothThemes() {
         new Random(1).ints(1_000, 0, 1 << 24).mapToObj(Colour::new).forEach(colour -> {
-            for (final Colour ground : List.of(Colour.DARK_GROUND, Colour.LIGHT_GROUND)) {
+            for (final Colour ground : List.of(Colour.DARK_BACKGROUND, Colour.LIGHT_BACKGROUND)) {
                 assertThat(colour.readableOn(ground).contrast(ground)).isGreaterThanOrEqualTo(4.5);
             }
         });
-        assertThat(PageFiles.resource("theme.css")).contains(Colour.DARK_GROUND + ";", Colour.LIGHT_GROUND + ";");
+        assertThat(PageFiles.resource("theme.css")).contains(Colour.DARK_BACKGROUND + ";", Colour.LIGHT_BACKGROUND + ";");
     }
 
     private static int bytes(final List<String> names, final String ending) {

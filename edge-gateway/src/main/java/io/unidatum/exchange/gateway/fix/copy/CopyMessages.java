@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.account.Execution;
 import io.unidatum.exchange.gateway.account.Funding;
 import io.unidatum.exchange.gateway.fix.message.ReportWriter;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import quickfix.Message;
 import quickfix.field.Account;
 import quickfix.field.Currency;
@@ -32,15 +32,15 @@ final class CopyMessages {
     }
 
     private static Message funding(final Funding funding) {
-        final Message message = Words.message(Tags.FUNDING_REPORT);
+        final Message message = FixValues.message(Tags.FUNDING_REPORT);
         message.setString(Account.FIELD, Long.toUnsignedString(funding.account()));
         message.setString(ExecID.FIELD, Long.toString(funding.position()));
         message.setInt(Tags.FUNDING_TYPE, funding.kind().ordinal() + 1);
         message.setString(Tags.FUNDING_ID, funding.id());
         message.setString(Currency.FIELD, funding.asset());
-        message.setString(Tags.FUNDING_AMOUNT, Words.decimal(funding.amount()));
+        message.setString(Tags.FUNDING_AMOUNT, FixValues.decimal(funding.amount()));
         if (funding.kind() != Funding.Kind.DEPOSIT && !funding.isTransfer()) {
-            message.setString(Tags.FUNDING_FEE, Words.decimal(funding.fee()));
+            message.setString(Tags.FUNDING_FEE, FixValues.decimal(funding.fee()));
         }
         if (!funding.transactionId().isEmpty()) {
             message.setString(Tags.CHAIN_TRANSACTION, funding.transactionId());
@@ -48,7 +48,7 @@ final class CopyMessages {
         if (!funding.reason().isEmpty()) {
             message.setString(Text.FIELD, funding.reason());
         }
-        Words.putTime(message, TransactTime.FIELD, funding.timeNs());
+        FixValues.putTime(message, TransactTime.FIELD, funding.timeNs());
         return message;
     }
 }

@@ -9,7 +9,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.gateway.fix.session.FixClient;
 import io.unidatum.exchange.gateway.fix.session.FixService;
 import java.util.HashMap;
@@ -39,8 +39,8 @@ public final class DropCopy implements FixService {
     @Override
     public void onLogon(final FixClient client) {
         final Map<Long, Caller> callers;
-        final boolean wantsFunding = Words.isYes(client.logon(), Tags.FUNDING_EVENTS);
-        final boolean withSubAccounts = Words.isYes(client.logon(), Tags.SUB_ACCOUNTS);
+        final boolean wantsFunding = FixValues.isYes(client.logon(), Tags.FUNDING_EVENTS);
+        final boolean withSubAccounts = FixValues.isYes(client.logon(), Tags.SUB_ACCOUNTS);
         try {
             callers = callersOf(client);
 
@@ -59,7 +59,7 @@ public final class DropCopy implements FixService {
                         client.position(),
                         change -> {
                             if (wantsFunding || change instanceof Execution) {
-                                tell(client, callers, change, withSubAccounts || callers.size() > 1);
+                                deliver(client, callers, change, withSubAccounts || callers.size() > 1);
                             }
                         },
                         client::hasRoom));
@@ -100,7 +100,7 @@ public final class DropCopy implements FixService {
         return callers;
     }
 
-    private void tell(
+    private void deliver(
             final FixClient client,
             final Map<Long, Caller> callers,
             final AccountChange change,

@@ -39,7 +39,7 @@ public final class MarketDataService implements FixService {
             throws FieldNotFound, IncorrectTagValue, UnsupportedMessageType {
         switch (message.getHeader().getString(MsgType.FIELD)) {
             case MsgType.MARKET_DATA_REQUEST -> onRequest(client, message);
-            case MsgType.SECURITY_LIST_REQUEST -> client.send(SymbolList.answer(message, instruments), 0);
+            case MsgType.SECURITY_LIST_REQUEST -> client.send(SymbolList.respond(message, instruments), 0);
             default -> throw new UnsupportedMessageType();
         }
     }

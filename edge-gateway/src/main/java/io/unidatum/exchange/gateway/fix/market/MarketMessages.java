@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.fix.market;
 
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.gateway.market.FeedMessage;
 import io.unidatum.exchange.gateway.market.FeedMessage.Levels;
 import io.unidatum.exchange.gateway.market.Market;
@@ -98,7 +98,7 @@ final class MarketMessages {
         for (final FeedMessage.Trade trade : trades) {
             final Group group = entry(
                     message, subscription, MDUpdateAction.NEW, MDEntryType.TRADE, trade.price(), trade.quantity());
-            Words.putTime(group, TransactTime.FIELD, trade.timeNs());
+            FixValues.putTime(group, TransactTime.FIELD, trade.timeNs());
             group.setString(Tags.TRADE_ID, Long.toUnsignedString(trade.tradeId()));
             group.setChar(AGGRESSOR_SIDE, trade.takerSide() == Side.BUY ? '1' : '2');
             message.addGroupRef(group);
@@ -121,8 +121,8 @@ final class MarketMessages {
     private static void addEntry(final Message message, final char type, final long price, final long quantity) {
         final Group group = new Group(NoMDEntries.FIELD, MDEntryType.FIELD, ENTRY);
         group.setChar(MDEntryType.FIELD, type);
-        group.setString(MDEntryPx.FIELD, Words.decimal(price));
-        group.setString(MDEntrySize.FIELD, Words.decimal(quantity));
+        group.setString(MDEntryPx.FIELD, FixValues.decimal(price));
+        group.setString(MDEntrySize.FIELD, FixValues.decimal(quantity));
         message.addGroupRef(group);
     }
 
@@ -137,7 +137,7 @@ final class MarketMessages {
         final boolean isReplaced = subscription.request().depth() == 1
                 && before.length > 0
                 && side.now().prices().length > 0;
-        final Levels changed = isReplaced && side.isOne() ? side.now() : side.changed();
+        final Levels changed = isReplaced && side.hasChanges() ? side.now() : side.changed();
         int known = 0;
         for (int i = 0; i < changed.prices().length; i++) {
             final long price = changed.prices()[i];
@@ -167,9 +167,9 @@ final class MarketMessages {
             final long quantity) {
         final Group group = new Group(NoMDEntries.FIELD, MDUpdateAction.FIELD, UPDATE);
         group.setChar(MDUpdateAction.FIELD, action);
-        group.setString(MDEntryPx.FIELD, Words.decimal(price));
+        group.setString(MDEntryPx.FIELD, FixValues.decimal(price));
         if (action != MDUpdateAction.DELETE) {
-            group.setString(MDEntrySize.FIELD, Words.decimal(quantity));
+            group.setString(MDEntrySize.FIELD, FixValues.decimal(quantity));
         }
         group.setChar(MDEntryType.FIELD, type);
         if (!message.hasGroup(NoMDEntries.FIELD)) {

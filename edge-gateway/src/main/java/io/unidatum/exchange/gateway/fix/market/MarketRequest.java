@@ -41,7 +41,7 @@ record MarketRequest(
      * Maximum depth accepted in a request, for compatibility with existing clients. At most {@link #MAX_DEPTH} levels
      * are sent.
      */
-    private static final int HIGHEST_DEPTH = 5_000;
+    private static final int MAX_REQUESTED_DEPTH = 5_000;
 
     private static final int MAX_ID_LENGTH = 64;
 
@@ -79,14 +79,14 @@ record MarketRequest(
     }
 
     private static int depth(final Message message) throws FieldNotFound, RequestRejected {
-        final int asked = message.isSetField(MarketDepth.FIELD) ? message.getInt(MarketDepth.FIELD) : 0;
-        if (asked < 0 || asked > HIGHEST_DEPTH) {
+        final int requested = message.isSetField(MarketDepth.FIELD) ? message.getInt(MarketDepth.FIELD) : 0;
+        if (requested < 0 || requested > MAX_REQUESTED_DEPTH) {
             throw new RequestRejected(
                     MDReqRejReason.UNSUPPORTED_MARKETDEPTH,
-                    "MarketDepth (264) must be 0 for the whole book, 1 for the best price, or up to " + HIGHEST_DEPTH);
+                    "MarketDepth (264) must be 0 for the whole book, 1 for the best price, or up to " + MAX_REQUESTED_DEPTH);
         }
         for (final int depth : DEPTHS) {
-            if (asked > 0 && depth >= asked) {
+            if (requested > 0 && depth >= requested) {
                 return depth;
             }
         }

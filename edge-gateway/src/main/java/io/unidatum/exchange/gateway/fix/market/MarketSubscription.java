@@ -67,7 +67,7 @@ final class MarketSubscription implements MarketFollower {
         if (needsBook || !client.hasRoom()) {
             needsBook = true;
             catchUp();
-        } else if (request.hasBids() && bids.isOne() || request.hasAsks() && asks.isOne()) {
+        } else if (request.hasBids() && bids.hasChanges() || request.hasAsks() && asks.hasChanges()) {
             client.send(MarketMessages.changes(this, bids, asks, sequence), 0);
             lastUpdate = sequence;
         }
@@ -89,7 +89,7 @@ final class MarketSubscription implements MarketFollower {
             lastUpdate = market.book().sequence();
             client.send(MarketMessages.book(request, instrument, market), 0);
         }
-        final List<FeedMessage.Trade> trades = request.hasTrades() ? market.tradesBehind(lastTradeId) : List.of();
+        final List<FeedMessage.Trade> trades = request.hasTrades() ? market.tradesAfter(lastTradeId) : List.of();
         if (!trades.isEmpty()) {
             lastTradeId = trades.get(trades.size() - 1).tradeId();
             client.send(MarketMessages.trades(this, trades), 0);

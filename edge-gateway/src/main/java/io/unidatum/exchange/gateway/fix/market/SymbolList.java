@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.fix.market;
 
 import io.unidatum.exchange.gateway.api.MarketNames;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import java.util.List;
@@ -36,7 +36,7 @@ final class SymbolList {
 
     private SymbolList() {}
 
-    static Message answer(final Message request, final InstrumentDirectory instruments)
+    static Message respond(final Message request, final InstrumentDirectory instruments)
             throws FieldNotFound, IncorrectTagValue {
         final Message message = new SecurityList();
         message.setString(SecurityReqID.FIELD, request.getString(SecurityReqID.FIELD));
@@ -44,10 +44,10 @@ final class SymbolList {
             final Group group = new Group(NoRelatedSym.FIELD, Symbol.FIELD, ORDER);
             group.setString(Symbol.FIELD, MarketNames.joined(instrument.symbol()));
             group.setString(Currency.FIELD, instrument.quote());
-            group.setString(MinTradeVol.FIELD, Words.decimal(instrument.lotSize()));
-            group.setString(MAX_TRADE_VOLUME, Words.decimal(instrument.maxOrderQuantity()));
-            group.setString(MIN_QUANTITY_INCREMENT, Words.decimal(instrument.lotSize()));
-            group.setString(MIN_PRICE_INCREMENT, Words.decimal(instrument.tickSize()));
+            group.setString(MinTradeVol.FIELD, FixValues.decimal(instrument.lotSize()));
+            group.setString(MAX_TRADE_VOLUME, FixValues.decimal(instrument.maxOrderQuantity()));
+            group.setString(MIN_QUANTITY_INCREMENT, FixValues.decimal(instrument.lotSize()));
+            group.setString(MIN_PRICE_INCREMENT, FixValues.decimal(instrument.tickSize()));
             message.addGroup(group);
         }
         return message;

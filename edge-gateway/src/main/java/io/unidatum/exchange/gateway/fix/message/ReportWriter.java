@@ -63,7 +63,7 @@ public final class ReportWriter {
         final ExecutionReport report = order(order, name);
         report.setString(ExecID.FIELD, Long.toString(execution.position()));
         report.setChar(ExecType.FIELD, type(execution));
-        Words.putTime(report, TransactTime.FIELD, execution.timeNs());
+        FixValues.putTime(report, TransactTime.FIELD, execution.timeNs());
         if (original != null) {
             report.setString(OrigClOrdID.FIELD, original);
         }
@@ -80,7 +80,7 @@ public final class ReportWriter {
         final ExecutionReport report = order(order, name);
         report.setString(ExecID.FIELD, "0");
         report.setChar(ExecType.FIELD, ORDER_STATUS);
-        Words.putTime(report, TransactTime.FIELD, order.updatedNs());
+        FixValues.putTime(report, TransactTime.FIELD, order.updatedNs());
         report.setString(LastQty.FIELD, "0");
         return report;
     }
@@ -91,23 +91,23 @@ public final class ReportWriter {
             report.setString(ClOrdID.FIELD, name);
         }
         report.setString(OrderID.FIELD, Long.toUnsignedString(order.orderId()));
-        report.setString(OrderQty.FIELD, Words.decimal(order.quantity()));
-        report.setChar(OrdType.FIELD, Words.type(order.type()));
-        report.setChar(Side.FIELD, Words.side(order.side()));
+        report.setString(OrderQty.FIELD, FixValues.decimal(order.quantity()));
+        report.setChar(OrdType.FIELD, FixValues.type(order.type()));
+        report.setChar(Side.FIELD, FixValues.side(order.side()));
         report.setString(Symbol.FIELD, MarketNames.joined(order.symbol()));
         if (OrderTypes.hasLimitPrice(order.type())) {
-            report.setString(Price.FIELD, Words.decimal(order.price()));
+            report.setString(Price.FIELD, FixValues.decimal(order.price()));
         }
-        report.setChar(TimeInForce.FIELD, Words.timeInForce(order.timeInForce()));
+        report.setChar(TimeInForce.FIELD, FixValues.timeInForce(order.timeInForce()));
         report.setChar(
                 OrdStatus.FIELD,
                 order.isPending()
                         ? OrdStatus.PENDING_NEW
-                        : Words.status(order.status(), OrderRecord.isByOwner(order.cancelReason())));
-        report.setString(CumQty.FIELD, Words.decimal(order.filledQuantity()));
-        report.setString(LeavesQty.FIELD, Words.decimal(order.leaves()));
-        report.setString(Tags.CUM_QUOTE_QTY, Words.decimal(order.filledNotional()));
-        Words.putTime(report, Tags.ORDER_CREATION_TIME, order.createdNs());
+                        : FixValues.status(order.status(), OrderRecord.isByOwner(order.cancelReason())));
+        report.setString(CumQty.FIELD, FixValues.decimal(order.filledQuantity()));
+        report.setString(LeavesQty.FIELD, FixValues.decimal(order.leaves()));
+        report.setString(Tags.CUM_QUOTE_QTY, FixValues.decimal(order.filledNotional()));
+        FixValues.putTime(report, Tags.ORDER_CREATION_TIME, order.createdNs());
         if (order.details() != null) {
             putDetails(report, order, order.details());
         }
@@ -122,24 +122,24 @@ public final class ReportWriter {
         if (details.postOnly()) {
             report.setChar(ExecInst.FIELD, ExecInst.PARTICIPATE_DONT_INITIATE);
         }
-        report.setChar(Tags.SELF_TRADE_PREVENTION, Words.prevention(details.prevention()));
+        report.setChar(Tags.SELF_TRADE_PREVENTION, FixValues.prevention(details.prevention()));
         report.setBoolean(WorkingIndicator.FIELD, order.isOpen() && !details.waiting() && !details.pending());
         if (terms.displayQuantity() != 0) {
-            report.setString(MaxFloor.FIELD, Words.decimal(terms.displayQuantity()));
+            report.setString(MaxFloor.FIELD, FixValues.decimal(terms.displayQuantity()));
         }
         if (terms.expireTime() != 0) {
-            Words.putTime(report, ExpireTime.FIELD, terms.expireTime());
+            FixValues.putTime(report, ExpireTime.FIELD, terms.expireTime());
         }
         if (terms.quoteAmount() != 0) {
-            report.setString(CashOrderQty.FIELD, Words.decimal(terms.quoteAmount()));
+            report.setString(CashOrderQty.FIELD, FixValues.decimal(terms.quoteAmount()));
         }
         if (order.list().id() != 0) {
             report.setString(ListID.FIELD, Long.toUnsignedString(order.list().id()));
         }
         if (OrderTypes.isConditional(order.type())) {
-            report.setChar(Tags.TRIGGER_DIRECTION, Words.direction(order.type(), order.side()));
+            report.setChar(Tags.TRIGGER_DIRECTION, FixValues.direction(order.type(), order.side()));
             if (terms.stopPrice() != 0) {
-                report.setString(Tags.TRIGGER_PRICE, Words.decimal(terms.stopPrice()));
+                report.setString(Tags.TRIGGER_PRICE, FixValues.decimal(terms.stopPrice()));
             }
             if (terms.trailingRate() != 0) {
                 report.setInt(Tags.TRAILING_BIPS, terms.trailingBips());
@@ -148,12 +148,12 @@ public final class ReportWriter {
     }
 
     private static void putFill(final ExecutionReport report, final Fill fill, final String symbol) {
-        report.setString(LastPx.FIELD, Words.decimal(fill.price()));
-        report.setString(LastQty.FIELD, Words.decimal(fill.quantity()));
+        report.setString(LastPx.FIELD, FixValues.decimal(fill.price()));
+        report.setString(LastQty.FIELD, FixValues.decimal(fill.quantity()));
         report.setString(Tags.TRADE_ID, Long.toUnsignedString(fill.tradeId()));
         report.setBoolean(Tags.AGGRESSOR, !fill.maker() && !fill.auction());
         final Group fee = new Group(NoMiscFees.FIELD, MiscFeeAmt.FIELD);
-        fee.setString(MiscFeeAmt.FIELD, Words.decimal(fill.fee()));
+        fee.setString(MiscFeeAmt.FIELD, FixValues.decimal(fill.fee()));
         fee.setString(MiscFeeCurr.FIELD, MarketNames.quote(symbol));
         fee.setString(MiscFeeType.FIELD, MiscFeeType.EXCHANGE_FEES);
         report.addGroup(fee);

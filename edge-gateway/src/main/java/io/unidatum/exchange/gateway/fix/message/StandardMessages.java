@@ -36,7 +36,7 @@ public final class StandardMessages {
 
     /** Converts a message to standard FIX 4.4, in place. */
     public static void reduce(final Message message) {
-        switch (Words.typeOf(message)) {
+        switch (FixValues.typeOf(message)) {
             case MsgType.EXECUTION_REPORT -> {
                 message.getOptionalString(Tags.TRIGGER_PRICE)
                         .ifPresent(price -> message.setString(StopPx.FIELD, price));

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.account.Execution;
 import io.unidatum.exchange.gateway.orders.AmendRequest;
-import io.unidatum.exchange.gateway.orders.OrderName;
+import io.unidatum.exchange.gateway.orders.OrderRef;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -13,10 +13,10 @@ import java.util.Map;
  * request that could have caused it. Confined to the connection's event loop.
  */
 final class Changes {
-    private final Map<Integer, Change> underWay = new LinkedHashMap<>();
+    private final Map<Integer, Change> inFlight = new LinkedHashMap<>();
 
     /** A request to change an order, with its expected effect. The terms are null for a cancel. */
-    record Change(int number, OrderName order, Execution.Kind effect, String name, AmendRequest terms) {
+    record Change(int number, OrderRef order, Execution.Kind effect, String name, AmendRequest terms) {
         private boolean isCauseOf(final Execution execution) {
             return effect == execution.kind()
                     && (order.orderId() == 0
@@ -39,20 +39,20 @@ final class Changes {
     }
 
     void add(final Change change) {
-        underWay.put(change.number(), change);
+        inFlight.put(change.number(), change);
     }
 
     boolean contains(final int number) {
-        return underWay.containsKey(number);
+        return inFlight.containsKey(number);
     }
 
     void remove(final int number) {
-        underWay.remove(number);
+        inFlight.remove(number);
     }
 
     /** Whether an in-flight replace assigns this ClOrdID. */
     boolean isNaming(final String name) {
-        return underWay.values().stream()
+        return inFlight.values().stream()
                 .anyMatch(change -> change.effect() == Execution.Kind.REPLACED
                         && change.name().equals(name));
     }
@@ -60,7 +60,7 @@ final class Changes {
     /** Removes and returns the request that caused an execution, or null if none of this session did. */
     Change take(final Execution execution) {
         // The first entry nearly always matches, because the cluster executes requests in order.
-        for (final Iterator<Change> changes = underWay.values().iterator(); changes.hasNext(); ) {
+        for (final Iterator<Change> changes = inFlight.values().iterator(); changes.hasNext(); ) {
             final Change change = changes.next();
             if (change.isCauseOf(execution)) {
                 changes.remove();

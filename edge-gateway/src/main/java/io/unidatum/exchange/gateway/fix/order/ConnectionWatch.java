@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.fix.order;
 
-import io.unidatum.exchange.gateway.connection.ConnectionHold;
+import io.unidatum.exchange.gateway.connection.ConnectionHandle;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.gateway.fix.session.FixClient;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import java.nio.charset.StandardCharsets;
@@ -16,14 +16,14 @@ import java.util.concurrent.TimeUnit;
  */
 final class ConnectionWatch {
     private final FixClient client;
-    private final ConnectionHold hold;
+    private final ConnectionHandle hold;
     private final long connectionId;
 
     ConnectionWatch(final FixClient client, final OrderParts parts) {
         this.client = client;
-        this.hold = new ConnectionHold(
+        this.hold = new ConnectionHandle(
                 parts.connections(), parts.connectionsLoop(), error -> client.logout(error.message()));
-        this.connectionId = Words.isYes(client.logon(), Tags.CANCEL_ON_DISCONNECT) ? idOf(client) : 0;
+        this.connectionId = FixValues.isYes(client.logon(), Tags.CANCEL_ON_DISCONNECT) ? idOf(client) : 0;
     }
 
     /** The id of the logical connection that the session's orders belong to; 0 for none. */

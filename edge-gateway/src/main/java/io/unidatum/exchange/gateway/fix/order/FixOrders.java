@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.fix.order;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.fix.session.FixClient;
 import io.unidatum.exchange.gateway.fix.session.FixService;
-import io.unidatum.exchange.gateway.orders.OrderOnce;
+import io.unidatum.exchange.gateway.orders.IdempotentOrders;
 import java.util.HashMap;
 import java.util.Map;
 import quickfix.FieldNotFound;
@@ -18,20 +18,20 @@ import quickfix.field.MsgType;
 public final class FixOrders implements FixService {
     private final Map<FixClient, OrderSession> sessions = new HashMap<>();
     private final OrderParts parts;
-    private final OrderOnce once;
+    private final IdempotentOrders once;
     private final NewOrders orders;
     private final OrderChanges changes;
     private final OrderLists lists;
-    private final OrderQuestions questions;
+    private final OrderStatusRequests statusRequests;
 
     public FixOrders(final OrderParts parts) {
         final Core core = parts.core();
         this.parts = parts;
-        this.once = new OrderOnce(core.entry(), core.readModel(), core.finder(), core.instruments());
+        this.once = new IdempotentOrders(core.entry(), core.readModel(), core.finder(), core.instruments());
         this.orders = new NewOrders(core, once);
         this.changes = new OrderChanges(core);
         this.lists = new OrderLists(core, once);
-        this.questions = new OrderQuestions(core);
+        this.statusRequests = new OrderStatusRequests(core);
     }
 
     @Override
@@ -60,11 +60,11 @@ public final class FixOrders implements FixService {
         switch (type) {
             case MsgType.ORDER_SINGLE -> orders.place(session, number, message);
             case MsgType.ORDER_CANCEL_REQUEST -> changes.cancel(session, number, message);
-            case MsgType.ORDER_CANCEL_REPLACE_REQUEST, Answers.AMEND -> changes.amend(session, number, message, type);
+            case MsgType.ORDER_CANCEL_REPLACE_REQUEST, Responses.AMEND -> changes.amend(session, number, message, type);
             case MsgType.ORDER_MASS_CANCEL_REQUEST -> changes.cancelMany(session, number, message);
             case MsgType.ORDER_LIST -> lists.place(session, number, message);
-            case MsgType.ORDER_STATUS_REQUEST -> questions.status(session, number, message);
-            case MsgType.ORDER_MASS_STATUS_REQUEST -> questions.manyStatus(session, number, message);
+            case MsgType.ORDER_STATUS_REQUEST -> statusRequests.status(session, number, message);
+            case MsgType.ORDER_MASS_STATUS_REQUEST -> statusRequests.manyStatus(session, number, message);
             default -> throw new UnsupportedMessageType();
         }
     }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.fix.order;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.sbe.common.ListType;
 import java.util.List;
@@ -44,13 +44,13 @@ final class ListReports {
     static Message rejected(final OrderSession session, final Message request, final ApiError error) {
         final Message status = status(request, RESPONSE, ALL_DONE_BY_REJECT);
         if (!session.client().logon().isSetField(Tags.MESSAGE_HANDLING)) {
-            return Answers.explained(status, error);
+            return Responses.explained(status, error);
         }
         for (final Group order : request.getGroups(NoOrders.FIELD)) {
             final Group group = new Group(NoOrders.FIELD, ClOrdID.FIELD, ENTRY);
-            Answers.copy(order, group, ClOrdID.FIELD, Symbol.FIELD);
+            Responses.copy(order, group, ClOrdID.FIELD, Symbol.FIELD);
             group.setInt(OrdRejReason.FIELD, OTHER);
-            status.addGroup(Answers.explained(group, error));
+            status.addGroup(Responses.explained(group, error));
         }
         return status;
     }
@@ -95,7 +95,7 @@ final class ListReports {
     }
 
     private static Message status(final String name, final String contingency, final int type, final int listStatus) {
-        final Message status = Words.message(MsgType.LIST_STATUS);
+        final Message status = FixValues.message(MsgType.LIST_STATUS);
         status.setString(Tags.CLIENT_LIST_ID, name);
         status.setString(Tags.CONTINGENCY_TYPE, contingency);
         status.setInt(ListStatusType.FIELD, type);

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.fix.order;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.Core;
-import io.unidatum.exchange.gateway.orders.OrderOnce;
+import io.unidatum.exchange.gateway.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.orders.Placement;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -21,9 +21,9 @@ final class NewOrders {
             "another order was sent with this ClOrdID a moment ago: choose another");
 
     private final OrderReader reader;
-    private final OrderOnce once;
+    private final IdempotentOrders once;
 
-    NewOrders(final Core core, final OrderOnce once) {
+    NewOrders(final Core core, final IdempotentOrders once) {
         this.reader = new OrderReader(core.instruments());
         this.once = once;
     }
@@ -34,17 +34,17 @@ final class NewOrders {
         try {
             placement = once.placement(reader.read(message));
         } catch (final ApiException ex) {
-            session.answer(number, Answers.orderRejected(message, ex.error()));
+            session.respond(number, Responses.orderRejected(message, ex.error()));
             return;
         }
         final NewOrder order = new NewOrder(once, session, number, message, placement);
         new PendingPlacement(session, message, placement, order).start(number);
     }
 
-    private record NewOrder(OrderOnce once, OrderSession session, int number, Message message, Placement placement)
+    private record NewOrder(IdempotentOrders once, OrderSession session, int number, Message message, Placement placement)
             implements PendingPlacement.Handler {
         @Override
-        public CompletableFuture<OrderOnce.Outcome> send() {
+        public CompletableFuture<IdempotentOrders.Outcome> send() {
             return once.place(session.origin("order", placement.orders().get(0).clientOrderId()), placement);
         }
 
@@ -54,7 +54,7 @@ final class NewOrders {
         }
 
         @Override
-        public void onAccepted(final OrderOnce.Outcome outcome) {
+        public void onAccepted(final IdempotentOrders.Outcome outcome) {
             if (outcome.isRepeated() && Repetition.of(message) != Repetition.POSSIBLE_DUPLICATE) {
                 session.withOrders(outcome, this::reportStatus);
             } else {
@@ -74,11 +74,11 @@ final class NewOrders {
         @Override
         public void onRejected(final ApiError error) {
             final boolean isNameUsed = error.code().equals(RejectReason.REQUEST_ID_REUSED.name());
-            session.answer(number, Answers.orderRejected(message, isNameUsed ? NAME_USED : error));
+            session.respond(number, Responses.orderRejected(message, isNameUsed ? NAME_USED : error));
         }
 
         private void reportStatus(final List<OrderRecord> orders) {
-            session.answer(number, session.statusOf(orders.get(0)));
+            session.respond(number, session.statusOf(orders.get(0)));
         }
     }
 }

@@ -23,13 +23,13 @@ final class OpenLists {
     private static final int MAX_EARLY_LISTS = 100_000;
 
     private final FixClient client;
-    private final GivenNames names;
+    private final ClOrdIdAliases names;
     private final Map<Long, List<Long>> early = new LinkedHashMap<>();
     private int unanswered;
 
     OpenLists(final FixClient client) {
         this.client = client;
-        this.names = new GivenNames(client, "list ");
+        this.names = new ClOrdIdAliases(client, "list ");
     }
 
     /** The id of an order whose cancel ends a list; null if no open list has this name. */
@@ -56,7 +56,7 @@ final class OpenLists {
 
     /** Registers a placed list, and returns whether it has already ended. */
     boolean placed(final OrderListing list, final String name) {
-        names.give(list.id(), name);
+        names.assign(list.id(), name);
         if (list.type() != ListType.OCO) {
             client.note(ENTRY + list.id(), "Y");
         }

@@ -6,10 +6,10 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.gateway.orders.AccountCommands;
 import io.unidatum.exchange.gateway.orders.AmendRequest;
-import io.unidatum.exchange.gateway.orders.OrderName;
+import io.unidatum.exchange.gateway.orders.OrderRef;
 import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.orders.PlacedOrder;
 import io.unidatum.exchange.gateway.view.Instrument;
@@ -43,28 +43,28 @@ record OrderChanges(Core core) {
     void cancel(final OrderSession session, final int number, final Message message)
             throws FieldNotFound, IncorrectTagValue {
         final String name = message.getString(ClOrdID.FIELD);
-        final OrderName target = target(session, message);
+        final OrderRef target = target(session, message);
         final Changes.Change change = new Changes.Change(number, target, Execution.Kind.CANCELLED, name, null);
         change(session, message, MsgType.ORDER_CANCEL_REQUEST, change, () -> {
             final Instrument instrument = instrument(message);
             final var origin = session.origin("change", name);
             final boolean isSure = !message.isSetField(Tags.CANCEL_RESTRICTIONS)
                     && !(message.isSetField(OrderID.FIELD) && message.isSetField(OrigClOrdID.FIELD));
-            final Function<OrderName, CompletableFuture<PlacedOrder>> cancel = order -> instrument == null
+            final Function<OrderRef, CompletableFuture<PlacedOrder>> cancel = order -> instrument == null
                     ? core.entry().cancel(origin, order)
                     : core.entry().cancel(origin, order, instrument);
             if (isSure && !namesList(message)) {
                 return cancel.apply(target);
             }
-            final CompletableFuture<OrderRecord> meant =
-                    isSure ? orderNow(origin.account(), target) : requireMeant(session, message, target);
-            return session.lookUp(namesList(message) ? meant.thenCompose(this::lastOfList) : meant, known -> {
+            final CompletableFuture<OrderRecord> matched =
+                    isSure ? orderNow(origin.account(), target) : requireMatch(session, message, target);
+            return session.lookUp(namesList(message) ? matched.thenCompose(this::lastOfList) : matched, known -> {
                 if (!namesList(message) || known == null || !known.isPersistentStop()) {
                     return cancel.apply(target);
                 }
                 // A persistent stop survives the cancellation of its siblings. Cancel the stop itself to end the whole
                 // list.
-                final OrderName stop = OrderName.of(known.orderId());
+                final OrderRef stop = OrderRef.of(known.orderId());
                 final Changes.Change redirected =
                         new Changes.Change(number, stop, Execution.Kind.CANCELLED, name, null);
                 session.client().execute(() -> session.changes().add(redirected));
@@ -83,21 +83,21 @@ record OrderChanges(Core core) {
                 ? CompletableFuture.completedFuture(order)
                 : orderNow(
                         order.account(),
-                        OrderName.of(order.list().id() + order.list().size() - 1));
+                        OrderRef.of(order.list().id() + order.list().size() - 1));
     }
 
     /** Returns the order from the read model, or null if it is not there. */
-    private CompletableFuture<OrderRecord> orderNow(final long account, final OrderName name) {
+    private CompletableFuture<OrderRecord> orderNow(final long account, final OrderRef name) {
         return core.readModel()
                 .orderNow(account, name.orderId(), name.clientOrderId())
                 .exceptionally(failure -> null);
     }
 
     /** Checks OrigClOrdID and CancelRestrictions against the order. An order that is not in the read model passes. */
-    private CompletableFuture<OrderRecord> requireMeant(
-            final OrderSession session, final Message message, final OrderName target) {
+    private CompletableFuture<OrderRecord> requireMatch(
+            final OrderSession session, final Message message, final OrderRef target) {
         final String name = message.getOptionalString(OrigClOrdID.FIELD).orElse("");
-        final OrderName named = session.named(name);
+        final OrderRef named = session.named(name);
         final boolean isNewName = session.changes().isNaming(name);
         final String restriction =
                 message.getOptionalString(Tags.CANCEL_RESTRICTIONS).orElse("");
@@ -114,25 +114,25 @@ record OrderChanges(Core core) {
             return (isOwnName
                             ? CompletableFuture.completedFuture(true)
                             : session.isGiven(known, name).exceptionally(failure -> true))
-                    .thenApply(isMeant -> requireMeant(known, isMeant, restriction));
+                    .thenApply(isMatch -> requireMatch(known, isMatch, restriction));
         });
     }
 
-    private static OrderRecord requireMeant(final OrderRecord known, final boolean isMeant, final String restriction) {
-        if (!isMeant) {
+    private static OrderRecord requireMatch(final OrderRecord known, final boolean isMatch, final String restriction) {
+        if (!isMatch) {
             throw new ApiException(404, "UNKNOWN_ORDER", "the order with this OrderID (37) has another ClOrdID");
         }
         if (known != null && !restriction.isEmpty() && restriction.equals("1") != (known.filledQuantity() == 0)) {
             throw new ApiException(
                     409,
                     "CANCEL_RESTRICTED",
-                    "CancelRestrictions (25002): the order has traded " + Words.decimal(known.filledQuantity()));
+                    "CancelRestrictions (25002): the order has traded " + FixValues.decimal(known.filledQuantity()));
         }
         return known;
     }
 
     /** Looks up an order after the read model has caught up with the cluster. */
-    private CompletableFuture<OrderRecord> asOfNow(final long account, final OrderName target) {
+    private CompletableFuture<OrderRecord> asOfNow(final long account, final OrderRef target) {
         return core.readModel()
                 .journalEnd()
                 .thenCompose(
@@ -145,7 +145,7 @@ record OrderChanges(Core core) {
     void amend(final OrderSession session, final int number, final Message message, final String type)
             throws FieldNotFound, IncorrectTagValue {
         final String name = message.getString(ClOrdID.FIELD);
-        final OrderName target = target(session, message);
+        final OrderRef target = target(session, message);
         final AmendRequest terms = OrderReader.terms(message);
         final long renamed = session.named(name).orderId();
         if (renamed != 0 && Repetition.of(message) == Repetition.POSSIBLE_RESEND) {
@@ -154,7 +154,7 @@ record OrderChanges(Core core) {
         }
         change(session, message, type, new Changes.Change(number, target, Execution.Kind.REPLACED, name, terms), () -> {
             OrderParser.checkClientOrderId(name);
-            return session.lookUp(requireMeant(session, message, target), known -> {
+            return session.lookUp(requireMatch(session, message, target), known -> {
                 requireSame(message, known);
                 return core.entry().amend(session.origin("change", name), target, terms);
             });
@@ -173,19 +173,19 @@ record OrderChanges(Core core) {
         }
         final Side side = message.isSetField(quickfix.field.Side.FIELD) ? OrderReader.side(message) : Side.NULL_VAL;
         final String name = message.getString(ClOrdID.FIELD);
-        session.carryOut(
+        session.submit(
                 number,
                 () -> core.commands()
                         .massCancel(
                                 session.origin("mass cancel", name),
                                 isAll ? 0 : instrument(message).instrumentId(),
                                 side,
-                                Words.isYes(message, Tags.SUB_ACCOUNTS)),
-                (result, error) -> session.answer(
+                                FixValues.isYes(message, Tags.SUB_ACCOUNTS)),
+                (result, error) -> session.respond(
                         number,
                         error == null
-                                ? Answers.massCancelled(message, AccountCommands.cancelledBy(result))
-                                : Answers.massCancelRejected(message, error)));
+                                ? Responses.massCancelled(message, AccountCommands.cancelledBy(result))
+                                : Responses.massCancelRejected(message, error)));
     }
 
     private void change(
@@ -197,10 +197,10 @@ record OrderChanges(Core core) {
         final int number = change.number();
         // Register the change before sending it, because the journal event may arrive before the response.
         session.changes().add(change);
-        session.carryOut(number, request, (placed, error) -> {
+        session.submit(number, request, (placed, error) -> {
             if (error != null) {
                 session.changes().remove(number);
-                session.answer(number, Answers.changeRejected(message, type, error));
+                session.respond(number, Responses.changeRejected(message, type, error));
             } else if (placed.replayed()
                     && Repetition.of(message) != Repetition.POSSIBLE_DUPLICATE
                     && session.changes().contains(number)) {
@@ -218,20 +218,20 @@ record OrderChanges(Core core) {
             final String type,
             final long orderId) {
         final long account = session.client().caller().account();
-        session.carryOut(number, () -> core.finder().latest(account, orderId, ""), (order, error) -> {
+        session.submit(number, () -> core.finder().latest(account, orderId, ""), (order, error) -> {
             session.changes().remove(number);
             if (order == null) {
-                session.answer(number, Answers.changeRejected(message, type, STATE_UNKNOWN));
+                session.respond(number, Responses.changeRejected(message, type, STATE_UNKNOWN));
                 return;
             }
             final Message status = session.statusOf(order);
-            Answers.copy(message, status, ClOrdID.FIELD, OrigClOrdID.FIELD);
-            session.answer(number, status);
+            Responses.copy(message, status, ClOrdID.FIELD, OrigClOrdID.FIELD);
+            session.respond(number, status);
         });
     }
 
     /** Resolves the target order from its id, its list, or its current or original ClOrdID. */
-    private static OrderName target(final OrderSession session, final Message message)
+    private static OrderRef target(final OrderSession session, final Message message)
             throws FieldNotFound, IncorrectTagValue {
         if (message.isSetField(OrderID.FIELD)) {
             return byId(message, OrderID.FIELD);
@@ -245,17 +245,17 @@ record OrderChanges(Core core) {
             if (first == null) {
                 throw new IncorrectTagValue(Tags.ORIGINAL_CLIENT_LIST_ID, list, "no open list has this id");
             }
-            return OrderName.of(first);
+            return OrderRef.of(first);
         }
         return session.named(message.getString(OrigClOrdID.FIELD));
     }
 
-    private static OrderName byId(final Message message, final int field) throws FieldNotFound, IncorrectTagValue {
+    private static OrderRef byId(final Message message, final int field) throws FieldNotFound, IncorrectTagValue {
         final String text = message.getString(field);
         if (!text.matches("[1-9][0-9]{0,17}")) {
             throw new IncorrectTagValue(field, text, "must be a number above 0");
         }
-        return OrderName.of(Long.parseLong(text));
+        return OrderRef.of(Long.parseLong(text));
     }
 
     private Instrument instrument(final Message message) {
@@ -273,8 +273,8 @@ record OrderChanges(Core core) {
         if (instrument != null && !instrument.symbol().equals(known.symbol())) {
             throw other("Symbol (55)", MarketNames.joined(known.symbol()));
         }
-        requireSame(message, quickfix.field.Side.FIELD, "Side (54)", Words.side(known.side()));
-        requireSame(message, OrdType.FIELD, "OrdType (40)", Words.type(known.type()));
+        requireSame(message, quickfix.field.Side.FIELD, "Side (54)", FixValues.side(known.side()));
+        requireSame(message, OrdType.FIELD, "OrdType (40)", FixValues.type(known.type()));
     }
 
     private static void requireSame(final Message message, final int field, final String name, final char expected) {

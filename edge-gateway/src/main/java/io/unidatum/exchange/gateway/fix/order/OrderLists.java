@@ -5,12 +5,12 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.orders.OrderEntry;
 import io.unidatum.exchange.gateway.orders.OrderListRequest;
-import io.unidatum.exchange.gateway.orders.OrderOnce;
+import io.unidatum.exchange.gateway.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.orders.Placement;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.protocol.OrderTypes;
@@ -34,10 +34,10 @@ final class OrderLists {
     private static final String CANCEL = "2";
 
     private final Core core;
-    private final OrderOnce once;
+    private final IdempotentOrders once;
     private final OrderReader reader;
 
-    OrderLists(final Core core, final OrderOnce once) {
+    OrderLists(final Core core, final IdempotentOrders once) {
         this.core = core;
         this.once = once;
         this.reader = new OrderReader(core.instruments());
@@ -51,7 +51,7 @@ final class OrderLists {
         try {
             list = read(message, entries, name);
         } catch (final ApiException ex) {
-            session.answer(number, ListReports.rejected(session, message, ex.error()));
+            session.respond(number, ListReports.rejected(session, message, ex.error()));
             return;
         }
         session.lists().begin();
@@ -62,13 +62,13 @@ final class OrderLists {
 
     private record NewList(
             OrderEntry entry,
-            OrderOnce once,
+            IdempotentOrders once,
             OrderSession session,
             int number,
             Message message,
             String name,
             Placement placement)
-            implements PendingPlacement.Handler, OrderOnce.Request {
+            implements PendingPlacement.Handler, IdempotentOrders.Request {
         @Override
         public Caller caller() {
             return session.client().caller();
@@ -87,7 +87,7 @@ final class OrderLists {
         }
 
         @Override
-        public CompletableFuture<OrderOnce.Outcome> send() {
+        public CompletableFuture<IdempotentOrders.Outcome> send() {
             return once.place(this, KEY, placement);
         }
 
@@ -97,13 +97,13 @@ final class OrderLists {
         }
 
         @Override
-        public void onAccepted(final OrderOnce.Outcome outcome) {
+        public void onAccepted(final IdempotentOrders.Outcome outcome) {
             session.withOrders(outcome, outcome.isRepeated() ? this::onResolved : this::onStarted);
         }
 
         private void onStarted(final List<OrderRecord> orders) {
             final boolean hasEnded = session.lists().placed(orders.get(0).list(), name);
-            session.answer(number, ListReports.accepted(message, name, orders, false));
+            session.respond(number, ListReports.accepted(message, name, orders, false));
             if (hasEnded) {
                 session.client().send(ListReports.ended(name, orders.get(0)), 0);
             }
@@ -112,13 +112,13 @@ final class OrderLists {
         @Override
         public void onResolved(final List<OrderRecord> orders) {
             final boolean hasEnded = session.lists().found(orders, name);
-            session.answer(number, ListReports.accepted(message, name, orders, hasEnded));
+            session.respond(number, ListReports.accepted(message, name, orders, hasEnded));
         }
 
         @Override
         public void onRejected(final ApiError error) {
             session.lists().answered();
-            session.answer(number, ListReports.rejected(session, message, error));
+            session.respond(number, ListReports.rejected(session, message, error));
         }
     }
 
@@ -129,7 +129,7 @@ final class OrderLists {
     private OrderListRequest read(final Message message, final List<Group> entries, final String name)
             throws FieldNotFound, IncorrectTagValue {
         final boolean isPair = message.getString(Tags.CONTINGENCY_TYPE).equals(ListReports.ONE_CANCELS_THE_OTHER);
-        if (Words.isYes(message, OPO) || entries.size() != 2 && (isPair || entries.size() != 3)) {
+        if (FixValues.isYes(message, OPO) || entries.size() != 2 && (isPair || entries.size() != 3)) {
             throw ApiError.unsupported(
                     "ContingencyType (1385): a list is 2 orders of which one cancels the other (1), or an order that "
                             + "triggers 1 or 2 more (2)");

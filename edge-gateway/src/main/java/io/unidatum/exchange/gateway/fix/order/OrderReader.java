@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.gateway.orders.AmendRequest;
 import io.unidatum.exchange.gateway.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.orders.OrderParser;
@@ -118,9 +118,9 @@ record OrderReader(InstrumentDirectory instruments) {
                                 bips * SpecialTerms.PPM_PER_BIP,
                                 0),
                         name)
-                .rejectingIfTriggered(Words.isYes(fields, Tags.REJECT_IF_TRIGGERED))
+                .rejectingIfTriggered(FixValues.isYes(fields, Tags.REJECT_IF_TRIGGERED))
                 .with(new ExitOptions(
-                        Words.isYes(fields, Tags.PERSISTENT), Words.isYes(fields, Tags.KEEP_ON_DISCONNECT)));
+                        FixValues.isYes(fields, Tags.PERSISTENT), FixValues.isYes(fields, Tags.KEEP_ON_DISCONNECT)));
     }
 
     /** Parses the new terms of an order. Absent fields stay unchanged. */
@@ -146,9 +146,9 @@ record OrderReader(InstrumentDirectory instruments) {
             throw new IncorrectTagValue(Tags.TRIGGER_DIRECTION, direction, "must be U or D");
         }
         for (final OrderType type : OrderTypes.ALL) {
-            if (text.equals(String.valueOf(Words.type(type)))
+            if (text.equals(String.valueOf(FixValues.type(type)))
                     && Term.TRAILING_DISTANCE.isOf(type) == isTrailing
-                    && (!OrderTypes.isConditional(type) || direction.charAt(0) == Words.direction(type, side))) {
+                    && (!OrderTypes.isConditional(type) || direction.charAt(0) == FixValues.direction(type, side))) {
                 return type;
             }
         }
@@ -161,7 +161,7 @@ record OrderReader(InstrumentDirectory instruments) {
     private static TimeInForce timeInForce(final FieldMap fields, final OrderType type) throws IncorrectTagValue {
         final String text =
                 fields.getOptionalString(quickfix.field.TimeInForce.FIELD).orElse("1");
-        final TimeInForce said =
+        final TimeInForce requested =
                 switch (text) {
                     case "0" -> TimeInForce.DAY;
                     case "1" -> TimeInForce.GTC;
@@ -171,7 +171,7 @@ record OrderReader(InstrumentDirectory instruments) {
                     default ->
                         throw new IncorrectTagValue(quickfix.field.TimeInForce.FIELD, text, "must be 0, 1, 3, 4 or 6");
                 };
-        return OrderTerms.timeInForce(type, said);
+        return OrderTerms.timeInForce(type, requested);
     }
 
     private static long expireTime(final FieldMap fields, final TimeInForce timeInForce)

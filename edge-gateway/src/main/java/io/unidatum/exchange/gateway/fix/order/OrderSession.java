@@ -8,8 +8,8 @@ import io.unidatum.exchange.gateway.fix.message.ReportWriter;
 import io.unidatum.exchange.gateway.fix.session.FixClient;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.orders.EarlierOrders;
-import io.unidatum.exchange.gateway.orders.OrderName;
-import io.unidatum.exchange.gateway.orders.OrderOnce;
+import io.unidatum.exchange.gateway.orders.OrderRef;
+import io.unidatum.exchange.gateway.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.orders.Placement;
 import io.unidatum.exchange.gateway.orders.RequestId;
 import io.unidatum.exchange.gateway.view.OrderRecord;
@@ -39,7 +39,7 @@ final class OrderSession {
     private final FixClient client;
     private final OrderParts parts;
     private final EarlierOrders earlier;
-    private final GivenNames names;
+    private final ClOrdIdAliases names;
     private final OpenLists lists;
     private final Changes changes = new Changes();
     private final ConnectionWatch watch;
@@ -55,7 +55,7 @@ final class OrderSession {
         this.client = client;
         this.parts = parts;
         this.earlier = earlier;
-        this.names = new GivenNames(client, ORDER);
+        this.names = new ClOrdIdAliases(client, ORDER);
         this.lists = new OpenLists(client);
         this.watch = new ConnectionWatch(client, parts);
     }
@@ -65,9 +65,9 @@ final class OrderSession {
     }
 
     /** Resolves a current or original ClOrdID to an order reference. */
-    OrderName named(final String name) {
+    OrderRef named(final String name) {
         final Long id = names.find(name);
-        return id == null ? OrderName.of(name) : OrderName.of(id);
+        return id == null ? OrderRef.of(name) : OrderRef.of(id);
     }
 
     private String nameOf(final OrderRecord order) {
@@ -132,14 +132,14 @@ final class OrderSession {
      * Starts a request after all earlier ones have been started.
      *
      * @param number the request's MsgSeqNum, which stays pending until it is settled.
-     * @param answer receives the result or the error on the connection's event loop.
+     * @param response receives the result or the error on the connection's event loop.
      */
-    <T> void carryOut(
-            final int number, final Supplier<CompletableFuture<T>> request, final BiConsumer<T, ApiError> answer) {
-        client.owe(number);
+    <T> void submit(
+            final int number, final Supplier<CompletableFuture<T>> request, final BiConsumer<T, ApiError> response) {
+        client.markPending(number);
         final Runnable task = () -> Failures.attempt(request)
                 .whenComplete((result, failure) ->
-                        client.execute(() -> answer.accept(result, failure == null ? null : errorOf(failure))));
+                        client.execute(() -> response.accept(result, failure == null ? null : errorOf(failure))));
         if (isReady) {
             task.run();
         } else {
@@ -149,7 +149,7 @@ final class OrderSession {
 
     /**
      * Delays the current request until a lookup completes. Later requests are queued meanwhile to preserve their order.
-     * Call only from a request started by {@link #carryOut}.
+     * Call only from a request started by {@link #submit}.
      *
      * @param request receives the lookup result and sends the request.
      */
@@ -174,9 +174,9 @@ final class OrderSession {
     }
 
     /** Sends a response and marks its request as settled. */
-    void answer(final int number, final Message answer) {
+    void respond(final int number, final Message response) {
         client.settle(number);
-        client.send(answer, 0);
+        client.send(response, 0);
     }
 
     /**
@@ -198,7 +198,7 @@ final class OrderSession {
     }
 
     /** Passes the orders of an accepted request to the consumer, on the connection's event loop. */
-    void withOrders(final OrderOnce.Outcome outcome, final Consumer<List<OrderRecord>> consumer) {
+    void withOrders(final IdempotentOrders.Outcome outcome, final Consumer<List<OrderRecord>> consumer) {
         outcome.orders().thenAccept(orders -> client.execute(() -> consumer.accept(orders)));
     }
 
@@ -225,7 +225,7 @@ final class OrderSession {
         if (change != null) {
             client.settle(change.number());
             if (change.effect() == Execution.Kind.REPLACED) {
-                names.give(order.orderId(), change.name());
+                names.assign(order.orderId(), change.name());
             }
         }
         if (!order.isOpen()) {

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.orders.OrderEntry;
-import io.unidatum.exchange.gateway.orders.OrderOnce;
+import io.unidatum.exchange.gateway.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.orders.Placement;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import java.time.Duration;
@@ -18,12 +18,12 @@ import quickfix.field.OrigSendingTime;
 
 /**
  * Takes a new order or list from its message to its response. It adds FIX's part of the retry rule to
- * {@link OrderOnce}: a message that is flagged as a possible repetition is looked up first, however old it is, and an
+ * {@link IdempotentOrders}: a message that is flagged as a possible repetition is looked up first, however old it is, and an
  * unknown outcome is resolved later instead of being reported as a reject.
  */
 final class PendingPlacement {
     /** After this time, a command without an outcome has been executed or never will be. */
-    private static final Duration DOUBT = OrderEntry.REMEMBERED.plusSeconds(2);
+    private static final Duration DOUBT = OrderEntry.DEDUPLICATION_WINDOW.plusSeconds(2);
 
     private static final Executor NEXT_CLOCK_CHECK = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
 
@@ -56,12 +56,12 @@ final class PendingPlacement {
      * connection's event loop.
      */
     interface Handler {
-        CompletableFuture<OrderOnce.Outcome> send();
+        CompletableFuture<IdempotentOrders.Outcome> send();
 
         /** Whether a lookup may precede the command, so that later messages could overtake it. */
         boolean mayBeDelayed();
 
-        void onAccepted(OrderOnce.Outcome outcome);
+        void onAccepted(IdempotentOrders.Outcome outcome);
 
         /** The outcome was unknown, and the orders turned out to exist. The journal has reported their events. */
         void onResolved(List<OrderRecord> orders);
@@ -84,10 +84,10 @@ final class PendingPlacement {
 
     void start(final int number) {
         final CompletableFuture<Lookup> ahead = repetition == Repetition.NONE ? null : session.findAhead(this::lookUp);
-        session.carryOut(number, () -> execute(ahead), this::onOutcome);
+        session.submit(number, () -> execute(ahead), this::onOutcome);
     }
 
-    private CompletableFuture<OrderOnce.Outcome> execute(final CompletableFuture<Lookup> ahead) {
+    private CompletableFuture<IdempotentOrders.Outcome> execute(final CompletableFuture<Lookup> ahead) {
         final CompletableFuture<List<OrderRecord>> existing = ahead == null
                 ? CompletableFuture.completedFuture(List.of())
                 : ahead.thenCompose(lookup -> refreshed(lookup, 1));
@@ -111,9 +111,9 @@ final class PendingPlacement {
                 : lookUp().thenCompose(next -> refreshed(next, count + 1));
     }
 
-    private CompletableFuture<OrderOnce.Outcome> sendUnless(final List<OrderRecord> existing) {
+    private CompletableFuture<IdempotentOrders.Outcome> sendUnless(final List<OrderRecord> existing) {
         if (!existing.isEmpty()) {
-            return CompletableFuture.completedFuture(OrderOnce.Outcome.repeated(existing));
+            return CompletableFuture.completedFuture(IdempotentOrders.Outcome.repeated(existing));
         }
         if (repetition == Repetition.POSSIBLE_DUPLICATE && isTooLate()) {
             throw TOO_LATE.exception();
@@ -124,13 +124,13 @@ final class PendingPlacement {
     private boolean isTooLate() {
         try {
             final LocalDateTime sent = message.getHeader().getUtcTimeStamp(OrigSendingTime.FIELD);
-            return Duration.between(sent, LocalDateTime.now(ZoneOffset.UTC)).compareTo(OrderEntry.REMEMBERED) > 0;
+            return Duration.between(sent, LocalDateTime.now(ZoneOffset.UTC)).compareTo(OrderEntry.DEDUPLICATION_WINDOW) > 0;
         } catch (final FieldNotFound ex) {
             return true;
         }
     }
 
-    private void onOutcome(final OrderOnce.Outcome outcome, final ApiError error) {
+    private void onOutcome(final IdempotentOrders.Outcome outcome, final ApiError error) {
         if (error == null) {
             handler.onAccepted(outcome);
         } else if (error.code().equals(IN_DOUBT.code())) {

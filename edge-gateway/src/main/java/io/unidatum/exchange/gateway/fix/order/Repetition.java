@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.fix.order;
 
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import quickfix.Message;
 import quickfix.field.PossDupFlag;
 import quickfix.field.PossResend;
@@ -14,9 +14,9 @@ enum Repetition {
     POSSIBLE_RESEND;
 
     static Repetition of(final Message message) {
-        if (Words.isYes(message.getHeader(), PossDupFlag.FIELD)) {
+        if (FixValues.isYes(message.getHeader(), PossDupFlag.FIELD)) {
             return POSSIBLE_DUPLICATE;
         }
-        return Words.isYes(message.getHeader(), PossResend.FIELD) ? POSSIBLE_RESEND : NONE;
+        return FixValues.isYes(message.getHeader(), PossResend.FIELD) ? POSSIBLE_RESEND : NONE;
     }
 }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.fix.session;
 
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quickfix.Application;
@@ -18,18 +18,18 @@ final class Callbacks implements Application {
     /** Matches the Logout text of a FIX engine that expects a higher sequence number. */
     private static final Pattern TOO_LOW = Pattern.compile("MsgSeqNum too low, expecting ([0-9]{1,9}) but");
 
-    private static final int MISTAKE = -1013;
+    private static final int INVALID_MESSAGE_CODE = -1013;
 
     private final FixConnection connection;
     private final FixService service;
     private final String gateway;
-    private final boolean isKept;
+    private final boolean isPersistent;
 
     Callbacks(final FixConnection connection, final FixService service, final String gateway) {
         this.connection = connection;
         this.service = service;
         this.gateway = gateway;
-        this.isKept = connection.key().purpose().isKept();
+        this.isPersistent = connection.key().purpose().isPersistent();
     }
 
     @Override
@@ -49,20 +49,20 @@ final class Callbacks implements Application {
 
     @Override
     public void toAdmin(final Message message, final SessionID id) {
-        final String type = Words.typeOf(message);
-        // Ports without a message store cannot fall back to standard FIX as FieldSet does. They always send this custom
+        final String type = FixValues.typeOf(message);
+        // Ports without a message store cannot fall back to standard FIX as DictionaryDetector does. They always send this custom
         // tag, so that a client without the dictionary fails at logon.
-        if (type.equals(MsgType.LOGON) && (!isKept || connection.fields().isOwn())) {
+        if (type.equals(MsgType.LOGON) && (!isPersistent || connection.fields().isOwn())) {
             message.setString(Tags.GATEWAY_UUID, gateway);
         } else if (type.equals(MsgType.REJECT) && connection.logon().isSetField(Tags.MESSAGE_HANDLING)) {
-            message.setInt(Tags.ERROR_CODE, MISTAKE);
+            message.setInt(Tags.ERROR_CODE, INVALID_MESSAGE_CODE);
         }
     }
 
     @Override
     public void fromAdmin(final Message message, final SessionID id) {
-        final String type = Words.typeOf(message);
-        if (isKept && type.equals(MsgType.REJECT)) {
+        final String type = FixValues.typeOf(message);
+        if (isPersistent && type.equals(MsgType.REJECT)) {
             connection.fields().onReject(message);
         } else if (type.equals(MsgType.LOGOUT)) {
             final Matcher tooLow =
@@ -82,7 +82,7 @@ final class Callbacks implements Application {
     @Override
     public void fromApp(final Message message, final SessionID id)
             throws FieldNotFound, IncorrectTagValue, UnsupportedMessageType {
-        if (isKept) {
+        if (isPersistent) {
             requireStorable(message.toRawString());
         }
         if (!connection.isSettled(message)) {

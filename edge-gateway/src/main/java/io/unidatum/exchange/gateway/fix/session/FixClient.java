@@ -47,7 +47,7 @@ public interface FixClient {
      * Marks a request as pending. If the client reconnects to any gateway before it is settled, a resend is requested.
      * Call only on the connection's event loop.
      */
-    void owe(int request);
+    void markPending(int request);
 
     /**
      * Marks a request as settled. This is stored atomically with a message sent in the same task, so a request is

@@ -2,8 +2,8 @@ package io.unidatum.exchange.gateway.fix.session;
 
 import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.auth.Caller;
-import io.unidatum.exchange.gateway.fix.message.Words;
-import io.unidatum.exchange.gateway.socket.ProxyLine;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
+import io.unidatum.exchange.gateway.socket.ProxyHeader;
 import io.unidatum.exchange.gateway.socket.Sockets;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
@@ -37,12 +37,12 @@ final class FixConnection implements FixClient, Responder {
     private static final int MAX_AHEAD = 10_000;
 
     /** Maximum time to wait for the client's resent messages after it connects. */
-    private static final long MISSING_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long RESEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final FixVerticle port;
     private final Context loop;
     private final NetSocket socket;
-    private final ProxyLine proxyLine;
+    private final ProxyHeader proxyHeader;
     private final MessageFrames frames = new MessageFrames();
     private final Deque<String> received = new ArrayDeque<>();
     private final Outbox outbox;
@@ -54,7 +54,7 @@ final class FixConnection implements FixClient, Responder {
     private Message logon;
     private Session session;
     private SessionStore store;
-    private FieldSet fields;
+    private DictionaryDetector fields;
     private boolean isBusy;
     private boolean isCaughtUp;
     private boolean isEnded;
@@ -65,16 +65,16 @@ final class FixConnection implements FixClient, Responder {
         this.port = port;
         this.loop = loop;
         this.socket = socket;
-        this.proxyLine = new ProxyLine(isProxied);
+        this.proxyHeader = new ProxyHeader(isProxied);
         this.outbox = new Outbox(socket);
     }
 
     void onBytes(final Buffer bytes) {
-        final Buffer own = proxyLine.behind(bytes);
+        final Buffer own = proxyHeader.payload(bytes);
         if (isEnded || own.length() == 0) {
             return;
         }
-        if (port.hasStoodStill()) {
+        if (port.wasPaused()) {
             end("this gateway did not respond for too long: log on again");
             return;
         }
@@ -87,7 +87,7 @@ final class FixConnection implements FixClient, Responder {
     }
 
     String address() {
-        return proxyLine.clientOf(socket);
+        return proxyHeader.clientOf(socket);
     }
 
     SessionState.Key key() {
@@ -138,22 +138,22 @@ final class FixConnection implements FixClient, Responder {
     }
 
     /** Records the result of authentication. */
-    void accepted(final SessionState.Key whose, final Caller who, final Message how) {
-        key = whose;
-        caller = who;
-        logon = how;
+    void accepted(final SessionState.Key sessionKey, final Caller authenticated, final Message logonMessage) {
+        key = sessionKey;
+        caller = authenticated;
+        logon = logonMessage;
     }
 
     /** Attaches the loaded session and passes it the Logon. */
     void begin(final Session begun, final SessionStore kept) {
         session = begun;
         store = kept;
-        fields = new FieldSet(this, port.sessions());
+        fields = new DictionaryDetector(this, port.sessions());
         session.setResponder(this);
-        give(logon);
+        process(logon);
     }
 
-    FieldSet fields() {
+    DictionaryDetector fields() {
         return fields;
     }
 
@@ -167,20 +167,20 @@ final class FixConnection implements FixClient, Responder {
             onFault(ex);
         }
         store.storeNumbers();
-        if (System.nanoTime() - connectedNs > MISSING_NS) {
+        if (System.nanoTime() - connectedNs > RESEND_TIMEOUT_NS) {
             catchUp();
         }
         hasRoom = outbox.size() < Outbox.MAX_BYTES / 2;
         outbox.release();
     }
 
-    void give(final Message message) {
+    void process(final Message message) {
         try {
             session.next(message);
         } catch (final Exception ex) {
             onFault(ex);
         }
-        if (MsgType.LOGOUT.equals(Words.typeOf(message))) {
+        if (MsgType.LOGOUT.equals(FixValues.typeOf(message))) {
             // QuickFIX/J responds to a Logout before counting it. Hold the response until the count is stored, or an
             // immediate reconnect would trigger a resend request.
             store.storeNumbers();
@@ -228,10 +228,10 @@ final class FixConnection implements FixClient, Responder {
             leave("more than " + MESSAGES_PER_SECOND + " messages a second");
         } else if (numberOf(message) > session.getExpectedTargetNum() + MAX_AHEAD) {
             leave("more than " + MAX_AHEAD + " messages are missing: send them, or log on with ResetSeqNumFlag (141)");
-        } else if (key.purpose().isKept() && MsgType.RESEND_REQUEST.equals(Words.typeOf(message))) {
+        } else if (key.purpose().isPersistent() && MsgType.RESEND_REQUEST.equals(FixValues.typeOf(message))) {
             new Resend(this, port.sessions(), loop, message).next();
         } else {
-            give(message);
+            process(message);
         }
     }
 
@@ -299,8 +299,8 @@ final class FixConnection implements FixClient, Responder {
     }
 
     @Override
-    public void owe(final int request) {
-        store.requests().owe(request);
+    public void markPending(final int request) {
+        store.requests().markPending(request);
     }
 
     @Override
@@ -390,9 +390,9 @@ final class FixConnection implements FixClient, Responder {
         }
         if (reason != null) {
             LOGGER.info("event=fix_ended session={} address={} reason=\"{}\"", key, address(), printable(reason));
-            outbox.add(LogoutText.text(logon, reason), null);
+            outbox.add(UnsequencedLogout.text(logon, reason), null);
             if (key != null) {
-                port.logons().onFarewell(key);
+                port.logons().onUnsequencedLogout(key);
             }
         }
         finish();

@@ -11,7 +11,7 @@ public final class FixContext {
     /** The value of {@link #port} that disables FIX. 0 selects ephemeral ports. */
     public static final int OFF = -1;
 
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     @Setting(
             name = "FIX_PORT",
@@ -54,7 +54,7 @@ public final class FixContext {
         }
         SettingField.check(this);
         Checks.check(
-                port <= HIGHEST_PORT - FixPurpose.values().length + 1,
+                port <= MAX_PORT - FixPurpose.values().length + 1,
                 "FIX_PORT: " + port + " leaves no room for the ports after it");
         tls.checkFiles("FIX_");
     }

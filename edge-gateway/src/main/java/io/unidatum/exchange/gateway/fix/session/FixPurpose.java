@@ -16,13 +16,13 @@ public enum FixPurpose {
 
     private final String text;
     private final String dictionary;
-    private final boolean isKept;
+    private final boolean isPersistent;
     private final Predicate<Caller> permission;
 
-    FixPurpose(final String text, final String dictionary, final boolean isKept, final Predicate<Caller> permission) {
+    FixPurpose(final String text, final String dictionary, final boolean isPersistent, final Predicate<Caller> permission) {
         this.text = text;
         this.dictionary = dictionary;
-        this.isKept = isKept;
+        this.isPersistent = isPersistent;
         this.permission = permission;
     }
 
@@ -42,8 +42,8 @@ public enum FixPurpose {
     }
 
     /** Whether sessions persist across connections. Otherwise each logon starts a new session. */
-    boolean isKept() {
-        return isKept;
+    boolean isPersistent() {
+        return isPersistent;
     }
 
     /** Whether the caller has the permissions that this service requires. */

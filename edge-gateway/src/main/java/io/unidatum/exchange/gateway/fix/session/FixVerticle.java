@@ -23,13 +23,13 @@ public final class FixVerticle extends VerticleBase {
     private static final long LOGON_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** Time allowed for a client to read the Logout message before its socket is closed. */
-    private static final long FAREWELL_MS = 2_000;
+    private static final long LOGOUT_LINGER_MS = 2_000;
 
     /**
      * Shorter than the deduplication window, because another gateway may have processed the client's orders during the
      * stall.
      */
-    private static final long STANDSTILL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MAX_STALL_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final String host;
     private final FixContext settings;
@@ -67,10 +67,10 @@ public final class FixVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         // Load the dictionary on a worker thread, so that the event loop can serve other ports.
-        return vertx.executeBlocking(() -> new SessionMaker(purpose)).compose(this::open);
+        return vertx.executeBlocking(() -> new FixSessionFactory(purpose)).compose(this::open);
     }
 
-    private Future<?> open(final SessionMaker maker) {
+    private Future<?> open(final FixSessionFactory maker) {
         logons = new LogonHandler(this, purpose, parts, maker, context);
         final int wanted = settings.port == 0 ? 0 : settings.port + purpose.ordinal();
         server = Sockets.server(vertx, host, wanted, settings.tls, Duration.ofNanos(LOGON_NS));
@@ -85,13 +85,13 @@ public final class FixVerticle extends VerticleBase {
     public Future<?> stop() {
         List.copyOf(connections)
                 .forEach(connection -> connection.leave("this gateway is stopping: log on to another one"));
-        return vertx.timer(connections.isEmpty() ? 1 : FAREWELL_MS / 2, TimeUnit.MILLISECONDS)
+        return vertx.timer(connections.isEmpty() ? 1 : LOGOUT_LINGER_MS / 2, TimeUnit.MILLISECONDS)
                 .compose(waited -> server == null ? Future.succeededFuture() : server.close());
     }
 
     /** Whether the process has just resumed from a long pause, so that buffered input may be stale. */
-    boolean hasStoodStill() {
-        return System.nanoTime() - tickNs > STANDSTILL_NS;
+    boolean wasPaused() {
+        return System.nanoTime() - tickNs > MAX_STALL_NS;
     }
 
     FixService service() {
@@ -157,7 +157,7 @@ public final class FixVerticle extends VerticleBase {
 
     /** Closes a socket after a delay, even if the client has not read everything. */
     void closeLater(final NetSocket socket) {
-        Sockets.closeAfter(vertx, socket, FAREWELL_MS);
+        Sockets.closeAfter(vertx, socket, LOGOUT_LINGER_MS);
     }
 
     private void count() {

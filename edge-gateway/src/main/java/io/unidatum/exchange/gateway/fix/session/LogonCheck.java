@@ -6,7 +6,7 @@ import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.auth.KeyCheck;
 import io.unidatum.exchange.gateway.auth.TestAccounts;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -95,7 +95,7 @@ record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
         if (isReset && !logon.getHeader().getString(MsgSeqNum.FIELD).equals("1")) {
             throw new Refused("with ResetSeqNumFlag (141), MsgSeqNum (34) must be 1");
         }
-        if (!isReset && !purpose.isKept()) {
+        if (!isReset && !purpose.isPersistent()) {
             throw new Refused("this port keeps no sequence numbers: log on with ResetSeqNumFlag (141) = Y");
         }
     }
@@ -106,7 +106,7 @@ record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
 
     /** Whether the Logon resets both sequence numbers to 1. */
     static boolean isReset(final Message logon) {
-        return Words.isYes(logon, ResetSeqNumFlag.FIELD);
+        return FixValues.isYes(logon, ResetSeqNumFlag.FIELD);
     }
 
     /**

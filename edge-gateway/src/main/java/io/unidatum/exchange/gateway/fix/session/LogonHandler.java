@@ -23,21 +23,21 @@ final class LogonHandler {
 
     private static final int MAX_CLIENTS = 10_000;
 
-    /** The number of unsequenced Logouts ({@link LogoutText}) sent to each client since its last logon. */
-    private final Map<SessionState.Key, Integer> farewells = new HashMap<>();
+    /** The number of unsequenced Logouts ({@link UnsequencedLogout}) sent to each client since its last logon. */
+    private final Map<SessionState.Key, Integer> unsequencedLogouts = new HashMap<>();
 
     private final FixVerticle port;
     private final FixPurpose purpose;
     private final LogonCheck check;
     private final Sessions sessions;
-    private final SessionMaker maker;
+    private final FixSessionFactory maker;
     private final Context loop;
 
     LogonHandler(
             final FixVerticle port,
             final FixPurpose purpose,
             final FixVerticle.Parts parts,
-            final SessionMaker maker,
+            final FixSessionFactory maker,
             final Context loop) {
         this.port = port;
         this.purpose = purpose;
@@ -69,7 +69,7 @@ final class LogonHandler {
             connection.accepted(null, null, logon);
             connection.end(ex.getMessage());
             if (ex.caller() != null) {
-                onFarewell(new SessionState.Key(purpose, ex.caller().account(), client));
+                onUnsequencedLogout(new SessionState.Key(purpose, ex.caller().account(), client));
             }
             return;
         }
@@ -107,9 +107,9 @@ final class LogonHandler {
      * Records an unsequenced Logout. QuickFIX for C++ and Python counts it as a message, so the next logon must skip a
      * number. Call only for authenticated clients, or a third party could shift their sequence numbers.
      */
-    void onFarewell(final SessionState.Key client) {
-        if (farewells.size() < MAX_CLIENTS && LogonCheck.isName(client.compId())) {
-            farewells.merge(client, 1, Integer::sum);
+    void onUnsequencedLogout(final SessionState.Key client) {
+        if (unsequencedLogouts.size() < MAX_CLIENTS && LogonCheck.isName(client.compId())) {
+            unsequencedLogouts.merge(client, 1, Integer::sum);
         }
     }
 
@@ -128,7 +128,7 @@ final class LogonHandler {
                     + ": if you no longer have this session's numbers, log on with ResetSeqNumFlag (141) = Y");
             return;
         }
-        final Integer uncounted = farewells.remove(connection.key());
+        final Integer uncounted = unsequencedLogouts.remove(connection.key());
         if (uncounted != null) {
             store.skipTo(store.getNextSenderMsgSeqNum() + uncounted);
         }

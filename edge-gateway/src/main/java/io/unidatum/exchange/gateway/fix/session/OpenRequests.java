@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 final class OpenRequests {
     private final NavigableSet<Integer> open;
-    private final Set<Integer> asked;
+    private final Set<Integer> awaitingResend;
     private int known;
     private String text;
 
@@ -27,7 +27,7 @@ final class OpenRequests {
                 .filter(number -> !number.isEmpty())
                 .map(Integer::valueOf)
                 .collect(Collectors.toCollection(TreeSet::new));
-        this.asked = new HashSet<>(open);
+        this.awaitingResend = new HashSet<>(open);
     }
 
     /** Returns the first sequence number that the client must resend. */
@@ -52,12 +52,12 @@ final class OpenRequests {
 
     /** Ends recovery by settling the pending requests that the client gap-filled instead of resending. */
     void caughtUp() {
-        asked.forEach(this::settle);
-        asked.clear();
+        awaitingResend.forEach(this::settle);
+        awaitingResend.clear();
     }
 
-    void owe(final int request) {
-        asked.remove(request);
+    void markPending(final int request) {
+        awaitingResend.remove(request);
         if (open.add(request)) {
             text = null;
         }
@@ -71,7 +71,7 @@ final class OpenRequests {
 
     void reset() {
         open.clear();
-        asked.clear();
+        awaitingResend.clear();
         known = 1;
         text = "";
     }

@@ -13,14 +13,14 @@ final class Outbox {
     /** Maximum backlog before a slow client is disconnected. */
     static final long MAX_BYTES = 8 * 1024 * 1024;
 
-    private final Deque<Letter> waiting = new ArrayDeque<>();
+    private final Deque<Outbound> waiting = new ArrayDeque<>();
     private final NetSocket socket;
     private long waitingBytes;
     private long written;
     private long drained;
     private boolean isClosing;
 
-    private record Letter(String text, SessionWrite write) {
+    private record Outbound(String text, SessionWrite write) {
         boolean isFree() {
             return write == null || write.isStored().get();
         }
@@ -32,32 +32,32 @@ final class Outbox {
 
     /** Queues a message. {@code write} is null if it need not be stored. */
     void add(final String text, final SessionWrite write) {
-        waiting.add(new Letter(text, write));
+        waiting.add(new Outbound(text, write));
         waitingBytes += text.length();
     }
 
     /** Holds back the last queued message, or the close if the queue is empty, until the given write is stored. */
     void holdFor(final SessionWrite write) {
-        final Letter last = waiting.pollLast();
-        waiting.add(new Letter(last == null ? "" : last.text(), write));
+        final Outbound last = waiting.pollLast();
+        waiting.add(new Outbound(last == null ? "" : last.text(), write));
     }
 
     /** Sends the messages that are no longer waiting to be stored. */
     void release() {
-        Letter letter = waiting.peek();
-        if (letter == null || !letter.isFree()) {
+        Outbound outbound = waiting.peek();
+        if (outbound == null || !outbound.isFree()) {
             return;
         }
         final Buffer bytes = Buffer.buffer();
-        while (letter != null && letter.isFree()) {
-            bytes.appendBytes(WireText.bytes(letter.text()));
+        while (outbound != null && outbound.isFree()) {
+            bytes.appendBytes(WireText.bytes(outbound.text()));
             waiting.poll();
-            letter = waiting.peek();
+            outbound = waiting.peek();
         }
         final int length = bytes.length();
         waitingBytes -= length;
         written += length;
-        final boolean isLast = isClosing && letter == null;
+        final boolean isLast = isClosing && outbound == null;
         socket.write(bytes).onComplete(done -> {
             drained += length;
             if (isLast) {

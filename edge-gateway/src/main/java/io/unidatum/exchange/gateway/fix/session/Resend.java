@@ -60,7 +60,7 @@ final class Resend {
             return;
         }
         if (last < next) {
-            connection.give(request);
+            connection.process(request);
             connection.proceed();
             return;
         }
@@ -90,7 +90,7 @@ final class Resend {
         request.setInt(BeginSeqNo.FIELD, next);
         request.setInt(EndSeqNo.FIELD, last);
         connection.store().load(messages);
-        connection.give(request);
+        connection.process(request);
         connection.proceed();
     }
 

@@ -117,13 +117,13 @@ final class SessionDatabase implements AutoCloseable {
 
     /** Whether any session of the same account and service has the given note. */
     boolean isNoted(final SessionState.Key one, final String name, final String value) throws SQLException {
-        return !ask(IS_NOTED, row -> true, one.purpose().text(), one.account(), name, value)
+        return !query(IS_NOTED, row -> true, one.purpose().text(), one.account(), name, value)
                 .isEmpty();
     }
 
     /** Returns the stored application messages in a range of sequence numbers. */
     List<String> messages(final long sessionId, final int epoch, final int first, final int last) throws SQLException {
-        return ask(MESSAGES, row -> row.getString(1), sessionId, epoch, first, last);
+        return query(MESSAGES, row -> row.getString(1), sessionId, epoch, first, last);
     }
 
     /**
@@ -148,7 +148,7 @@ final class SessionDatabase implements AutoCloseable {
             final SessionState state = write.state();
             state.notes().forEach((name, value) -> notes.put(Map.entry(state.sessionId(), name), value));
         }
-        final Set<Long> kept = Set.copyOf(ask(
+        final Set<Long> kept = Set.copyOf(query(
                 WRITE,
                 row -> row.getLong(1),
                 longs(latest.values(), SessionState::sessionId),
@@ -183,7 +183,7 @@ final class SessionDatabase implements AutoCloseable {
     }
 
     private SessionState state(final String sql, final Object... values) throws SQLException {
-        final List<SessionState> found = ask(
+        final List<SessionState> found = query(
                 sql,
                 row -> new SessionState(
                         row.getLong(1),
@@ -200,11 +200,11 @@ final class SessionDatabase implements AutoCloseable {
         }
         // Read the notes after the takeover: the previous owner can write until then.
         final SessionState state = found.get(0);
-        ask(NOTES, row -> state.notes().put(row.getString(1), row.getString(2)), state.sessionId());
+        query(NOTES, row -> state.notes().put(row.getString(1), row.getString(2)), state.sessionId());
         return state;
     }
 
-    private <T> List<T> ask(final String sql, final Sql.Row<T> row, final Object... values) throws SQLException {
+    private <T> List<T> query(final String sql, final Sql.Row<T> row, final Object... values) throws SQLException {
         try (Connection connection = pool.getConnection()) {
             return Sql.list(connection, sql, row, values);
         }

@@ -26,13 +26,13 @@ final class SessionWriter implements AutoCloseable {
     private static final int MAX_BATCH = 1_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long FIRST_PAUSE_MS = 100;
-    private static final long LONGEST_PAUSE_MS = 2_000;
+    private static final long MAX_PAUSE_MS = 2_000;
 
     /**
      * Maximum delay for collecting a batch. Commits dominate the cost, so if writes arrived during a commit, the next
      * one waits for as long as that commit took, up to this limit.
      */
-    private static final long LONGEST_GATHERING_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long MAX_BATCH_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** The interval at which an idle writer checks for shutdown. */
     private static final long IDLE_MS = 100;
@@ -105,11 +105,11 @@ final class SessionWriter implements AutoCloseable {
                 migrate();
             }
             final List<SessionWrite> batch = new ArrayList<>(MAX_BATCH);
-            long gatheringNs = 0;
+            long batchDelayNs = 0;
             while (!isClosing || !queue.isEmpty()) {
                 final SessionWrite first = queue.poll(IDLE_MS, TimeUnit.MILLISECONDS);
                 if (first != null) {
-                    LockSupport.parkNanos(gatheringNs);
+                    LockSupport.parkNanos(batchDelayNs);
                     batch.add(first);
                     queue.drainTo(batch, MAX_BATCH - 1);
                     final int count = batch.size();
@@ -119,9 +119,9 @@ final class SessionWriter implements AutoCloseable {
                     store(batch);
                     settle(count);
                     batch.clear();
-                    gatheringNs = queue.isEmpty() ? 0 : Math.min(System.nanoTime() - startNs, LONGEST_GATHERING_NS);
+                    batchDelayNs = queue.isEmpty() ? 0 : Math.min(System.nanoTime() - startNs, MAX_BATCH_DELAY_NS);
                 } else {
-                    gatheringNs = 0;
+                    batchDelayNs = 0;
                 }
                 clean();
             }
@@ -149,7 +149,7 @@ final class SessionWriter implements AutoCloseable {
                 isDone = true;
             } catch (final SQLException | RuntimeException ex) {
                 if (isRefused(ex)) {
-                    storeApart(batch, ex);
+                    storeSeparately(batch, ex);
                     return;
                 }
                 onFailure(ex);
@@ -177,7 +177,7 @@ final class SessionWriter implements AutoCloseable {
     }
 
     /** Retries a rejected batch per connection, so that one bad message does not block other sessions. */
-    private void storeApart(final List<SessionWrite> batch, final Exception refusal) throws InterruptedException {
+    private void storeSeparately(final List<SessionWrite> batch, final Exception refusal) throws InterruptedException {
         final Map<FixConnection, List<SessionWrite>> parts = batch.stream()
                 .collect(Collectors.groupingBy(SessionWrite::connection, LinkedHashMap::new, Collectors.toList()));
         if (parts.size() > 1) {
@@ -201,7 +201,7 @@ final class SessionWriter implements AutoCloseable {
             LOGGER.warn("event=fix_database_unavailable reason={}", failure.toString());
         }
         Thread.sleep(pauseMs);
-        pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+        pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
     }
 
     private void clean() {

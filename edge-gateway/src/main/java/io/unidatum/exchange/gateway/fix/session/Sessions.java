@@ -47,7 +47,7 @@ public final class Sessions implements AutoCloseable {
 
     /** Creates a session or takes it over from any gateway. Non-persistent services always get a new one. */
     CompletableFuture<SessionState> open(final SessionState.Key key) {
-        if (!key.purpose().isKept()) {
+        if (!key.purpose().isPersistent()) {
             return CompletableFuture.completedFuture(SessionState.NEW);
         }
         return run(() -> {
@@ -71,7 +71,7 @@ public final class Sessions implements AutoCloseable {
     }
 
     void write(final SessionWrite write) {
-        if (write.connection().key().purpose().isKept()) {
+        if (write.connection().key().purpose().isPersistent()) {
             writer.add(write);
         } else {
             write.isStored().set(true);

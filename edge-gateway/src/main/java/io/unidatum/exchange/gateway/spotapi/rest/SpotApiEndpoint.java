@@ -61,7 +61,7 @@ public final class SpotApiEndpoint implements MountedApi {
                         parameters,
                         List.of(signedText(http.query(), form)),
                         ClientAddress.of(http, core.authenticator().isBehindProxy()));
-        final var answer = operations.carryOut(operation, new Request(parameters, signed, onCommand));
+        final var response = operations.execute(operation, new Request(parameters, signed, onCommand));
         if (operation.access() == Access.TRADE) {
             http.response()
                     .putHeader(
@@ -70,7 +70,7 @@ public final class SpotApiEndpoint implements MountedApi {
                                     .left(signed.caller().account())
                                     .used()));
         }
-        return answer.handle((json, failure) -> {
+        return response.handle((json, failure) -> {
             final Reply reply = failure == null ? new Reply(200, json, false, 0) : reply(Refusal.ofPartlyDone(failure));
             if (inMicroseconds) {
                 Timestamp.inMicroseconds(reply.body());

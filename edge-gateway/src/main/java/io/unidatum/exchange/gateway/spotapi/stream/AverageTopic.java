@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Streams the rolling average price whenever it changes. */
-final class AverageTopic extends AskingTopic<Long> {
+final class AverageTopic extends PollingTopic<Long> {
     private final Instrument instrument;
     private final Market market;
     private final TradingHistory history;
-    private Long told;
+    private Long lastPublished;
 
     AverageTopic(final String name, final Instrument instrument, final Core core) {
-        super(name, TICKS_A_SECOND, core.markets().loop());
+        super(name, TICKS_PER_SECOND, core.markets().loop());
         this.instrument = instrument;
         this.market = core.markets().hub().market(instrument.instrumentId());
         this.history = core.history();
@@ -27,19 +27,19 @@ final class AverageTopic extends AskingTopic<Long> {
 
     @Override
     void onJoined(final Listener listener) {
-        told = null;
-        ask();
+        lastPublished = null;
+        poll();
     }
 
     @Override
-    CompletableFuture<Long> question() {
+    CompletableFuture<Long> fetch() {
         return history.averagePrice(instrument);
     }
 
     @Override
-    void onAnswer(final Long price) {
-        if (!price.equals(told)) {
-            told = price;
+    void onResult(final Long price) {
+        if (!price.equals(lastPublished)) {
+            lastPublished = price;
             final List<FeedMessage.Trade> last = market.latestTrades(1);
             final ObjectNode json = event("avgPrice", instrument)
                     .put("i", TradingHistory.AVERAGED_MINUTES + "m")

@@ -12,7 +12,7 @@ import io.unidatum.exchange.gateway.view.Instrument;
 final class BestTopic extends Topic {
     private final Instrument instrument;
     private final Market market;
-    private ObjectNode told;
+    private ObjectNode lastPublished;
 
     BestTopic(final String name, final Instrument instrument, final Market market) {
         super(name);
@@ -23,8 +23,8 @@ final class BestTopic extends Topic {
     @Override
     void onJoined(final Listener listener) {
         if (market.book().isKnown()) {
-            told = best();
-            publishTo(listener, withSequence(told));
+            lastPublished = best();
+            publishTo(listener, withSequence(lastPublished));
         }
     }
 
@@ -32,8 +32,8 @@ final class BestTopic extends Topic {
     void onMessage(final Market changed, final FeedMessage message) {
         if (changed == market && (message instanceof FeedMessage.Update || message instanceof FeedMessage.Book)) {
             final ObjectNode now = best();
-            if (!now.equals(told)) {
-                told = now;
+            if (!now.equals(lastPublished)) {
+                lastPublished = now;
                 publish(withSequence(now));
             }
         }

@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Streams the current candle and each closed candle, from the same source as REST. */
-final class CandleTopic extends AskingTopic<List<Candle>> {
+final class CandleTopic extends PollingTopic<List<Candle>> {
     private final Instrument instrument;
     private final CandleInterval interval;
     private final TradingHistory history;
-    private Candle told;
+    private Candle lastPublished;
 
     CandleTopic(final String name, final Instrument instrument, final CandleInterval interval, final Core core) {
         super(
                 name,
-                (interval == CandleInterval.SECOND ? 1 : 2) * TICKS_A_SECOND,
+                (interval == CandleInterval.SECOND ? 1 : 2) * TICKS_PER_SECOND,
                 core.markets().loop());
         this.instrument = instrument;
         this.interval = interval;
@@ -31,32 +31,32 @@ final class CandleTopic extends AskingTopic<List<Candle>> {
 
     @Override
     void onJoined(final Listener listener) {
-        if (told == null) {
-            ask();
+        if (lastPublished == null) {
+            poll();
         } else {
-            publishTo(listener, json(told, false));
+            publishTo(listener, json(lastPublished, false));
         }
     }
 
     /** Reads from the last published candle onwards, so that no candle's close is missed after a delay. */
     @Override
-    CompletableFuture<List<Candle>> question() {
-        return told == null
+    CompletableFuture<List<Candle>> fetch() {
+        return lastPublished == null
                 ? history.candles(instrument, interval, TradingHistory.LATEST, Long.MAX_VALUE, 1)
-                : history.candles(instrument, interval, told.startNs(), Long.MAX_VALUE, TradingHistory.MAX_ROWS);
+                : history.candles(instrument, interval, lastPublished.startNs(), Long.MAX_VALUE, TradingHistory.MAX_ROWS);
     }
 
     @Override
-    void onAnswer(final List<Candle> candles) {
+    void onResult(final List<Candle> candles) {
         for (int i = 0; i < candles.size(); i++) {
             final Candle candle = candles.get(i);
             final boolean isRunning = i == candles.size() - 1;
-            if (!isRunning || !candle.equals(told)) {
+            if (!isRunning || !candle.equals(lastPublished)) {
                 publish(json(candle, !isRunning));
             }
         }
         if (!candles.isEmpty()) {
-            told = candles.get(candles.size() - 1);
+            lastPublished = candles.get(candles.size() - 1);
         }
     }
 

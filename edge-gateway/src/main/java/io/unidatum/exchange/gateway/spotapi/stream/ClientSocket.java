@@ -22,11 +22,11 @@ public final class ClientSocket extends ClientWebSocket {
         super(socket);
         inMicroseconds = Timestamp.isMicroseconds(parameter(socket, "timeUnit"));
         socket.setWriteQueueMaxSize(QUEUE_BYTES);
-        socket.pongHandler(data -> onSign());
+        socket.pongHandler(data -> onActivity());
         socket.exceptionHandler(ex -> close(POLICY_VIOLATION, "MESSAGE_NOT_ACCEPTED"));
         socket.closeHandler(done -> onClosed.run());
         socket.textMessageHandler(text -> {
-            onSign();
+            onActivity();
             if (admitMessage()) {
                 onText.accept(text);
             } else {

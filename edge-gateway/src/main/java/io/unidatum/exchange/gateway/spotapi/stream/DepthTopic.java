@@ -10,7 +10,7 @@ final class DepthTopic extends Topic {
     private final Market market;
     private final int depth;
     private final int ticks;
-    private long toldSequence = NOTHING;
+    private long publishedSequence = NOTHING;
 
     DepthTopic(final String name, final Market market, final int depth, final int ticks) {
         super(name);
@@ -28,8 +28,8 @@ final class DepthTopic extends Topic {
 
     @Override
     void onTick(final long tick) {
-        if (tick % ticks == 0 && market.book().isKnown() && market.book().sequence() != toldSequence) {
-            toldSequence = market.book().sequence();
+        if (tick % ticks == 0 && market.book().isKnown() && market.book().sequence() != publishedSequence) {
+            publishedSequence = market.book().sequence();
             publish(MarketJson.depth(market, depth));
         }
     }

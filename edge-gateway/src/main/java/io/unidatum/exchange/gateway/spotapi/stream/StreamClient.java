@@ -23,7 +23,7 @@ final class StreamClient implements Topic.Listener {
     private final Set<String> names = new LinkedHashSet<>();
     private ClientSocket socket;
     private boolean isCombined;
-    private boolean hasSpoken;
+    private boolean hasSentMessage;
 
     StreamClient(final Streams streams, final boolean isCombined) {
         this.streams = streams;
@@ -40,7 +40,7 @@ final class StreamClient implements Topic.Listener {
 
     /** Whether the client has neither named a stream nor sent a message. */
     boolean isSilent() {
-        return !hasSpoken && names.isEmpty();
+        return !hasSentMessage && names.isEmpty();
     }
 
     @Override
@@ -65,7 +65,7 @@ final class StreamClient implements Topic.Listener {
     }
 
     void onText(final String text) {
-        hasSpoken = true;
+        hasSentMessage = true;
         final ObjectNode json;
         try {
             json = Json.parseObject(text.getBytes(StandardCharsets.UTF_8));
@@ -84,7 +84,7 @@ final class StreamClient implements Topic.Listener {
                 if (problem != null) {
                     refuse(id, INVALID_REQUEST, problem);
                 } else {
-                    answer(id, null);
+                    respond(id, null);
                     add(wanted);
                 }
             }
@@ -93,9 +93,9 @@ final class StreamClient implements Topic.Listener {
                         .map(TopicFactory::normal)
                         .filter(names::remove)
                         .forEach(name -> streams.remove(name, this));
-                answer(id, null);
+                respond(id, null);
             }
-            case "LIST_SUBSCRIPTIONS" -> answer(id, Json.array(names, TextNode::valueOf));
+            case "LIST_SUBSCRIPTIONS" -> respond(id, Json.array(names, TextNode::valueOf));
             case "SET_PROPERTY", "GET_PROPERTY" -> property(id, parameters, json.path("params"));
             default ->
                 refuse(
@@ -110,12 +110,12 @@ final class StreamClient implements Topic.Listener {
         if (parameters.isEmpty() || !parameters.get(0).equals("combined")) {
             refuse(id, UNKNOWN_PROPERTY, "Unknown property");
         } else if (parameters.size() == 1) {
-            answer(id, Json.array().booleanNode(isCombined));
+            respond(id, Json.array().booleanNode(isCombined));
         } else if (!values.get(1).isBoolean()) {
             refuse(id, 1, "Invalid value type: expected Boolean");
         } else {
             isCombined = values.get(1).booleanValue();
-            answer(id, null);
+            respond(id, null);
         }
     }
 
@@ -142,7 +142,7 @@ final class StreamClient implements Topic.Listener {
         }
     }
 
-    private void answer(final JsonNode id, final JsonNode result) {
+    private void respond(final JsonNode id, final JsonNode result) {
         final ObjectNode json = Json.object();
         json.set("result", result);
         json.set("id", id);

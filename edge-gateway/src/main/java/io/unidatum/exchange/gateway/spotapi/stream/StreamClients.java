@@ -63,7 +63,7 @@ public final class StreamClients {
     private StreamClient open(final ServerWebSocket socket, final Consumer<String> handBack) {
         final boolean isCombined = isCombined(socket.path());
         final StreamClient client = new StreamClient(streams, isCombined);
-        final List<String> names = names(isCombined ? streamsOf(socket) : behind(normal(socket.path())));
+        final List<String> names = names(isCombined ? streamsOf(socket) : pathSuffix(normal(socket.path())));
         client.socket(new ClientSocket(
                 socket,
                 text -> {
@@ -122,7 +122,7 @@ public final class StreamClients {
         return path.startsWith(COMBINED + RAW) ? path.substring(COMBINED.length()) : path;
     }
 
-    private static String behind(final String path) {
+    private static String pathSuffix(final String path) {
         return path.length() <= RAW.length() ? "" : path.substring(RAW.length() + 1);
     }
 

@@ -21,7 +21,7 @@ final class TickerTopic extends Topic {
     private final MarketHub markets;
     private final boolean isList;
     private final boolean isMini;
-    private final Map<Integer, FeedMessage.Ticker> told = new HashMap<>();
+    private final Map<Integer, FeedMessage.Ticker> lastPublished = new HashMap<>();
 
     TickerTopic(
             final String name,
@@ -38,19 +38,19 @@ final class TickerTopic extends Topic {
 
     @Override
     void onJoined(final Listener listener) {
-        told.clear();
+        lastPublished.clear();
     }
 
     @Override
     void onTick(final long tick) {
-        if (tick % TICKS_A_SECOND != 0) {
+        if (tick % TICKS_PER_SECOND != 0) {
             return;
         }
         final ArrayNode changed = Json.array();
         for (final Instrument instrument : instruments.get()) {
             final Market market = markets.market(instrument.instrumentId());
             final FeedMessage.Ticker ticker = market.ticker();
-            if (market.book().isKnown() && !ticker.equals(told.put(instrument.instrumentId(), ticker))) {
+            if (market.book().isKnown() && !ticker.equals(lastPublished.put(instrument.instrumentId(), ticker))) {
                 changed.add(isMini ? mini(instrument, ticker) : full(instrument, ticker));
             }
         }

@@ -17,7 +17,7 @@ abstract class Topic {
     /** The interval between calls of {@link #onTick}. */
     static final long TICK_MS = 100;
 
-    static final int TICKS_A_SECOND = 10;
+    static final int TICKS_PER_SECOND = 10;
 
     private final String name;
     private final Set<Listener> listeners = new LinkedHashSet<>();

@@ -80,7 +80,7 @@ final class TopicFactory {
     private Topic depth(final String name, final Instrument instrument, final String[] parts) {
         final int ticks;
         if (parts.length == 2 || parts[2].equals("1000ms")) {
-            ticks = Topic.TICKS_A_SECOND;
+            ticks = Topic.TICKS_PER_SECOND;
         } else if (parts[2].equals("100ms")) {
             ticks = FAST;
         } else {

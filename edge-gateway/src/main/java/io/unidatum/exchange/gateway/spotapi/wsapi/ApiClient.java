@@ -103,15 +103,15 @@ final class ApiClient {
                 .put("userDataStream", !subscriptions.isEmpty());
     }
 
-    void answer(final Question question, final JsonNode result) {
-        final ObjectNode json = question.answer(200);
+    void respond(final RequestInfo request, final JsonNode result) {
+        final ObjectNode json = request.response(200);
         json.set("result", result);
-        question.putLimits(json, core);
+        request.putLimits(json, core);
         socket.send(json);
     }
 
-    void refuse(final Question question, final Refusal refusal) {
-        final ObjectNode json = question.answer(refusal.status());
+    void refuse(final RequestInfo request, final Refusal refusal) {
+        final ObjectNode json = request.response(refusal.status());
         final ObjectNode error = refusal.toJson();
         if (refusal.status() == 429) {
             final long retryMs = System.currentTimeMillis() + 1_000L * refusal.retryAfterSeconds();
@@ -120,7 +120,7 @@ final class ApiClient {
                     .set("retryAfter", Timestamp.of(TimeUnit.MILLISECONDS.toNanos(retryMs)));
         }
         json.set("error", error);
-        question.putLimits(json, core);
+        request.putLimits(json, core);
         socket.send(json);
     }
 }

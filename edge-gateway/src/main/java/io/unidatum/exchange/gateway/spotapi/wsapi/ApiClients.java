@@ -91,51 +91,51 @@ public final class ApiClients {
     }
 
     private void onText(final ApiClient client, final String text) {
-        Question question = new Question(null, client.returnsLimits(), 0);
+        RequestInfo request = new RequestInfo(null, client.returnsLimits(), 0);
         try {
             final ObjectNode json = Json.parseObject(text.getBytes(StandardCharsets.UTF_8));
             final String method = json.path("method").asText();
             final ObjectNode parameters = json.get("params") instanceof ObjectNode given ? given : Json.object();
-            question = new Question(json.get("id"), parameters.path(LIMITS).asBoolean(client.returnsLimits()), 0);
+            request = new RequestInfo(json.get("id"), parameters.path(LIMITS).asBoolean(client.returnsLimits()), 0);
             onRequest(
                     client,
-                    question,
+                    request,
                     method.startsWith(VERSION) ? method.substring(VERSION.length()) : method,
                     parameters);
         } catch (final ApiException ex) {
-            client.refuse(question, Refusal.of(ex.error()));
+            client.refuse(request, Refusal.of(ex.error()));
         }
     }
 
     private void onRequest(
-            final ApiClient client, final Question question, final String method, final ObjectNode given) {
+            final ApiClient client, final RequestInfo request, final String method, final ObjectNode given) {
         final Parameters parameters = Parameters.of(given);
         switch (method) {
             case "session.logon" -> {
                 client.session(signed(client, parameters, given).caller());
-                client.answer(question, client.status());
+                client.respond(request, client.status());
             }
-            case "session.status" -> client.answer(question, client.status());
+            case "session.status" -> client.respond(request, client.status());
             case "session.logout" -> {
                 client.session(null);
                 List.copyOf(client.sessionSubscriptions()).forEach(number -> end(client, number));
-                client.answer(question, client.status());
+                client.respond(request, client.status());
             }
             case "session.subscriptions" ->
-                client.answer(question, Json.array(client.subscriptions().keySet(), number -> Json.object()
+                client.respond(request, Json.array(client.subscriptions().keySet(), number -> Json.object()
                         .put("subscriptionId", number)));
             case "userDataStream.subscribe.signature" ->
-                subscribe(client, question, signed(client, parameters, given).caller());
+                subscribe(client, request, signed(client, parameters, given).caller());
             case "userDataStream.subscribe" ->
-                client.sessionSubscriptions().add(subscribe(client, question, sessionOf(client)));
-            case "userDataStream.unsubscribe" -> unsubscribe(client, question, parameters.text("subscriptionId"));
-            default -> carryOut(client, question, method, parameters, given);
+                client.sessionSubscriptions().add(subscribe(client, request, sessionOf(client)));
+            case "userDataStream.unsubscribe" -> unsubscribe(client, request, parameters.text("subscriptionId"));
+            default -> execute(client, request, method, parameters, given);
         }
     }
 
-    private void carryOut(
+    private void execute(
             final ApiClient client,
-            final Question question,
+            final RequestInfo request,
             final String method,
             final Parameters parameters,
             final ObjectNode given) {
@@ -146,24 +146,24 @@ public final class ApiClients {
         parameters.text(LIMITS);
         final Signatures.Signed signed =
                 operation.access() == Access.PUBLIC ? null : callerOf(client, parameters, given);
-        final CompletableFuture<? extends JsonNode> answer =
-                operations.carryOut(operation, new Request(parameters, signed, command -> {}));
-        final Question counted =
-                operation.access() == Access.TRADE ? question.by(signed.caller().account()) : question;
-        answer.whenCompleteAsync((result, failure) -> onAnswer(client, counted, result, failure), loop);
+        final CompletableFuture<? extends JsonNode> response =
+                operations.execute(operation, new Request(parameters, signed, command -> {}));
+        final RequestInfo counted =
+                operation.access() == Access.TRADE ? request.by(signed.caller().account()) : request;
+        response.whenCompleteAsync((result, failure) -> onResponse(client, counted, result, failure), loop);
     }
 
-    private static void onAnswer(
-            final ApiClient client, final Question question, final JsonNode result, final Throwable failure) {
+    private static void onResponse(
+            final ApiClient client, final RequestInfo request, final JsonNode result, final Throwable failure) {
         if (failure == null) {
-            client.answer(question, result);
+            client.respond(request, result);
             return;
         }
         final Refusal refusal = Refusal.of(failure);
         if (refusal == null) {
             LOGGER.error("event=spot_api_request_failed", failure);
         }
-        client.refuse(question, refusal != null ? refusal : Refusal.of(ApiError.INTERNAL));
+        client.refuse(request, refusal != null ? refusal : Refusal.of(ApiError.INTERNAL));
     }
 
     /**
@@ -195,7 +195,7 @@ public final class ApiClients {
         return session;
     }
 
-    private int subscribe(final ApiClient client, final Question question, final Caller caller) {
+    private int subscribe(final ApiClient client, final RequestInfo request, final Caller caller) {
         if (!caller.mayRead()) {
             throw new ApiException(403, "NOT_PERMITTED", "this API key may not read");
         }
@@ -208,17 +208,17 @@ public final class ApiClients {
         }
         feed.follow(caller.account(), events);
         final int subscription = client.subscribe(caller);
-        client.answer(question, Json.object().put("subscriptionId", subscription));
+        client.respond(request, Json.object().put("subscriptionId", subscription));
         return subscription;
     }
 
-    private void unsubscribe(final ApiClient client, final Question question, final String number) {
+    private void unsubscribe(final ApiClient client, final RequestInfo request, final String number) {
         for (final Integer subscription : List.copyOf(client.subscriptions().keySet())) {
             if (number == null || number.equals(subscription.toString())) {
                 end(client, subscription);
             }
         }
-        client.answer(question, Json.object());
+        client.respond(request, Json.object());
     }
 
     private void end(final ApiClient client, final Integer subscription) {

@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.spotapi.Decimals;
 import io.unidatum.exchange.gateway.spotapi.OrderJson;
 import io.unidatum.exchange.gateway.spotapi.Timestamp;
-import io.unidatum.exchange.gateway.spotapi.Words;
+import io.unidatum.exchange.gateway.spotapi.SpotEnums;
 import io.unidatum.exchange.gateway.view.Fill;
 import io.unidatum.exchange.gateway.view.OrderDetails;
 import io.unidatum.exchange.gateway.view.OrderRecord;
@@ -37,7 +37,7 @@ final class ExecutionReport {
 
     /** Reports that an order was triggered, activated, amended or closed. */
     static ObjectNode ofChange(final OrderRecord order, final boolean isTriggered) {
-        final String status = Words.status(order);
+        final String status = SpotEnums.status(order);
         final String type;
         if (order.isOpen()) {
             type = isTriggered ? "NEW" : "REPLACED";
@@ -67,8 +67,8 @@ final class ExecutionReport {
                 .put("s", MarketNames.joined(order.symbol()))
                 .put("c", order.clientOrderId())
                 .put("S", order.side().name())
-                .put("o", Words.of(order.type(), details.postOnly()))
-                .put("f", Words.timeInForce(order.type(), order.timeInForce()))
+                .put("o", SpotEnums.of(order.type(), details.postOnly()))
+                .put("f", SpotEnums.timeInForce(order.type(), order.timeInForce()))
                 .put("q", Decimals.text(order.quantity()))
                 .put("p", Decimals.text(OrderTypes.hasLimitPrice(order.type()) ? order.price() : 0))
                 .put("P", Decimals.text(terms.stopPrice()))
@@ -93,7 +93,7 @@ final class ExecutionReport {
                 .put("Z", Decimals.text(notional))
                 .put("Y", Decimals.text(fill == null ? 0 : fill.notional()))
                 .put("Q", Decimals.text(terms.quoteAmount()))
-                .put("V", Words.of(details.prevention()));
+                .put("V", SpotEnums.of(details.prevention()));
         if (!details.waiting() && !details.pending()) {
             json.set("W", Timestamp.of(details.triggeredNs() == 0 ? order.createdNs() : details.triggeredNs()));
         }
@@ -101,7 +101,7 @@ final class ExecutionReport {
             json.put("d", terms.trailingBips()).set("D", Timestamp.of(order.createdNs()));
         }
         if (status.equals("EXPIRED")) {
-            json.put("eR", Words.expiryReason(order.cancelReason()));
+            json.put("eR", SpotEnums.expiryReason(order.cancelReason()));
         }
         return json;
     }

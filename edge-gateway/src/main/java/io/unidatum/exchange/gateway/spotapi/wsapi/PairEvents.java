@@ -39,7 +39,7 @@ final class PairEvents {
     }
 
     /** Emits events for the lists that the finished command has started or ended. */
-    void flush(final BiConsumer<Long, ObjectNode> teller) {
+    void flush(final BiConsumer<Long, ObjectNode> sink) {
         changed.forEach((id, order) -> {
             // An entry that filled long ago may have been evicted from the read model.
             final List<OrderRecord> list = LongStream.range(
@@ -52,10 +52,10 @@ final class PairEvents {
             }
             // Command timestamps are unique, so equal times mean that this command created the list.
             if (order.createdNs() == feed.timeNs()) {
-                teller.accept(order.account(), status(list, "EXEC_STARTED", "EXECUTING"));
+                sink.accept(order.account(), status(list, "EXEC_STARTED", "EXECUTING"));
             }
             if (list.stream().noneMatch(OrderRecord::isOpen)) {
-                teller.accept(order.account(), status(list, "ALL_DONE", "ALL_DONE"));
+                sink.accept(order.account(), status(list, "ALL_DONE", "ALL_DONE"));
             }
         });
         changed.clear();

@@ -39,7 +39,7 @@ final class UserEvents implements AccountListener {
     }
 
     @Override
-    public void onLoaded(final long account, final long toldUntil) {
+    public void onLoaded(final long account, final long deliveredUntil) {
         balances.clear();
         pairs.clear();
         events.add(new Event(account, null));

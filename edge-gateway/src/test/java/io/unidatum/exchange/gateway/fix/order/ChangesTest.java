@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.gateway.account.Execution;
 import io.unidatum.exchange.gateway.orders.AmendRequest;
-import io.unidatum.exchange.gateway.orders.OrderName;
+import io.unidatum.exchange.gateway.orders.OrderRef;
 import io.unidatum.exchange.gateway.view.OrderDetails;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.protocol.ExitOptions;
@@ -31,7 +31,7 @@ class ChangesTest {
         final Changes changes = new Changes();
         final Changes.Change replacement = new Changes.Change(
                 7,
-                OrderName.of(EXIT_ID),
+                OrderRef.of(EXIT_ID),
                 Execution.Kind.REPLACED,
                 "moved",
                 new AmendRequest(price, quantity, stopPrice));

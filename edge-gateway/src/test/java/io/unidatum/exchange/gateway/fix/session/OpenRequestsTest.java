@@ -8,9 +8,9 @@ class OpenRequestsTest {
     @Test
     void shouldAskAgainFromTheFirstOpenOneAndPassOverWhatIsSettled() {
         final OpenRequests before = new OpenRequests("", 5);
-        before.owe(5);
-        before.owe(6);
-        before.owe(7);
+        before.markPending(5);
+        before.markPending(6);
+        before.markPending(7);
         before.known(9);
         before.settle(6);
         assertThat(before).hasToString("5,7");
@@ -27,7 +27,7 @@ class OpenRequestsTest {
     @Test
     void shouldForgetWhatTheClientDoesNotSendAgain() {
         final OpenRequests requests = new OpenRequests("5,7", 9);
-        requests.owe(5);
+        requests.markPending(5);
         requests.caughtUp();
         assertThat(requests).hasToString("5");
         requests.settle(5);

@@ -93,7 +93,7 @@ public final class RecordedClient implements FixClient {
     }
 
     @Override
-    public void owe(final int request) {}
+    public void markPending(final int request) {}
 
     @Override
     public void settle(final int request) {}

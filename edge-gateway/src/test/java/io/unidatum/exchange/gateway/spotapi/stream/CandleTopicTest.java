@@ -31,8 +31,8 @@ class CandleTopicTest {
         final CandleTopic topic = new CandleTopic("", DEC_USD, CandleInterval.SECOND, core);
         topic.add(message -> told.add(message.text(false).replaceAll(".*\"t\":([0-9]+)000,.*\"x\":(\\w+).*", "$1 $2")));
         nowSecond = 9;
-        topic.onTick(Topic.TICKS_A_SECOND);
-        topic.onTick(2 * Topic.TICKS_A_SECOND);
+        topic.onTick(Topic.TICKS_PER_SECOND);
+        topic.onTick(2 * Topic.TICKS_PER_SECOND);
         assertThat(told).containsExactly("5 false", "5 true", "6 true", "7 true", "8 true", "9 false");
     }
 
