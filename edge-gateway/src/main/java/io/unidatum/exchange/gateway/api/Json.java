@@ -107,7 +107,7 @@ public final class Json {
         try {
             return TRUSTED.writeValueAsString(node);
         } catch (final JsonProcessingException ex) {
-            throw new IllegalStateException("a tree that cannot be written", ex);
+            throw new IllegalStateException("cannot serialise the JSON tree", ex);
         }
     }
 

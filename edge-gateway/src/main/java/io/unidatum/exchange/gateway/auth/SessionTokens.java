@@ -88,7 +88,7 @@ public final class SessionTokens {
             throw new ApiException(
                     403,
                     "OTHER_SESSION",
-                    "somebody else has logged in with this browser: nothing was done, reload the page");
+                    "another user has logged in with this browser: nothing was done, reload the page");
         }
         // Request ids derive from the signature. A random one makes each request distinct.
         final byte[] signature = new byte[SIGNATURE_BYTES];

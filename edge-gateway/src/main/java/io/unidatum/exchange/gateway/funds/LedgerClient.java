@@ -144,7 +144,7 @@ public final class LedgerClient {
         try {
             json = Json.parseTrusted(body.getBytes());
         } catch (final IOException ex) {
-            throw unavailable("the ledger adapter's answer cannot be read");
+            throw unavailable("the ledger adapter's response cannot be read");
         }
         if (status == 200) {
             return json;
@@ -157,7 +157,7 @@ public final class LedgerClient {
         if ((status == 400 || status == 404 || status == 409) && !code.isEmpty()) {
             throw new ApiException(status, code, message);
         }
-        throw unavailable(message.isEmpty() ? "the ledger adapter cannot answer" : message);
+        throw unavailable(message.isEmpty() ? "the ledger adapter returned an error" : message);
     }
 
     private static ApiException translated(final String path, final Throwable failure) {

@@ -320,7 +320,7 @@ public final class HealthMonitor {
             final boolean isSilent = !ledger.isReachable() && !"NOT_CONFIGURED".equals(ledger.status());
             json.put("status", isSilent ? "UNKNOWN" : "NOT_CONFIGURED");
             if (isSilent) {
-                json.put("problem", "unknown, because no ledger adapter answers");
+                json.put("problem", "unknown, because no ledger adapter responds");
             }
             return json;
         }

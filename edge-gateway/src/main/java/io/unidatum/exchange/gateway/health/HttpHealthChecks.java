@@ -44,7 +44,7 @@ final class HttpHealthChecks {
                         return Future.succeededFuture(
                                 new ProbeResult(status, facts, "UP".equals(status) ? "" : problem(facts)));
                     } catch (final IOException ex) {
-                        return Future.succeededFuture(ProbeResult.down("its answer is not JSON"));
+                        return Future.succeededFuture(ProbeResult.down("its response is not JSON"));
                     }
                 })
                 .toCompletionStage();

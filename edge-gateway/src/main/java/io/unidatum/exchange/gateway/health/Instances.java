@@ -71,7 +71,7 @@ final class Instances {
         }
         if (reachable < probes.size() && "UP".equals(json.path(STATUS).asText())) {
             json.put(STATUS, "DEGRADED");
-            json.put("problem", reachable + " of " + probes.size() + " instances answer: start the others");
+            json.put("problem", reachable + " of " + probes.size() + " instances respond: start the others");
         }
     }
 

@@ -12,7 +12,7 @@ import io.unidatum.exchange.gateway.api.Json;
  * @param problem a description of the failure; empty if the component is up.
  */
 record ProbeResult(String status, ObjectNode facts, String problem) {
-    static final ProbeResult UNKNOWN = new ProbeResult("UNKNOWN", Json.object(), "not asked yet");
+    static final ProbeResult UNKNOWN = new ProbeResult("UNKNOWN", Json.object(), "not probed yet");
     static final ProbeResult NOT_CONFIGURED = new ProbeResult("NOT_CONFIGURED", Json.object(), "");
     static final ProbeResult UP = new ProbeResult("UP", Json.object(), "");
 

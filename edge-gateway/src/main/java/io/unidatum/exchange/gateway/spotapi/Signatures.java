@@ -81,7 +81,7 @@ public final class Signatures {
         }
         // The directory is stale, so the key may have been created, enabled or rotated in the meantime.
         if (!keys.isComplete()) {
-            throw ApiError.unavailable("STARTING", "the gateway does not know all API keys yet: ask again in a moment");
+            throw ApiError.unavailable("STARTING", "the gateway does not know all API keys yet: try again in a moment");
         }
         throw keys.isValid(apiKey, address)
                 ? new ApiException(

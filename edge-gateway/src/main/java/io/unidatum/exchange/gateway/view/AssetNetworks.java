@@ -58,7 +58,7 @@ public record AssetNetworks(JsonNode entries) {
     public void requireLoaded() {
         if (this == NOT_LOADED) {
             throw ApiError.unavailable(
-                    "LEDGER_UNAVAILABLE", "the ledger adapter has not told this gateway its networks: try again later");
+                    "LEDGER_UNAVAILABLE", "the ledger adapter has not reported its networks yet: try again later");
         }
     }
 

@@ -24,7 +24,7 @@ record PageFile(String contentType, byte[] plain, byte[] compressed) {
     static PageFile of(final String name, final byte[] content) {
         final String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         if (type == null) {
-            throw new IllegalArgumentException("a file of the page whose type is unknown: " + name);
+            throw new IllegalArgumentException("unknown content type of page file: " + name);
         }
         return new PageFile(type, content, gzip(content));
     }

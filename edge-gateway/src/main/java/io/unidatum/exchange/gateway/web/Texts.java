@@ -31,7 +31,7 @@ record Texts(Map<String, Map<String, String>> byLanguage) {
             final Map<String, String> texts = new LinkedHashMap<>();
             for (final String[] row : rows.subList(1, rows.size())) {
                 if (row.length != languages.length) {
-                    throw new IllegalStateException(FILE + " has not one text a language for: " + row[0]);
+                    throw new IllegalStateException(FILE + " needs one column per language in: " + row[0]);
                 }
                 texts.put(row[0], row[column]);
             }

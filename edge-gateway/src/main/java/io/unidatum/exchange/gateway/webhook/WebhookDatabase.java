@@ -94,7 +94,7 @@ public final class WebhookDatabase implements AutoCloseable {
             LOGGER.warn("event=webhooks_database_failed reason=\"{}\"", cause.toString());
             isFailing = true;
         }
-        return ApiError.unavailable("WEBHOOKS_UNAVAILABLE", "the database of webhooks does not answer: try again");
+        return ApiError.unavailable("WEBHOOKS_UNAVAILABLE", "the webhook database is unavailable: try again");
     }
 
     @Override

@@ -87,7 +87,7 @@ final class FixSessionFactory {
         try {
             return new DefaultSessionFactory(application, own -> store, null, messages).create(id, settings);
         } catch (final ConfigError ex) {
-            throw new IllegalStateException("a FIX session cannot be made", ex);
+            throw new IllegalStateException("cannot create a FIX session", ex);
         }
     }
 }

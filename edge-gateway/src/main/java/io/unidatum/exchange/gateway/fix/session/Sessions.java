@@ -53,7 +53,7 @@ public final class Sessions implements AutoCloseable {
         return run(() -> {
             // The final sequence numbers of the client's previous connection may not be stored yet.
             if (!writer.awaitSettled(START_MS)) {
-                throw new SQLException("the tables are not there yet, or lack what was sent before");
+                throw new SQLException("timed out waiting for the migration or for earlier writes");
             }
             final SessionState known = database.takeOver(key);
             return known != null ? known : database.begin(key, presentPosition());
