@@ -434,7 +434,7 @@ abstract class FirmCases {
         try (WsClient socket = WsClient.connect(gateway.webSocketPort())) {
             socket.send(json("{'type':'cancel_all','account':" + firm + ",'symbol':'ETH/USD','firm':true}"));
             assertThat(socket.next("response").at("/result/cancelled_orders").asInt())
-                    .hasChanges();
+                    .isOne();
         }
 
         signed(deskKey, "POST", ORDERS, bid);

@@ -68,7 +68,7 @@ abstract class PeopleAddressCases extends PeopleExchange {
         for (final String other : List.of(ether.replace("5a", "6a"), ether + "0", older.toLowerCase(Locale.ROOT))) {
             assertThat(number(obstacles.formatted(kim.account(), other)))
                     .as(other)
-                    .hasChanges();
+                    .isOne();
         }
     }
 }
