@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
  * Applies the retry rule to orders and lists that are identified by client ids, as in FIX and the spot API.
  *
  * <p>Like every write, they get a request id that is the same for each attempt, so the cluster executes them once
- * within {@link OrderEntry#DEDUPLICATION_WINDOW}. These protocols cannot mark a response as a replay, so a repetition is answered
- * with the present state of its orders instead of the remembered outcome.
+ * within {@link OrderEntry#DEDUPLICATION_WINDOW}. These protocols cannot mark a response as a replay, so a repetition
+ * is answered with the present state of its orders instead of the remembered outcome.
  *
  * <p>A client may also reuse an id on purpose. That is safe if the earlier request was rejected, or ended without a
  * trade. The new request id is derived from the earlier outcome, so all gateways choose the same one. Thread safe.

@@ -18,8 +18,8 @@ import quickfix.field.OrigSendingTime;
 
 /**
  * Takes a new order or list from its message to its response. It adds FIX's part of the retry rule to
- * {@link IdempotentOrders}: a message that is flagged as a possible repetition is looked up first, however old it is, and an
- * unknown outcome is resolved later instead of being reported as a reject.
+ * {@link IdempotentOrders}: a message that is flagged as a possible repetition is looked up first, however old it is,
+ * and an unknown outcome is resolved later instead of being reported as a reject.
  */
 final class PendingPlacement {
     /** After this time, a command without an outcome has been executed or never will be. */

@@ -50,8 +50,8 @@ final class Callbacks implements Application {
     @Override
     public void toAdmin(final Message message, final SessionID id) {
         final String type = FixValues.typeOf(message);
-        // Ports without a message store cannot fall back to standard FIX as DictionaryDetector does. They always send this custom
-        // tag, so that a client without the dictionary fails at logon.
+        // Ports without a message store cannot fall back to standard FIX as DictionaryDetector does. They always send
+        // this custom tag, so that a client without the dictionary fails at logon.
         if (type.equals(MsgType.LOGON) && (!isPersistent || connection.fields().isOwn())) {
             message.setString(Tags.GATEWAY_UUID, gateway);
         } else if (type.equals(MsgType.REJECT) && connection.logon().isSetField(Tags.MESSAGE_HANDLING)) {
