@@ -7,18 +7,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The addresses that somebody's withdrawals may go to. Whatever opens a way out for money is told by e-mail and counts
- * after a waiting time, within which whoever reads the e-mail can stop it. Whoever pays withdrawals asks {@code
- * people.withdrawal_obstacle}. Thread safe.
+ * Manages each user's allowlist of withdrawal addresses.
+ *
+ * <p>Adding an address or disabling the allowlist sends an e-mail and takes effect only after a waiting period, during
+ * which the owner can cancel the change. The code that pays withdrawals enforces the allowlist through
+ * {@code people.withdrawal_obstacle}. Thread safe.
  */
-record AddressBook(AccountsContext context, Database database, Warnings warnings) {
-    private static final int MOST = 50;
+record AddressBook(AccountsContext context, Database database, SecurityNotifier notifier) {
+    private static final int MAX_ADDRESSES = 50;
     private static final Logger LOGGER = LoggerFactory.getLogger(AddressBook.class);
 
-    /** An address as its owner sees it. */
+    /** An allowlisted address, usable from {@code goodFrom}. */
     record Entry(long id, String label, String asset, String address, Instant goodFrom) {}
 
-    /** Whether withdrawals are bound to the book. {@code endsAt} is null unless it was switched off. */
+    /** Indicates whether the allowlist is enforced. {@code endsAt} is null unless it is scheduled to be disabled. */
     record State(boolean isOn, Instant endsAt) {}
 
     List<Entry> list(final Person person) {
@@ -44,7 +46,7 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
         return state == null ? new State(false, null) : state;
     }
 
-    /** Adds an address. Returns the message to its owner where messages are shown, else null. */
+    /** Adds an address and notifies the owner. Returns the e-mail text in development mode, otherwise null. */
     String add(final Person person, final String label, final String asset, final String address) {
         final List<Entry> before = list(person);
         if (before.stream()
@@ -52,8 +54,8 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
                         entry -> entry.asset().equals(asset) && entry.address().equals(address))) {
             throw new Refusal(409, "ADDRESS_KNOWN", "this address is already in your address book");
         }
-        if (before.size() >= MOST) {
-            throw new Refusal(409, "TOO_MANY_ADDRESSES", "an address book can have at most " + MOST + " addresses");
+        if (before.size() >= MAX_ADDRESSES) {
+            throw new Refusal(409, "TOO_MANY_ADDRESSES", "an address book can have at most " + MAX_ADDRESSES + " addresses");
         }
         final String token = Tokens.random();
         final String message = database.run(connection -> {
@@ -67,12 +69,12 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
                     address,
                     context.addressWait.toSeconds(),
                     Tokens.hash(token));
-            return warnings.tell(
+            return notifier.notifyWithUndo(
                     connection,
                     person,
                     "New withdrawal address",
-                    "Withdrawals of " + asset + " from your account can go to " + address + " (" + Warnings.quote(label)
-                            + ") " + context.whenNewCounts() + ".",
+                    "Withdrawals of " + asset + " from your account can go to " + address + " (" + SecurityNotifier.quote(label)
+                            + ") " + context.describeWaitingPeriod() + ".",
                     token);
         });
         LOGGER.info("event=withdrawal_address_added account={}", person.account());
@@ -90,13 +92,13 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
             if (address == null) {
                 throw new Refusal(404, "UNKNOWN_ADDRESS", "there is no such address in your address book");
             }
-            warnings.inform(
+            notifier.inform(
                     connection, person, "Withdrawal address removed", address + " is no longer in your address book.");
             return null;
         });
     }
 
-    /** Binds withdrawals to the book, from now on. */
+    /** Restricts withdrawals to the address book, with immediate effect. */
     void switchOn(final Person person) {
         database.run(connection -> {
             final int changed = Sql.change(
@@ -105,7 +107,7 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
                             + " DO UPDATE SET ends_at = NULL, stop_hash = NULL WHERE b.ends_at IS NOT NULL",
                     person.id());
             if (changed > 0) {
-                warnings.inform(
+                notifier.inform(
                         connection, person, "Address book turned on", "Withdrawals can now go only to its addresses.");
             }
             return null;
@@ -113,8 +115,8 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
     }
 
     /**
-     * Lets withdrawals go to any address after the waiting time. Returns the message where messages are shown, else
-     * null.
+     * Allows withdrawals to any address after the waiting period. Returns the e-mail text in development mode,
+     * otherwise null.
      */
     String switchOff(final Person person) {
         final State state = state(person);
@@ -130,11 +132,11 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
                     context.addressWait.toSeconds(),
                     Tokens.hash(token),
                     person.id());
-            return warnings.tell(
+            return notifier.notifyWithUndo(
                     connection,
                     person,
                     "Your address book is being turned off",
-                    "Withdrawals from your account can go to any address " + context.whenNewCounts() + ".",
+                    "Withdrawals from your account can go to any address " + context.describeWaitingPeriod() + ".",
                     token);
         });
     }

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Browsers that people have logged in with. Each has attempts of its own, so that wrong passwords from elsewhere lock
- * nobody out who comes back. Thread safe.
+ * Tracks the browsers that each user has logged in from. Known devices have a separate attempt limit, so failed logins
+ * from elsewhere cannot lock out a returning user. Thread safe.
  */
 record Devices(Database database) {
-    /** As long as browsers keep a cookie. */
-    static final Duration LIFE = Duration.ofDays(400);
+    /** The maximum cookie lifetime that browsers allow. */
+    static final Duration LIFETIME = Duration.ofDays(400);
 
     /** Whether this person has logged in with this device. */
     boolean knows(final Person person, final String token) {
@@ -20,16 +20,16 @@ record Devices(Database database) {
                         "SELECT EXISTS (SELECT FROM device WHERE token_hash = ? AND person_id = ? AND used_at > ?)",
                         Tokens.hash(token),
                         person.id(),
-                        Instant.now().minus(LIFE));
+                        Instant.now().minus(LIFETIME));
     }
 
-    /** Remembers a device. Returns its token: a new one unless it has one of this exchange. */
+    /** Records a device and returns its token. An existing token is reused only if this exchange issued it. */
     String remember(final Person person, final String token) {
         return database.run(connection -> {
             Sql.change(
                     connection,
                     "DELETE FROM device WHERE used_at < ?",
-                    Instant.now().minus(LIFE));
+                    Instant.now().minus(LIFETIME));
             final boolean isOurs = token != null
                     && Sql.is(
                             connection, "SELECT EXISTS (SELECT FROM device WHERE token_hash = ?)", Tokens.hash(token));

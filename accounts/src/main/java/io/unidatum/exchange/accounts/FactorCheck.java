@@ -2,24 +2,27 @@ package io.unidatum.exchange.accounts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** Asks whoever has a second factor for it: a code, or a passkey's signature. Thread safe. */
+/** Verifies the second factor of users who have one: a one-time code or a passkey signature. Thread safe. */
 record FactorCheck(SecondFactors factors, Passkeys passkeys, Devices devices) {
-    /** Refuses whose second factor is missing or wrong. */
-    void require(final Person person, final Question question) {
-        require(person, question, "code");
+    /** Throws if the user has a second factor and the request does not satisfy it. */
+    void require(final Person person, final AccountsRequest request) {
+        require(person, request, "code");
     }
 
-    void require(final Person person, final Question question, final String codeField) {
-        final JsonNode passkey = question.body().path("passkey");
+    void require(final Person person, final AccountsRequest request, final String codeField) {
+        final JsonNode passkey = request.body().path("passkey");
         if (!passkey.isObject()) {
-            factors.require(person, question.optional(codeField), isTrusted(person, question));
+            factors.require(person, request.optional(codeField), isTrusted(person, request));
         } else if (passkeys.check(passkey).id() != person.id()) {
             throw new Refusal(401, "UNKNOWN_PASSKEY", "this is a passkey of another account");
         }
     }
 
-    /** Wrong codes at a stranger's log-in must not lock out a session, or a device that has logged in before. */
-    private boolean isTrusted(final Person person, final Question request) {
+    /**
+     * Returns whether the request comes from the user's session or a known device. These have a separate attempt limit,
+     * so that an attacker's wrong codes cannot lock the user out.
+     */
+    private boolean isTrusted(final Person person, final AccountsRequest request) {
         return request.key() != null && request.key().account() == person.account()
                 || devices.knows(person, request.device());
     }

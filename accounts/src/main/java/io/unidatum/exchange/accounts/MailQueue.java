@@ -14,21 +14,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Messages to people. They wait in the database for the mail server, so that a slow one holds up nobody who logs in,
- * and a change and the message about it are stored together or not at all. Thread safe.
+ * A transactional outbox for e-mail. Messages are queued in the database and sent by background threads, so a slow mail
+ * server does not delay requests, and a change commits atomically with its notification. Thread safe.
  */
 final class MailQueue implements AutoCloseable {
-    /** One more than a single message that a server takes minutes to filter. */
+    /** The second thread keeps mail flowing while the server spends minutes filtering one message. */
     private static final int THREADS = 2;
 
-    private static final int MOST = 10_000;
-    private static final long LOOK_MS = TimeUnit.SECONDS.toMillis(1);
-    private static final long LONGEST_PAUSE_MS = TimeUnit.SECONDS.toMillis(10);
-    private static final Duration FIRST_WAIT = Duration.ofSeconds(30);
-    private static final int MOST_DOUBLINGS = 6;
-    private static final Duration LIFE_OF_NEWS = Duration.ofDays(3);
+    private static final int CAPACITY = 10_000;
+    private static final long POLL_MS = TimeUnit.SECONDS.toMillis(1);
+    private static final long MAX_BACKOFF_MS = TimeUnit.SECONDS.toMillis(10);
+    private static final Duration INITIAL_RETRY_DELAY = Duration.ofSeconds(30);
+    private static final int MAX_DOUBLINGS = 6;
+    private static final Duration NOTIFICATION_LIFETIME = Duration.ofDays(3);
     private static final Logger LOGGER = LoggerFactory.getLogger(MailQueue.class);
-    /** Locked while it is sent: no other instance takes it, and a process that dies leaves it to the others. */
+    /**
+     * Selects the next message and locks it for sending. Other instances skip it, and pick it up if this process dies.
+     */
     private static final String NEXT = """
         SELECT message_id, recipient, subject, body, tries, expires_at FROM message WHERE next_try <= now()
         ORDER BY next_try LIMIT 1 FOR UPDATE SKIP LOCKED
@@ -40,7 +42,7 @@ final class MailQueue implements AutoCloseable {
     private final ExecutorService senders = Executors.newFixedThreadPool(THREADS, Daemons.named("accounts-mail"));
     private volatile boolean isRefused;
 
-    private record Waiting(long id, String to, String subject, String text, int tries, Instant end) {}
+    private record QueuedMessage(long id, String to, String subject, String text, int tries, Instant end) {}
 
     MailQueue(final AccountsContext context, final Database database) {
         this.context = context;
@@ -54,12 +56,12 @@ final class MailQueue implements AutoCloseable {
     }
 
     /**
-     * Has a message sent once the transaction is committed.
+     * Queues a message, which is sent after the transaction commits.
      *
-     * @param life how long it is worth sending.
-     * @return the message where messages are shown instead, else null.
+     * @param life the period during which delivery is retried.
+     * @return the text in development mode, where nothing is queued; otherwise null.
      */
-    String put(
+    String enqueue(
             final Connection connection, final String to, final String subject, final String text, final Duration life)
             throws SQLException {
         if (context.isDevelopment()) {
@@ -68,24 +70,24 @@ final class MailQueue implements AutoCloseable {
         if (context.mailServer().isEmpty()) {
             throw new Refusal(503, "NO_MAIL", "this exchange cannot send e-mail: its operator has to set MAIL_SERVER");
         }
-        final int put = Sql.change(
+        final int inserted = Sql.change(
                 connection,
                 "INSERT INTO message (recipient, subject, body, expires_at) SELECT ?, ?, ?, ?"
-                        + " WHERE (SELECT count(*) FROM message) < " + MOST,
+                        + " WHERE (SELECT count(*) FROM message) < " + CAPACITY,
                 Person.checkEmail(to),
                 subject,
                 text,
                 Instant.now().plus(life));
-        if (put == 0) {
+        if (inserted == 0) {
             throw new Refusal(503, "NO_MAIL", "the e-mail cannot be sent right now: try again in a few minutes");
         }
         return null;
     }
 
-    /** Tells somebody of what has been done, whether or not the message can be sent. */
-    void tell(final Person person, final String subject, final String text) {
+    /** Queues a notification in its own transaction. A failure to queue it is only logged. */
+    void notifyUser(final Person person, final String subject, final String text) {
         try {
-            database.run(connection -> put(connection, person.email(), subject, text, LIFE_OF_NEWS));
+            database.run(connection -> enqueue(connection, person.email(), subject, text, NOTIFICATION_LIFETIME));
         } catch (final Refusal ex) {
             LOGGER.warn("event=owner_not_told account={} reason=\"{}\"", person.account(), ex.getMessage());
         }
@@ -96,35 +98,35 @@ final class MailQueue implements AutoCloseable {
         return isRefused;
     }
 
-    /** Whatever fails, the thread goes on: nobody would get any mail without it. */
+    /** Sends queued messages until shutdown. The loop must survive any failure, or mail delivery would stop. */
     private void run() {
-        long pauseMs = LOOK_MS;
+        long pauseMs = POLL_MS;
         try {
             while (!senders.isShutdown()) {
                 try {
                     if (!database.run(this::sendNext)) {
-                        Thread.sleep(LOOK_MS);
+                        Thread.sleep(POLL_MS);
                     }
-                    pauseMs = LOOK_MS;
+                    pauseMs = POLL_MS;
                 } catch (final RuntimeException | Error ex) {
-                    // A refusal says that PostgreSQL is away, which is in the log already.
+                    // A refusal means that PostgreSQL is unavailable, which has already been logged.
                     if (!(ex instanceof Refusal)) {
                         LOGGER.error("event=mail_queue_failed", ex);
                     }
                     Thread.sleep(pauseMs);
-                    pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+                    pauseMs = Math.min(2 * pauseMs, MAX_BACKOFF_MS);
                 }
             }
         } catch (final InterruptedException ex) {
-            // Closed.
+            // The queue was closed.
         }
     }
 
     private boolean sendNext(final Connection connection) throws SQLException {
-        final Waiting next = Sql.find(
+        final QueuedMessage next = Sql.find(
                 connection,
                 NEXT,
-                row -> new Waiting(
+                row -> new QueuedMessage(
                         row.getLong(1),
                         row.getString(2),
                         row.getString(3),
@@ -134,8 +136,8 @@ final class MailQueue implements AutoCloseable {
         if (next == null) {
             return false;
         }
-        final Duration wait = FIRST_WAIT.multipliedBy(1L << Math.min(next.tries(), MOST_DOUBLINGS));
-        if (isDone(next, Instant.now().plus(wait))) {
+        final Duration wait = INITIAL_RETRY_DELAY.multipliedBy(1L << Math.min(next.tries(), MAX_DOUBLINGS));
+        if (trySend(next, Instant.now().plus(wait))) {
             Sql.change(connection, "DELETE FROM message WHERE message_id = ?", next.id());
         } else {
             Sql.change(
@@ -147,15 +149,15 @@ final class MailQueue implements AutoCloseable {
         return true;
     }
 
-    /** Sends a message. Returns false if it is to be tried again. */
-    private boolean isDone(final Waiting next, final Instant nextTry) {
+    /** Attempts to send a message. Returns false if it should be retried. */
+    private boolean trySend(final QueuedMessage next, final Instant nextTry) {
         try {
             mailer.send(next.to(), next.subject(), next.text());
             isRefused = false;
             return true;
         } catch (final MessagingException | RuntimeException ex) {
-            final String answer = Mailer.answer(ex);
-            if (Mailer.isAddressWrong(ex)) {
+            final String answer = Mailer.describeFailure(ex);
+            if (Mailer.isRecipientInvalid(ex)) {
                 LOGGER.info("event=mail_address_refused answer=\"{}\"", answer);
                 return true;
             }

@@ -9,26 +9,26 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** Codes of an authenticator app (TOTP, RFC 6238), and recovery codes for who has lost it. Thread safe. */
+/** Manages authenticator apps (TOTP, RFC 6238) and their recovery codes. Thread safe. */
 final class SecondFactors {
-    private static final int TRIES = 5;
-    private static final Duration SPAN = Duration.ofMinutes(15);
+    private static final int MAX_ATTEMPTS = 5;
+    private static final Duration LIMIT_WINDOW = Duration.ofMinutes(15);
 
     private final SecureRandom random = new SecureRandom();
     private final RecoveryCodes recoveryCodes;
     private final Database database;
-    private final Attempts attempts;
-    private final Warnings warnings;
+    private final AttemptLimiter attempts;
+    private final SecurityNotifier notifier;
 
     SecondFactors(
-            final Database database, final Attempts attempts, final Passwords passwords, final Warnings warnings) {
-        this.warnings = warnings;
+            final Database database, final AttemptLimiter attempts, final Passwords passwords, final SecurityNotifier notifier) {
+        this.notifier = notifier;
         this.database = database;
         this.attempts = attempts;
         recoveryCodes = new RecoveryCodes(passwords);
     }
 
-    /** Begins the set-up, and returns the secret in Base32. The secret counts once a code of it was given. */
+    /** Starts enrolment and returns the secret in Base32. The secret stays pending until a code confirms it. */
     String begin(final Person person) {
         final byte[] secret = new byte[OneTimeCodes.SECRET_BYTES];
         random.nextBytes(secret);
@@ -36,23 +36,23 @@ final class SecondFactors {
         return OneTimeCodes.base32(secret);
     }
 
-    /** What an authenticator app takes the secret from. */
+    /** Returns the provisioning URI for an authenticator app. */
     static String uri(final Person person, final String secret) {
         return OneTimeCodes.uri("Exchange", person.email(), secret);
     }
 
-    /** Ends the set-up with a first code, and returns recovery codes, which are shown once. */
+    /** Completes enrolment with a valid code and returns new recovery codes, which are shown once. */
     List<String> confirm(final Person person, final String code) {
-        attempts.take("code " + person.id(), TRIES, SPAN);
+        attempts.take("code " + person.id(), MAX_ATTEMPTS, LIMIT_WINDOW);
         final List<String> codes = database.run(connection -> {
-            if (!isNext(connection, person, "totp_pending", code)) {
-                throw wrong();
+            if (!consumeTotp(connection, person, "totp_pending", code)) {
+                throw wrongCode();
             }
             Sql.change(
                     connection,
                     "UPDATE person SET totp_secret = totp_pending, totp_pending = NULL WHERE person_id = ?",
                     person.id());
-            warnings.inform(
+            notifier.inform(
                     connection,
                     person,
                     "Authenticator app turned on",
@@ -60,14 +60,14 @@ final class SecondFactors {
                             + " create new ones under Security and API keys.");
             return recoveryCodes.renew(connection, person);
         });
-        attempts.forget("code " + person.id());
+        attempts.reset("code " + person.id());
         return codes;
     }
 
-    /** Returns recovery codes for a person who gets a second factor of another kind; none if there were some before. */
+    /** Creates and returns recovery codes if the user has none; otherwise returns an empty list. */
     List<String> firstRecoveryCodes(final Person person) {
         return database.run(connection ->
-                recoveryCodes.hasSome(connection, person) ? List.of() : recoveryCodes.renew(connection, person));
+                recoveryCodes.hasAny(connection, person) ? List.of() : recoveryCodes.renew(connection, person));
     }
 
     /** Replaces all recovery codes. The caller has checked the second factor. */
@@ -76,23 +76,23 @@ final class SecondFactors {
             throw new Refusal(409, "NO_SECOND_FACTOR", "set up an authenticator app or a passkey first");
         }
         // Each renewal costs ten password hashes.
-        attempts.take("recovery codes " + person.id(), TRIES, SPAN);
+        attempts.take("recovery codes " + person.id(), MAX_ATTEMPTS, LIMIT_WINDOW);
         return database.run(connection -> {
             // Concurrent renewals would leave two sets with different salts.
             Sql.execute(connection, "SELECT FROM person WHERE person_id = ? FOR UPDATE", person.id());
-            warnings.inform(connection, person, "New recovery codes", "Your recovery codes were replaced.");
+            notifier.inform(connection, person, "New recovery codes", "Your recovery codes were replaced.");
             return recoveryCodes.renew(connection, person);
         });
     }
 
-    /** Whether codes of an authenticator app count. */
+    /** Returns whether the user has an authenticator app enabled. */
     boolean hasApp(final Person person) {
         return database.is("SELECT totp_secret IS NOT NULL FROM person WHERE person_id = ?", person.id());
     }
 
     /**
-     * Refuses who has a second factor and does not give a code of it that was not used before. Tries with a device that
-     * the person has logged in with are counted apart.
+     * Requires an unused TOTP or recovery code if the user has a second factor. Attempts from known devices are counted
+     * separately.
      */
     void require(final Person person, final String code, final boolean isKnownDevice) {
         if (!person.hasSecondFactor()) {
@@ -103,26 +103,26 @@ final class SecondFactors {
                     401, "CODE_NEEDED", "enter a code from your authenticator app, a recovery code, or use a passkey");
         }
         final String subject = "code " + person.id() + (isKnownDevice ? " by known device" : "");
-        attempts.take(subject, TRIES, SPAN);
-        final boolean isRight = database.run(connection ->
-                isNext(connection, person, "totp_secret", code) || useRecoveryCode(connection, person, code));
-        if (!isRight) {
-            throw wrong();
+        attempts.take(subject, MAX_ATTEMPTS, LIMIT_WINDOW);
+        final boolean isValid = database.run(connection ->
+                consumeTotp(connection, person, "totp_secret", code) || useRecoveryCode(connection, person, code));
+        if (!isValid) {
+            throw wrongCode();
         }
-        attempts.forget(subject);
+        attempts.reset(subject);
     }
 
     private boolean useRecoveryCode(final Connection connection, final Person person, final String code)
             throws SQLException {
-        final boolean isUsed = recoveryCodes.use(connection, person, plain(code));
+        final boolean isUsed = recoveryCodes.use(connection, person, normalise(code));
         if (isUsed) {
-            warnings.inform(connection, person, "Recovery code used", "One of your recovery codes was used.");
+            notifier.inform(connection, person, "Recovery code used", "One of your recovery codes was used.");
         }
         return isUsed;
     }
 
-    /** Switches the app off. Recovery codes stay for as long as a passkey may get lost. */
-    void end(final Person person) {
+    /** Disables the authenticator app. Recovery codes are kept if the user still has a passkey. */
+    void disableApp(final Person person) {
         database.run(connection -> {
             Sql.change(
                     connection,
@@ -134,7 +134,7 @@ final class SecondFactors {
                     "UPDATE person SET totp_secret = NULL WHERE person_id = ? AND totp_secret IS NOT NULL",
                     person.id());
             if (ended > 0) {
-                warnings.inform(
+                notifier.inform(
                         connection,
                         person,
                         "Authenticator app turned off",
@@ -144,10 +144,10 @@ final class SecondFactors {
         });
     }
 
-    /** Takes away all that somebody has lost: app, recovery codes and passkeys. */
+    /** Removes the user's authenticator app, recovery codes and passkeys. */
     void removeAll(final Person person) {
         database.run(connection -> {
-            warnings.inform(
+            notifier.inform(
                     connection,
                     person,
                     "Second factors removed",
@@ -161,8 +161,8 @@ final class SecondFactors {
         });
     }
 
-    /** Whether it is the code of now, or of the 30 seconds before or after, and later than the last one used. */
-    private boolean isNext(final Connection connection, final Person person, final String column, final String code)
+    /** Consumes a TOTP code. Returns false unless it is within one step of now and newer than the last code used. */
+    private boolean consumeTotp(final Connection connection, final Person person, final String column, final String code)
             throws SQLException {
         final byte[] secret = Sql.find(
                 connection,
@@ -180,12 +180,12 @@ final class SecondFactors {
                         == 1;
     }
 
-    /** As it is compared: people copy codes with spaces and in capitals. */
-    private static String plain(final String code) {
+    /** Normalises a code, which users may enter with spaces, hyphens or capitals. */
+    private static String normalise(final String code) {
         return code.replaceAll("[\\s-]", "").toLowerCase(Locale.ROOT);
     }
 
-    private static Refusal wrong() {
+    private static Refusal wrongCode() {
         return new Refusal(401, "WRONG_CODE", "this code is wrong or has already been used: wait for the next one");
     }
 }

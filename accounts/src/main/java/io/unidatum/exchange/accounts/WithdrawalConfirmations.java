@@ -9,7 +9,7 @@ import java.util.UUID;
  * is stored under the request's id: a retry needs no new code, and one code never pays twice. Thread safe.
  */
 record WithdrawalConfirmations(Database database, People people, FactorCheck factors, Firms firms) {
-    /** Expires soon after the gateway's timeout, in case this process dies during the check. */
+    /** Claims a request id. The claim expires soon after the gateway's timeout, in case this process dies mid-check. */
     private static final String CLAIM = """
             INSERT INTO withdrawal_confirmation (person_id, request_id, terms, after_id, expires_at)
             SELECT ?, ?, ?, coalesce(max(withdrawal_id), 0), now() + interval '15 seconds' FROM public.withdrawals
@@ -29,9 +29,9 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
         endpoint.with("POST withdrawal", this::confirm);
     }
 
-    private Answer confirm(final Question request) {
+    private AccountsResponse confirm(final AccountsRequest request) {
         final Person person = people.of(request.token());
-        // The key in a cookie chooses the account and its token chooses the person, so they must belong together.
+        // The cookie's key identifies the account and its token identifies the user, so the two must match.
         if (request.key() == null || request.key().account() != person.account()) {
             throw new Refusal(401, "NOT_LOGGED_IN", "log in first");
         }
@@ -49,7 +49,7 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
         if (database.change(CONFIRM, person.id(), id, terms) == 0) {
             throw busy();
         }
-        return Answer.of(Map.of());
+        return AccountsResponse.of(Map.of());
     }
 
     /** Returns false if the request has been seen. Only one of several concurrent copies may use the code. */
@@ -61,7 +61,7 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
     }
 
     /** The cluster forgets a request id long before its confirmation expires, so the ledger is consulted as well. */
-    private Answer retry(final Person person, final UUID id, final String terms) {
+    private AccountsResponse retry(final Person person, final UUID id, final String terms) {
         final Confirmation first = database.find(
                 "SELECT terms, after_id FROM withdrawal_confirmation" + WHERE + " AND confirmed",
                 row -> new Confirmation(row.getString(1), row.getLong(2)),
@@ -81,7 +81,7 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
                 person.account(),
                 first.afterId(),
                 id);
-        return Answer.of(executed == null ? Map.of() : executed);
+        return AccountsResponse.of(executed == null ? Map.of() : executed);
     }
 
     private static Refusal busy() {

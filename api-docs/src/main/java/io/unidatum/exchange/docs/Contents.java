@@ -6,24 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** All pages by reader, as the README's table lists them. Pages that it does not list come last. */
+/** The table of contents, grouped by audience as in docs/README.md. Unlisted pages come last. */
 record Contents(Map<String, List<Entry>> groups) {
     static final String OVERVIEW = "overview";
+    static final String INDEX = "index";
 
     record Entry(Page page, String title, String summary) {}
 
     static Contents of(final Map<String, Page> pages) {
         final Map<String, Page> unlisted = new TreeMap<>(pages);
         final Map<String, List<Entry>> groups = new LinkedHashMap<>();
-        String reader = "";
-        for (final Page.Row row : pages.get(OVERVIEW).rows()) {
-            if (row.section().equals("documentation") && !row.links(1).isEmpty()) {
-                reader = row.text(0).isEmpty() ? reader : row.text(0);
-                final Page page = unlisted.remove(Links.toHtml(row.links(1).get(0)));
-                if (page != null) {
-                    groups.computeIfAbsent(reader, name -> new ArrayList<>())
-                            .add(new Entry(page, row.text(1), row.text(2)));
-                }
+        for (final Page.Row row : unlisted.remove(INDEX).rows()) {
+            final Page page = unlisted.remove(Links.toHtml(row.links(0).get(0)));
+            if (page != null) {
+                groups.computeIfAbsent(heading(row.section()), name -> new ArrayList<>())
+                        .add(new Entry(page, row.text(0), row.text(1)));
             }
         }
         groups.put(
@@ -34,11 +31,15 @@ record Contents(Map<String, List<Entry>> groups) {
         return new Contents(groups);
     }
 
+    private static String heading(final String anchor) {
+        return Character.toUpperCase(anchor.charAt(0)) + anchor.substring(1).replace('-', ' ');
+    }
+
     List<Page> pages() {
         return groups.values().stream().flatMap(List::stream).map(Entry::page).toList();
     }
 
-    /** A section for each reader, with links that begin with the given folder. */
+    /** Renders one section per audience, prefixing each link with the given folder. */
     String markdown(final String folder) {
         final StringBuilder text = new StringBuilder();
         groups.forEach((reader, entries) -> {

@@ -40,7 +40,7 @@ public final class DocsBuilder {
         write(output.resolve(LIST), String.join("\n", files.keySet()).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A file that is unchanged keeps its timestamp, or the gateway would be compiled again in each build. */
+    /** Writes a file only if its content has changed. A new timestamp would recompile the gateway in every build. */
     private static void write(final Path file, final byte[] content) throws IOException {
         if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
             Files.createDirectories(file.getParent());
@@ -80,7 +80,7 @@ public final class DocsBuilder {
         }
 
         final MovedAnchors moved = new MovedAnchors(resource("moved-anchors.txt"), pages);
-        pages.put("index", new Page("index", resource("index.md") + contents.markdown("")));
+        pages.put(Contents.INDEX, new Page(Contents.INDEX, resource("index.md") + contents.markdown("")));
         for (final Page page : pages.values()) {
             files.put(page.name() + ".md", bytes(page.markdown()));
             files.put(page.name() + ".html", bytes(HtmlPage.of(page, contents, moved.from(page))));

@@ -5,14 +5,14 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** MassQuote: replaces all quotes of an account in an instrument, or changes nothing. */
+/** Handles MassQuote, which atomically replaces all of an account's quotes in an instrument. */
 final class MassQuoteHandler implements CommandHandler {
     private static final ClientOrderId NO_CLIENT_ORDER_ID = new ClientOrderId();
 
     private final MassQuoteDecoder decoder = new MassQuoteDecoder();
     private final QuoteLevels levels = new QuoteLevels();
-    /** Nobody asks what becomes of a single level. */
-    private final Outcome unasked = new Outcome();
+    /** A scratch outcome, because the results of individual levels are not reported. */
+    private final Outcome ignoredOutcome = new Outcome();
 
     private final ExchangeState state;
     private final CurrentRates rates;
@@ -46,7 +46,7 @@ final class MassQuoteHandler implements CommandHandler {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         if (state.retention.isOrderEntrySuspended() && hasLevels(command)) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;
@@ -144,12 +144,12 @@ final class MassQuoteHandler implements CommandHandler {
             if (levels.lots(order) != 0) {
                 index++;
             } else {
-                execution.cancel(order, CancelReason.MASS_QUOTE, unasked);
+                execution.cancel(order, CancelReason.MASS_QUOTE, ignoredOutcome);
             }
         }
     }
 
-    /** Before any is raised, so that what they release is there for it. */
+    /** Reduces quotes before any is increased, so that the released funds are available for the increases. */
     private void reduceKept(final Quotes present) {
         for (int i = 0; i < present.size(); i++) {
             final EngineOrder order = present.get(i);
@@ -175,12 +175,12 @@ final class MassQuoteHandler implements CommandHandler {
                 order.reopen(order.price(), lots);
                 resize(order, lots - oldLots);
                 events.amended(order, order.price(), oldLots, oldLots, false);
-                execution.execute(order, unasked);
+                execution.execute(order, ignoredOutcome);
             }
         }
     }
 
-    /** The open quantity is what it is to be: the total follows, and the hold. */
+    /** Updates the total quantity and the hold after the open quantity has changed. */
     private static void resize(final EngineOrder order, final long moreLots) {
         order.quantityLots += moreLots;
         final long hold = order.holdFor(order.price(), order.leaves());
@@ -199,7 +199,7 @@ final class MassQuoteHandler implements CommandHandler {
                 order.hold = order.holdFor(order.price(), order.leaves());
                 acceptance.number(order, command, NO_CLIENT_ORDER_ID);
                 acceptance.announce(order);
-                execution.execute(order, unasked);
+                execution.execute(order, ignoredOutcome);
             }
         }
     }

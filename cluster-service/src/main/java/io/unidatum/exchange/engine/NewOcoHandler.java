@@ -7,8 +7,8 @@ import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * NewOco: a limit order and a stop order of which one cancels the other. The limit leg holds what the costlier of the
- * two needs; the stop leg holds nothing while it is linked.
+ * Handles NewOco, which places a limit order and a stop order that cancel each other. The limit leg carries the larger
+ * of the two holds; the stop leg holds nothing while it is linked.
  */
 final class NewOcoHandler implements CommandHandler {
     private final NewOcoDecoder decoder = new NewOcoDecoder();
@@ -37,7 +37,7 @@ final class NewOcoHandler implements CommandHandler {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         if (state.retention.isOrderEntrySuspended()) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;

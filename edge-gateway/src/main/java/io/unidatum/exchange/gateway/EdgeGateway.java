@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
 /** A running edge gateway. Thread safe. */
 public final class EdgeGateway implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(EdgeGateway.class);
-    private static final long READER_REST_NS = TimeUnit.MICROSECONDS.toNanos(300);
+    private static final long READER_IDLE_NS = TimeUnit.MICROSECONDS.toNanos(300);
     private static final Duration LEDGER_TIMEOUT = Duration.ofSeconds(3);
 
     private final GatewayContext ctx;
@@ -71,10 +71,10 @@ public final class EdgeGateway implements AutoCloseable {
     }
 
     /**
-     * Starts a gateway: returns when REST and WebSocket accept connections, whether or not the cluster is there yet.
+     * Starts a gateway. Returns once REST and WebSocket accept connections, even if the cluster is not reachable yet.
      *
      * @throws IllegalArgumentException if a setting is wrong.
-     * @throws IllegalStateException if a port is taken; the message says which and what to set.
+     * @throws IllegalStateException if a port is in use; the message names the port and its setting.
      */
     public static EdgeGateway launch(final GatewayContext ctx) {
         ctx.conclude();
@@ -96,12 +96,12 @@ public final class EdgeGateway implements AutoCloseable {
         return webSocket.port();
     }
 
-    /** The port that the binary protocol is served on; -1 if it is not served. */
+    /** Returns the port of the binary protocol, or -1 if it is disabled. */
     public int binaryPort() {
         return binary == null ? -1 : binary.port();
     }
 
-    /** The port that FIX is served on; -1 if it is not. */
+    /** Returns the port of a FIX service, or -1 if it is not open. */
     public int fixPort(final FixPurpose purpose) {
         return fix.port(purpose);
     }
@@ -115,13 +115,13 @@ public final class EdgeGateway implements AutoCloseable {
         return parts.isClosed();
     }
 
-    /** For tests that wait for the view or hold it up. */
+    /** Exposed for tests that wait for the read model or stall it. */
     ReadModel readModel() {
         return views.readModel();
     }
 
     private void start() {
-        warnOfOpenDoors();
+        warnOfInsecureSettings();
         final Vertx vertx = parts.keep(vertx(), part -> StartedParts.await(part.close(), "closing Vert.x"));
         final ClientDriver driver = parts.keep(ClientDriver.launch(ctx.driverContext()));
         final ClusterClientContext clientContext = ctx.clientContext(driver, ctx.key);
@@ -164,7 +164,7 @@ public final class EdgeGateway implements AutoCloseable {
         }
         HealthMetrics.register(metrics, monitor);
         final RestApi api = new RestApi(ctx, vertx, parts, monitor, metrics);
-        api.openInside();
+        api.openInternal();
         rest = api.open(
                 trading,
                 views.readModel(),
@@ -192,7 +192,7 @@ public final class EdgeGateway implements AutoCloseable {
         Daemons.start("gateway-stop-serving", parts::closeSessionPorts);
     }
 
-    private void warnOfOpenDoors() {
+    private void warnOfInsecureSettings() {
         if (ctx.testAccounts) {
             LOGGER.warn("event=development_mode ################################################################");
             LOGGER.warn(
@@ -248,14 +248,14 @@ public final class EdgeGateway implements AutoCloseable {
                 ctx.bindHost,
                 ctx.binary,
                 ctx.limits.windowSize,
-                ctx.ordersPerSecondOfAnAccount(),
+                ctx.accountOrdersPerSecond(),
                 new BinaryVerticle.Parts(
                         views.readModel(),
                         views.feed(),
                         trading.keys(),
                         trading.testAccounts(),
                         trading.sender(),
-                        views.smallest(),
+                        views.minNotional(),
                         trading.connections(),
                         webSocket::loop,
                         new MarketDataSessions.Parts(core.markets(), core.instruments(), ctx.limits),
@@ -281,7 +281,7 @@ public final class EdgeGateway implements AutoCloseable {
                 hub::wantsOrders,
                 messages -> onMarketLoop(() -> take(hub, messages, subscriber.get()))));
         final AgentRunner runner = parts.keep(new AgentRunner(
-                driver.idle(READER_REST_NS),
+                driver.idle(READER_IDLE_NS),
                 ex -> LOGGER.error("event=feeds_error", ex),
                 null,
                 new CompositeAgent(views.agent(), subscriber.get())));

@@ -6,12 +6,12 @@ import io.unidatum.exchange.gateway.funds.KnownNetworks;
 import io.unidatum.exchange.gateway.funds.LedgerClient;
 import io.unidatum.exchange.gateway.health.HealthMonitor;
 import io.unidatum.exchange.gateway.history.GatewayPostgres;
-import io.unidatum.exchange.gateway.people.PeopleClient;
+import io.unidatum.exchange.gateway.people.AccountsClient;
 import io.unidatum.exchange.gateway.people.PeopleRoutes;
 import io.unidatum.exchange.gateway.people.WithdrawalGuard;
 import io.unidatum.exchange.gateway.rest.Endpoints;
 import io.unidatum.exchange.gateway.rest.HealthEndpoint;
-import io.unidatum.exchange.gateway.rest.InsideEndpoints;
+import io.unidatum.exchange.gateway.rest.InternalEndpoints;
 import io.unidatum.exchange.gateway.rest.MountedApi;
 import io.unidatum.exchange.gateway.rest.RequestMetrics;
 import io.unidatum.exchange.gateway.rest.RestLoad;
@@ -33,7 +33,9 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.util.function.Consumer;
 
-/** Everything that a gateway serves over HTTP: the API, its documentation, the pages; and the port for the inside. */
+/**
+ * Assembles the gateway's HTTP services: the REST API, its documentation, the web pages and the internal status port.
+ */
 final class RestApi {
 
     private final GatewayContext ctx;
@@ -42,7 +44,7 @@ final class RestApi {
     private final HealthMonitor monitor;
     private final RequestMetrics requests;
     private final Pages pages;
-    private final PeopleClient accounts;
+    private final AccountsClient accounts;
     private final PublicStatus status;
 
     RestApi(
@@ -56,7 +58,7 @@ final class RestApi {
         this.parts = parts;
         this.monitor = monitor;
         pages = new Pages(ctx.brand);
-        accounts = new PeopleClient(vertx, ctx.neighbours.accounts, monitor::isLedgerHistoryLost);
+        accounts = new AccountsClient(vertx, ctx.neighbours.accounts, monitor::isLedgerHistoryLost);
         requests = new RequestMetrics(metrics);
         final Neighbours near = ctx.neighbours;
         status = parts.keep(new PublicStatus(
@@ -69,7 +71,7 @@ final class RestApi {
                                 near.postgresUrl, near.postgresUser, near.postgresPassword, "edge-gateway-status")));
     }
 
-    /** Brings the endpoints together, and another API that is served beside them. */
+    /** Assembles the REST endpoints, with a second API mounted alongside them. */
     Endpoints endpoints(
             final Core core,
             final LedgerClient ledger,
@@ -91,7 +93,7 @@ final class RestApi {
             return WebhookEndpoints.OFF;
         }
         final WebhookSecrets secrets = new WebhookSecrets(ctx.apiMasterSecret, ctx.oldApiMasterSecret);
-        // Apart, so that no flood of customers' requests holds up deliveries.
+        // Use separate pools, so that a flood of customer requests cannot delay deliveries.
         final WebhookDatabase customers =
                 parts.keep(new WebhookDatabase(ctx.neighbours, "gateway-webhooks", monitor::isLedgerHistoryLost));
         final WebhookDatabase senders =
@@ -103,14 +105,14 @@ final class RestApi {
                 ctx.testAccounts);
     }
 
-    /** Opens the port for operators and metrics, which REST's port serves itself if it has no certificate. */
-    void openInside() {
+    /** Opens the internal port for operators and metrics. Without a certificate, the REST port serves these instead. */
+    void openInternal() {
         if (!ctx.tls.isPresent()) {
             return;
         }
         final Router inside = Router.router(vertx);
         pages.addOperator(inside);
-        final InsideEndpoints endpoints = new InsideEndpoints(vertx, monitor::report, requests, inside);
+        final InternalEndpoints endpoints = new InternalEndpoints(vertx, monitor::report, requests, inside);
         parts.deploy(
                 vertx,
                 loop -> vertx.createHttpServer().requestHandler(endpoints).listen(ctx.statusPort, ctx.bindHost),
@@ -119,7 +121,7 @@ final class RestApi {
                 "GATEWAY_STATUS_PORT");
     }
 
-    /** Opens REST's port on one event loop after the other, and returns the first loop's verticle. */
+    /** Opens the REST port on each event loop in turn, and returns the first loop's verticle. */
     RestVerticle open(
             final Trading trading,
             final ReadModel readModel,
@@ -128,7 +130,7 @@ final class RestApi {
             final Tracing tracing,
             final WebSocketVerticle webSocket) {
         final PeopleRoutes people =
-                new PeopleRoutes(accounts, trading.authenticator(), readModel, trading.sender()::knowsLists);
+                new PeopleRoutes(accounts, trading.authenticator(), readModel, trading.sender()::supportsLists);
         final DocsPages docs = DocsPages.get();
         final Consumer<Router> besides = router -> {
             pages.addTrading(router);

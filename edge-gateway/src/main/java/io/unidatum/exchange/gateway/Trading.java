@@ -17,10 +17,10 @@ import io.unidatum.exchange.gateway.orders.RoundTrips;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 
 /**
- * The way of an order, from who sends it to the cluster; every public face of the gateway shares it.
+ * The order entry path shared by all protocols, from authentication to submission to the cluster.
  *
- * @param connections that take their orders with them when they end.
- * @param orders in JSON: the service that parses, checks and places them.
+ * @param connections logical connections, for cancel on disconnect.
+ * @param orders parses, validates and places JSON orders.
  */
 record Trading(
         KeyCheck keys,
@@ -47,7 +47,7 @@ record Trading(
                 ctx.maxOrdersPerSecond, ctx.maxOrdersPerSecondPerAccount, views.apiKeys()::firmOf, ctx.nanoClock);
         final Admission admission = new Admission(views.apiKeys(), rateLimit, ctx.nanoClock);
         final CommandSender sender = new CommandSender(
-                client, admission, limits.orderTimeout, limits.leaderTimeout, roundTrips, views.smallest());
+                client, admission, limits.orderTimeout, limits.leaderTimeout, roundTrips, views.minNotional());
         final AccountCommands commands = new AccountCommands(sender, views.readModel());
         final OrderEntry entry =
                 new OrderEntry(admission, sender, views.readModel(), views.orders(), views.instruments());

@@ -18,13 +18,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The account feed, which on its way keeps the directories of keys, instruments and connections. */
+/** An account feed that also maintains the directories of API keys, instruments and connections. */
 final class ViewListener extends AccountFeed {
     private final List<ConnectionView> frameConnections = new ArrayList<>();
     private final InstrumentDirectory instruments;
     private final ApiKeyDirectory apiKeys;
     private final ConnectionDirectory connections;
-    private final MinNotionalRule smallest;
+    private final MinNotionalRule minNotional;
     private Consumer<ConnectionView> connectionSink = connection -> {};
     private TradeShortcut shortcut;
 
@@ -32,19 +32,22 @@ final class ViewListener extends AccountFeed {
             final InstrumentDirectory instruments,
             final ApiKeyDirectory apiKeys,
             final ConnectionDirectory connections,
-            final MinNotionalRule smallest) {
+            final MinNotionalRule minNotional) {
         this.instruments = instruments;
         this.apiKeys = apiKeys;
         this.connections = connections;
-        this.smallest = smallest;
+        this.minNotional = minNotional;
     }
 
-    /** Sets who is told of logical connections, on the view's thread; it must not block. Before that thread starts. */
+    /**
+     * Sets the listener for logical connections. Call before the read model's thread starts; the listener runs on that
+     * thread and must not block.
+     */
     void connectionSink(final Consumer<ConnectionView> consumer) {
         connectionSink = consumer;
     }
 
-    /** Sets who is told of all trades; before the view's thread starts. */
+    /** Sets the listener for all trades. Call before the read model's thread starts. */
     void shortcut(final TradeShortcut trades) {
         shortcut = trades;
     }
@@ -61,7 +64,7 @@ final class ViewListener extends AccountFeed {
                 .forEach(
                         sub -> apiKeys.putSubAccount(sub.account(), sub.master().account()));
         connections.replace(loaded);
-        smallest.encodingVersion(loaded.encodingVersion());
+        minNotional.encodingVersion(loaded.encodingVersion());
         loaded.accounts().forEach(account -> frameConnections.addAll(account.connections()));
         super.onLoaded(loaded);
     }
@@ -100,10 +103,10 @@ final class ViewListener extends AccountFeed {
 
     @Override
     public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
-        smallest.encodingVersion(view().encodingVersion());
+        minNotional.encodingVersion(view().encodingVersion());
         shortcut.onFrameEnd();
         super.onFrameEnd(lastSequence, lastOfCommand);
-        // Behind what listeners are told: whoever is superseded hears of it first.
+        // Run after the account listeners, so that a superseded session receives the event before it is closed.
         frameConnections.forEach(connectionSink);
         frameConnections.clear();
     }

@@ -29,7 +29,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The networks beside the ledger, each on a thread of its own, and the endpoints of all deposits. Thread safe. */
+/** Runs one thread per network alongside the ledger, and serves the deposit and withdrawal endpoints. Thread safe. */
 public final class Custody implements LedgerCompanion {
     private static final Logger LOGGER = LoggerFactory.getLogger(Custody.class);
     private static final String UP = "UP";
@@ -51,7 +51,7 @@ public final class Custody implements LedgerCompanion {
     private CommandGateway gateway;
     private Terms terms = Terms.always();
 
-    /** Prepares; nothing runs yet. */
+    /** Creates the agents without starting them. */
     public Custody(final CustodyContext context) {
         this(context, SystemNanoClock.INSTANCE);
     }
@@ -102,7 +102,7 @@ public final class Custody implements LedgerCompanion {
     public synchronized void start(final DataSource dataSource) {
         endpoints.start(new Database(dataSource));
         if (gateway != null) {
-            custodian.start(new CustodianBooks(
+            custodian.start(new CustodianService(
                     context.guard(gateway),
                     new Database(dataSource),
                     paidHere,
@@ -113,7 +113,7 @@ public final class Custody implements LedgerCompanion {
                 context.guard(gateway), executor, context.retryMs, context.commandTimeoutMs, () -> {}, () -> {});
         pauses = new PauseWatch(new Database(dataSource), context.retryMs);
         run(pausePolling.watch(pauses));
-        run(screening.watch(new OtherChecks(context, refusals, dataSource, terms)));
+        run(screening.watch(new WithdrawalScreeningAgent(context, refusals, dataSource, terms)));
         held.start(dataSource);
         run(counting.watch(held));
         for (final NetworkWatch watch : watches) {
@@ -122,7 +122,7 @@ public final class Custody implements LedgerCompanion {
         }
     }
 
-    /** Names the networks whose records have all payments that the vault has signed. */
+    /** Returns the names of the networks whose records include every payment that the vault has signed. */
     public Set<String> recoveredNetworks() {
         return watches.stream()
                 .filter(NetworkWatch::hasRecoveredPayments)

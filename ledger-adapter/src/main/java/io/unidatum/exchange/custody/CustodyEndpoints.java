@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What the exchange's other processes may ask over HTTP on the status port: {@code /internal/networks}, {@code
- * /internal/deposit-address}, {@code /internal/deposits} and {@code /internal/withdrawals}. Whoever reaches them is
- * trusted to ask for any account; they are for the inner network only. Thread safe.
+ * Internal HTTP endpoints on the status port: {@code /internal/networks}, {@code /internal/deposit-address},
+ * {@code /internal/deposits} and {@code /internal/withdrawals}. Callers may query any account, so the endpoints must be
+ * reachable only from the internal network. Thread safe.
  */
 final class CustodyEndpoints {
     private static final int DEFAULT_LIMIT = 100;
@@ -109,22 +109,22 @@ final class CustodyEndpoints {
         if (known == null) {
             return NOT_READY;
         }
-        final Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put("account", String.valueOf(account));
-        answer.put("asset", asset);
+        final Map<String, Object> response = new LinkedHashMap<>();
+        response.put("account", String.valueOf(account));
+        response.put("asset", asset);
         try {
-            answer.put("address", known.transact(connection -> address(connection, found.get(0), account)));
+            response.put("address", known.transact(connection -> address(connection, found.get(0), account)));
         } catch (final UncheckedIOException ex) {
             throw ex.getCause();
         }
-        if (answer.get("address") == null) {
+        if (response.get("address") == null) {
             return JsonAnswer.error(404, "UNKNOWN_ACCOUNT", "there is no account " + account);
         }
-        answer.putAll(described(found.get(0)));
-        return JsonAnswer.ok(answer);
+        response.putAll(described(found.get(0)));
+        return JsonAnswer.ok(response);
     }
 
-    /** Null if there is no such account. */
+    /** Returns the deposit address, or null if the account does not exist. */
     private static String address(final Connection connection, final DepositRoute route, final int account)
             throws SQLException {
         if (Sql.number(connection, "SELECT count(*) FROM accounts WHERE account_id = ?", (long) account) == 0) {
@@ -159,12 +159,12 @@ final class CustodyEndpoints {
         }
         final List<Map<String, Object>> found =
                 known.transact(connection -> FundsQueries.deposits(connection, account, before, limit, routes));
-        final Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put("deposits", found);
+        final Map<String, Object> response = new LinkedHashMap<>();
+        response.put("deposits", found);
         if (found.size() == limit) {
-            answer.put("next_before", found.get(limit - 1).get("deposit_id"));
+            response.put("next_before", found.get(limit - 1).get("deposit_id"));
         }
-        return JsonAnswer.ok(answer);
+        return JsonAnswer.ok(response);
     }
 
     private JsonAnswer withdrawals(final JsonRequest request) throws SQLException, InterruptedException {
@@ -206,7 +206,7 @@ final class CustodyEndpoints {
                 return id;
             }
         } catch (final NumberFormatException ex) {
-            // Said below, as for a number out of range.
+            // Reported below, like a number that is out of range.
         }
         throw new IllegalArgumentException("a withdrawal's id is a whole number above 0");
     }
@@ -221,8 +221,8 @@ final class CustodyEndpoints {
     }
 
     /**
-     * Waits until the tables hold an event. Returns null once they do, and otherwise the answer that says why not. An
-     * adapter that is no longer active hears no more of what is committed, so it does not wait in vain.
+     * Waits until the ledger has committed a sequence. Returns null on success, or else an error response. A standby
+     * adapter is not notified of commits, so it fails immediately.
      */
     private JsonAnswer refusal(final long minSequence) throws SQLException, InterruptedException {
         if (terms.current().isEmpty()) {

@@ -13,19 +13,19 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Pays a network's withdrawals, and sees every payment into a block. The vault keeps one payment for each withdrawal,
- * so that nothing here can pay one twice, whatever PostgreSQL says or has forgotten. Not thread safe.
+ * Pays a network's withdrawals and tracks each payment until it is mined. The vault signs only one payment per
+ * withdrawal, so wrong or missing rows in PostgreSQL cannot cause a double payment. Not thread safe.
  */
 final class Payouts {
     private static final String FORGOTTEN = "forgotten";
     private static final String RESERVE = "reserve";
 
-    /** Adding up all flows takes a while. */
+    /** The number of rounds between checks of the fee reserve. Summing all flows is expensive. */
     private static final int ROUNDS_FOR_RESERVE = 2;
 
     private final NetworkSession session;
     private final OpenPayments payments;
-    private final PaymentEnds ends;
+    private final PaymentFinalizer ends;
     private final DueWithdrawals due;
     private final Wallets wallets;
     private final ItemFailures failures;
@@ -37,27 +37,27 @@ final class Payouts {
     Payouts(final NetworkSession session, final VaultClient vault, final ClusterCommands commands) throws SQLException {
         this.session = session;
         payments = new OpenPayments(session, vault);
-        ends = new PaymentEnds(session, payments, commands);
+        ends = new PaymentFinalizer(session, payments, commands);
         due = new DueWithdrawals(session, payments, ends);
         wallets = Wallets.of(session, payments, due);
         failures = new ItemFailures(session);
     }
 
-    /** For {@code /health}. */
+    /** Returns the payout fields of {@code /health}. */
     Map<String, Object> facts() {
         facts.put("waitingWithdrawals", due.waiting());
         facts.put("walletAddresses", session.own().wallets());
         return facts;
     }
 
-    /** One step, once the chain was read to its end. */
+    /** Runs one step. The scan must have reached the chain tip. */
     int doWork(final Head head, final long nowMs) throws SQLException, NodeException {
         if (nowMs < nextMs) {
             return 0;
         }
         nextMs = nowMs + session.context().pollMs;
         final boolean isRound = nowMs >= nextRoundMs;
-        payments.look(head, isRound);
+        payments.refresh(head, isRound);
         int work = ends.doWork(head, nowMs);
         if (isRound) {
             nextRoundMs = nowMs + session.context().roundMs;
@@ -65,16 +65,16 @@ final class Payouts {
                 failures.attempt("resending " + OpenPayments.name(payment), () -> push(payment, head));
             }
         }
-        if (ends.lackPayments()) {
+        if (ends.hasUnrecordedPayments()) {
             session.alarm(
                     FORGOTTEN,
                     "no withdrawal is paid, since the books lack some that were: run exchange settlement adopt");
         } else if (session.settings().withdrawals()) {
-            session.troubles().over(FORGOTTEN);
+            session.troubles().clear(FORGOTTEN);
             work += wallets.pay(due.next(wallets, nowMs), head, nowMs);
         }
         if (isRound && session.settings().withdrawals()) {
-            facts.put("wallets", wallets.tend(head));
+            facts.put("wallets", wallets.maintain(head));
         }
         if (isRound && rounds++ % ROUNDS_FOR_RESERVE == 0) {
             watchReserve();
@@ -82,7 +82,7 @@ final class Payouts {
         return work;
     }
 
-    /** Nodes forget what waits for long, fees rise, and a crash can come between signing and sending. */
+    /** Rebroadcasts or replaces a payment: mempools evict, fees rise, and a crash may have prevented the broadcast. */
     private void push(final Payment payment, final Head head) throws SQLException, NodeException {
         final String about = OpenPayments.name(payment);
         if (wallets.isOvertaken(payment, head)) {
@@ -95,7 +95,7 @@ final class Payouts {
                             + " signs with the vault's keys, or earlier blocks have to be read");
             return;
         }
-        // The vault would leave out of a new version what has ended, also if it has ended by this payment.
+        // A replacement would omit all ended withdrawals, including those that this payment completed before a reorg.
         final boolean isBooked = ends.isBooked(payment);
         final boolean isUrgent = !isBooked
                 && payment.outputs().stream()
@@ -109,13 +109,13 @@ final class Payouts {
         String obstacle = null;
         if (isUrgent) {
             obstacle = wallets.raise(payment, Wallets.Cause.CANCELLED, head);
-        } else if (!isBooked && (isOld || payments.notTaken(payment) != null)) {
+        } else if (!isBooked && (isOld || payments.broadcastError(payment) != null)) {
             obstacle = wallets.raise(payment, isOld ? Wallets.Cause.OVERDUE : Wallets.Cause.REJECTED, head);
         }
-        if (obstacle != null || payments.notTaken(payment) != null) {
-            session.waits(about, about + " is stuck: " + (obstacle == null ? payments.notTaken(payment) : obstacle));
+        if (obstacle != null || payments.broadcastError(payment) != null) {
+            session.waits(about, about + " is stuck: " + (obstacle == null ? payments.broadcastError(payment) : obstacle));
         } else {
-            session.troubles().over(about);
+            session.troubles().clear(about);
         }
     }
 
@@ -134,7 +134,7 @@ final class Payouts {
                     "the reserve for fees is down to " + coin.text(left) + " " + coin.asset() + ": send some to "
                             + session.own().wallets().get(0) + ", or fees come out of customers' money");
         } else {
-            session.troubles().over(RESERVE);
+            session.troubles().clear(RESERVE);
         }
     }
 }

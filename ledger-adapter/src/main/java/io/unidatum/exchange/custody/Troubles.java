@@ -10,51 +10,51 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * What an operator should know of a network, by what it is about. Whoever finds a trouble again and again says so each
- * time; one that nobody repeats is over. Thread safe.
+ * A network's active alerts, keyed by subject. An alert expires unless it is raised again, so callers raise it each
+ * time they detect the problem. Thread safe.
  */
 final class Troubles {
     private static final Logger LOGGER = LoggerFactory.getLogger(Troubles.class);
     private static final int MAX_KEPT = 1_000;
 
     private final String network;
-    private final Map<String, Trouble> all = new LinkedHashMap<>();
+    private final Map<String, Alert> all = new LinkedHashMap<>();
 
     Troubles(final String network) {
         this.network = network;
     }
 
-    /** Tells that something waits, for a time. */
-    void waits(final String about, final String message, final long forMs) {
-        tell(about, new Trouble(message, false, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(forMs)));
+    /** Raises a warning that work is delayed. It expires after {@code forMs}. */
+    void waits(final String subject, final String message, final long forMs) {
+        raise(subject, new Alert(message, false, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(forMs)));
     }
 
-    /** Tells that money is in danger, for a time. */
-    void alarm(final String about, final String message, final long forMs) {
-        tell(about, new Trouble(message, true, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(forMs)));
+    /** Raises an alarm that funds are at risk. It expires after {@code forMs}. */
+    void alarm(final String subject, final String message, final long forMs) {
+        raise(subject, new Alert(message, true, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(forMs)));
     }
 
-    synchronized void over(final String about) {
-        all.remove(about);
+    synchronized void clear(final String subject) {
+        all.remove(subject);
     }
 
-    /** Alarms first, then the other troubles, each from the oldest on. */
-    synchronized List<Trouble> all() {
-        all.values().removeIf(trouble -> System.nanoTime() - trouble.untilNs() > 0);
+    /** Returns the active alerts: alarms before warnings, and otherwise oldest first. */
+    synchronized List<Alert> all() {
+        all.values().removeIf(alert -> System.nanoTime() - alert.untilNs() > 0);
         return all.values().stream()
-                .sorted(Comparator.comparing(Trouble::isAlarm).reversed())
+                .sorted(Comparator.comparing(Alert::isAlarm).reversed())
                 .toList();
     }
 
-    private synchronized void tell(final String about, final Trouble trouble) {
-        if (all.size() >= MAX_KEPT && !trouble.isAlarm() && !all.containsKey(about)) {
+    private synchronized void raise(final String subject, final Alert alert) {
+        if (all.size() >= MAX_KEPT && !alert.isAlarm() && !all.containsKey(subject)) {
             return;
         }
-        if (all.put(about, trouble) == null) {
-            LOGGER.atLevel(trouble.isAlarm() ? Level.ERROR : Level.WARN)
-                    .log("event=network_trouble network={} message=\"{}\"", network, trouble.message());
+        if (all.put(subject, alert) == null) {
+            LOGGER.atLevel(alert.isAlarm() ? Level.ERROR : Level.WARN)
+                    .log("event=network_trouble network={} message=\"{}\"", network, alert.message());
         }
     }
 
-    record Trouble(String message, boolean isAlarm, long untilNs) {}
+    record Alert(String message, boolean isAlarm, long untilNs) {}
 }

@@ -23,15 +23,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides of each withdrawal, before anything is paid, whether it may be: its owner's address book comes first, then
- * the operator's own program. What is refused is ended as failed. Not thread safe.
+ * Screens each withdrawal before it is paid: first against its owner's address book, then with the operator's program.
+ * Refused withdrawals are failed and refunded. Not thread safe.
  */
 public final class WithdrawalChecks {
     private static final Logger LOGGER = LoggerFactory.getLogger(WithdrawalChecks.class);
     private static final int PAGE = 64;
-    private static final int MAX_ASKED = 16;
+    private static final int MAX_IN_FLIGHT = 16;
     private static final String RULE = "people.withdrawal_obstacle";
-    /** An exchange that serves no people has no address books. */
+    /** The address book function exists only if the accounts service is installed. */
     private static final String HAS_RULE =
             "SELECT to_regprocedure('" + RULE + "(bigint, text, text, timestamptz)') IS NOT NULL";
 
@@ -59,7 +59,7 @@ public final class WithdrawalChecks {
     private final String ended;
     private final Unpaid unpaid;
     private final long pollMs;
-    private final Map<Long, CompletableFuture<Answer>> asked = new HashMap<>();
+    private final Map<Long, CompletableFuture<Answer>> inFlight = new HashMap<>();
     private long nextMs;
 
     /** Whether it is certain that a refused withdrawal was not paid. */
@@ -69,11 +69,11 @@ public final class WithdrawalChecks {
     }
 
     /**
-     * Constructs it.
+     * Creates the checks.
      *
-     * @param which withdrawals {@code w} of assets {@code a} are decided, as a condition in SQL.
-     * @param ended which of those that are refused are ended here.
-     * @param unpaid asked again and again before a withdrawal is ended.
+     * @param which an SQL condition on withdrawals {@code w} and assets {@code a} that selects those to screen.
+     * @param ended an SQL condition that selects the refused withdrawals that this instance refunds.
+     * @param unpaid polled until it confirms that a refund is safe.
      */
     public WithdrawalChecks(
             final OperatorChecks checks,
@@ -90,7 +90,7 @@ public final class WithdrawalChecks {
         this.pollMs = pollMs;
     }
 
-    /** One step; returns how much there was to do. */
+    /** Runs one step and returns the work count. */
     public int doWork(final Database database, final long nowMs) throws SQLException {
         final int outcomes = commands.collect(WithdrawalChecks::onOutcome);
         if (nowMs < nextMs) {
@@ -102,7 +102,7 @@ public final class WithdrawalChecks {
 
     private int decide(final Database database) throws SQLException {
         final List<Withdrawal> undecided = database.byIndex(connection -> undecided(connection, which));
-        asked.keySet().retainAll(undecided.stream().map(Withdrawal::id).toList());
+        inFlight.keySet().retainAll(undecided.stream().map(Withdrawal::id).toList());
         final Map<Withdrawal, Answer> decisions = new LinkedHashMap<>();
         for (final Withdrawal withdrawal : undecided) {
             final Answer answer = withdrawal.obstacle() == null
@@ -115,17 +115,17 @@ public final class WithdrawalChecks {
         if (!decisions.isEmpty()) {
             database.transact(connection -> write(connection, decisions));
         }
-        // More may be behind a full page.
+        // After a full page, poll again immediately.
         nextMs = undecided.size() == PAGE && !decisions.isEmpty() ? 0 : nextMs;
         return decisions.size();
     }
 
-    /** Asks the operator's program without waiting for it; returns null while there is no answer. */
+    /** Calls the operator's program asynchronously; returns null until it responds. */
     private Answer ask(final Withdrawal withdrawal) {
         if (!checks.isOn()) {
             return new Answer(Decision.ACCEPTED, "");
         }
-        if (!asked.containsKey(withdrawal.id()) && asked.size() < MAX_ASKED) {
+        if (!inFlight.containsKey(withdrawal.id()) && inFlight.size() < MAX_IN_FLIGHT) {
             final Map<String, Object> facts = new LinkedHashMap<>();
             facts.put("check", "withdrawal");
             facts.put("withdrawal_id", Long.toString(withdrawal.id()));
@@ -136,9 +136,9 @@ public final class WithdrawalChecks {
             facts.put("address", destination.address());
             facts.computeIfAbsent("chain", key -> destination.chain());
             facts.put("requested_at", withdrawal.requestedAt().toString());
-            asked.put(withdrawal.id(), checks.ask(facts));
+            inFlight.put(withdrawal.id(), checks.ask(facts));
         }
-        final CompletableFuture<Answer> answer = asked.get(withdrawal.id());
+        final CompletableFuture<Answer> answer = inFlight.get(withdrawal.id());
         return answer == null ? null : answer.getNow(null);
     }
 
@@ -159,7 +159,7 @@ public final class WithdrawalChecks {
             commands.trouble(null);
         }
         for (final Refused withdrawal : refused) {
-            // Records from before a restore may not know that it has been paid.
+            // A restored database may lack the record of this withdrawal's payment.
             if (unpaid.isCertain(withdrawal.id(), withdrawal.address(), nowMs)) {
                 work += commands.send(
                         String.valueOf(withdrawal.id()),

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.EpochClock;
 
-/** What {@code /health} says of the adapter. Thread safe. */
+/** Builds the adapter's {@code /health} report. Thread safe. */
 final class LedgerHealth {
-    /** A call to PostgreSQL that takes longer counts as PostgreSQL being down. */
+    /** PostgreSQL is reported as down while a call has been running for longer than this. */
     private static final long SLOW_CALL_MS = 3_000;
 
     private static final String UP = "UP";
@@ -44,7 +44,7 @@ final class LedgerHealth {
         this.clock = clock;
     }
 
-    /** All facts, JSON-ready. */
+    /** Returns the full report, for JSON output. */
     Map<String, Object> facts() {
         final WriterState state = writer.state();
         final JournalReaderStatus reader = follower.readerStatus();
@@ -61,7 +61,7 @@ final class LedgerHealth {
         terms.current().ifPresent(term -> facts.put("token", term.token()));
         final long received =
                 Math.max(follower.received().sequence(), state.committed().sequence());
-        // One that stands by reads along and writes nothing: it is not behind.
+        // A standby reads the journal without writing, so it reports no lag.
         final boolean standsBy = state.role() == WriterState.Role.STANDBY;
         final long sequence = standsBy ? received : state.committed().sequence();
         facts.put("sequence", sequence);
@@ -90,13 +90,13 @@ final class LedgerHealth {
         }
 
         final List<Map<String, Object>> parts = new ArrayList<>();
-        String unwell = "";
+        String unhealthy = "";
         for (final HealthSection section : sections) {
             final Map<String, Object> sectionFacts = section.health();
             facts.put(section.name(), sectionFacts);
             parts.add(sectionFacts);
             if (!UP.equals(sectionFacts.get("status"))) {
-                unwell += (unwell.isEmpty() ? "" : ", ") + section.name() + " is " + sectionFacts.get("status");
+                unhealthy += (unhealthy.isEmpty() ? "" : ", ") + section.name() + " is " + sectionFacts.get("status");
             }
         }
         if (fault != null) {
@@ -107,10 +107,10 @@ final class LedgerHealth {
                     "message",
                     "settlement and payouts wait until the database is known to hold the leader's history: the "
                             + "cluster needs a leader, and the nodes' status ports must be reachable");
-        } else if (!problem.isEmpty() || !standsBy && (!unwell.isEmpty() || !journalUp)) {
+        } else if (!problem.isEmpty() || !standsBy && (!unhealthy.isEmpty() || !journalUp)) {
             facts.put("status", DEGRADED);
             if (problem.isEmpty() && journalUp) {
-                facts.put("message", "the ledger is written; " + unwell);
+                facts.put("message", "the ledger is written; " + unhealthy);
             }
         }
         if (fault == null) {
@@ -124,7 +124,7 @@ final class LedgerHealth {
             final long busyMs = clock.time() - state.busySinceMs();
             if (busyMs > SLOW_CALL_MS) {
                 return "a call has not been answered for " + TimeUnit.MILLISECONDS.toSeconds(busyMs)
-                        + " s: it is slow, or its synchronous standby is away";
+                        + " s: it is slow, or its synchronous standby is unavailable";
             }
         }
         return state.problem();

@@ -3,15 +3,15 @@ package io.unidatum.exchange.ledger;
 import io.unidatum.exchange.client.journal.JournalPoint;
 
 /**
- * How the writer stands, for {@code /health}. Immutable.
+ * An immutable snapshot of the writer's state, for {@code /health}.
  *
  * @param committedTimeNs cluster time of the last event written, ns; 0 if none was.
- * @param problem why PostgreSQL is not there, in words; empty if it is.
- * @param busySinceMs when a call to PostgreSQL began that has not ended, ms since 1970; 0 if there is none.
- * @param lastAnswerMs when PostgreSQL last answered, ms since 1970; 0 if it never did.
+ * @param problem the reason why PostgreSQL is unavailable; empty if it is available.
+ * @param busySinceMs the start of the PostgreSQL call in progress, in epoch ms; 0 if there is none.
+ * @param lastResponseMs the time of PostgreSQL's last response, in epoch ms; 0 if there was none.
  * @param rowsWritten since the start of the process.
  * @param batchesWritten since the start of the process.
- * @param reloads how often the position was found moved by somebody else since the start of the process.
+ * @param reloads the number of unexpected changes to the stored position since the process started.
  */
 record WriterState(
         Role role,
@@ -19,20 +19,20 @@ record WriterState(
         long committedTimeNs,
         String problem,
         long busySinceMs,
-        long lastAnswerMs,
+        long lastResponseMs,
         long rowsWritten,
         long batchesWritten,
         long reloads) {
     static final WriterState INITIAL =
             new WriterState(Role.WAITING, JournalPoint.START, 0, "not asked yet", 0, 0, 0, 0, 0);
 
-    /** Whether an adapter writes. */
+    /** The adapter's role in writing the ledger. */
     enum Role {
-        /** It waits for PostgreSQL. */
+        /** This adapter is waiting for PostgreSQL. */
         WAITING,
-        /** Another adapter writes. */
+        /** Another adapter is the writer. */
         STANDBY,
-        /** It writes. */
+        /** This adapter is the writer. */
         ACTIVE
     }
 
@@ -47,12 +47,12 @@ record WriterState(
 
     WriterState down(final String why) {
         return new WriterState(
-                Role.WAITING, committed, committedTimeNs, why, 0, lastAnswerMs, rowsWritten, batchesWritten, reloads);
+                Role.WAITING, committed, committedTimeNs, why, 0, lastResponseMs, rowsWritten, batchesWritten, reloads);
     }
 
     WriterState busySince(final long nowMs) {
         return new WriterState(
-                role, committed, committedTimeNs, problem, nowMs, lastAnswerMs, rowsWritten, batchesWritten, reloads);
+                role, committed, committedTimeNs, problem, nowMs, lastResponseMs, rowsWritten, batchesWritten, reloads);
     }
 
     WriterState wrote(final int rows, final long timeNs) {
@@ -62,7 +62,7 @@ record WriterState(
                 timeNs,
                 problem,
                 busySinceMs,
-                lastAnswerMs,
+                lastResponseMs,
                 rowsWritten + rows,
                 batchesWritten + 1,
                 reloads);
@@ -75,7 +75,7 @@ record WriterState(
                 committedTimeNs,
                 problem,
                 busySinceMs,
-                lastAnswerMs,
+                lastResponseMs,
                 rowsWritten,
                 batchesWritten,
                 reloads + 1);

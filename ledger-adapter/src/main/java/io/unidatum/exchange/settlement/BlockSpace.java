@@ -8,13 +8,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What may be made pending. A block that carries too much is never mined, and jams the node for good; what counts is
- * all that is pending, of whomever, and the block's own reward. So room is left for both, and for what others send
- * before the next block: half of it. Never blocks on the node.
+ * Limits the total amount of pending transfers. A DeCoin block has a cap on the amount that it carries. If the whole
+ * mempool plus the block reward exceeds the cap, the node stops mining permanently. Settlement therefore subtracts the
+ * reward and third-party transfers, and normally uses at most half the capacity, to leave room for transfers that
+ * arrive before the next block. Never blocks on the node.
  */
 final class BlockSpace {
     private static final long REWARD = 50;
-    private static final int PART_OF_OURS = 2;
+    private static final int CAPACITY_DIVISOR = 2;
     private static final long VALID_MS = 1_000;
 
     private final SettlementContext context;
@@ -23,8 +24,8 @@ final class BlockSpace {
     private final NodeSurvey survey;
     private CompletableFuture<List<NodeTransaction>> mempool;
     private long othersPending;
-    private long askedAtMs = Long.MIN_VALUE / 2;
-    private long unansweredAtMs;
+    private long requestedAtMs = Long.MIN_VALUE / 2;
+    private long lastPendingAtMs;
     private long knownAtMs = Long.MIN_VALUE / 2;
     private boolean isWanted;
 
@@ -39,69 +40,71 @@ final class BlockSpace {
         this.survey = survey;
     }
 
-    /** What a block carries, the reward included, base units. */
+    /** Returns a block's capacity in base units, including the reward. */
     long carries() {
         return context.blockCap == null ? survey.carries() : Math.min(context.blockCap, survey.carries());
     }
 
-    /** {@return true if what others have pending is known as of a moment ago; else it is asked for} */
+    /** Whether the third-party pending amount is recent enough to use. If not, schedules a refresh. */
     boolean isKnown(final long nowMs) {
         final boolean isKnown = survey.isDone() && nowMs - knownAtMs <= VALID_MS;
         isWanted |= !isKnown;
         return isKnown;
     }
 
-    /** Performs one step, which looks at what others have pending while that matters. Returns the work done. */
+    /** Polls the mempool while transfers are open or planned. Returns the work count. */
     int doWork(final long nowMs) {
         if (mempool != null) {
             if (mempool.isDone()) {
                 return collect();
             }
-            unansweredAtMs = nowMs;
+            lastPendingAtMs = nowMs;
             return 0;
         }
         final boolean isDue = isWanted || book.openCount() > 0;
-        if (!isDue || !survey.isDone() || nowMs - askedAtMs < context.pollMs) {
+        if (!isDue || !survey.isDone() || nowMs - requestedAtMs < context.pollMs) {
             return 0;
         }
-        askedAtMs = nowMs;
-        unansweredAtMs = nowMs;
+        requestedAtMs = nowMs;
+        lastPendingAtMs = nowMs;
         mempool = client.mempool();
         return 1;
     }
 
     private int collect() {
-        final CompletableFuture<List<NodeTransaction>> answer = mempool;
+        final CompletableFuture<List<NodeTransaction>> response = mempool;
         mempool = null;
-        if (answer.isCompletedExceptionally()) {
+        if (response.isCompletedExceptionally()) {
             return 1;
         }
         final Set<String> ours = new HashSet<>();
         book.open().forEach(transfer -> ours.add(transfer.txId()));
         long left = free();
-        for (final NodeTransaction transaction : answer.join()) {
+        for (final NodeTransaction transaction : response.join()) {
             if (!ours.contains(transaction.id())) {
                 left -= Math.min(left, transaction.amount());
             }
         }
         othersPending = free() - left;
-        // Not now: the answer may have waited here while this thread stood still.
-        knownAtMs = unansweredAtMs;
+        // Use the last time the request was seen pending: the response may be stale if this thread was paused.
+        knownAtMs = lastPendingAtMs;
         isWanted = false;
         return 1;
     }
 
-    /** {@return true if others have nothing pending} */
+    /** Whether no third-party amounts are pending. */
     boolean isEmpty() {
         return othersPending == 0;
     }
 
-    /** What transfers may sum up to beside those that are pending, base units. */
+    /** Returns the total amount available for new transfers, in base units. */
     long forTransfers() {
-        return Math.max(0, Math.min(free() / PART_OF_OURS, free() - othersPending) - book.openAmount());
+        return Math.max(0, Math.min(free() / CAPACITY_DIVISOR, free() - othersPending) - book.openAmount());
     }
 
-    /** The same for one that may be the only one in its block, since it cannot be divided. Base units. */
+    /**
+     * Returns the limit for an indivisible transfer, in base units. It may fill the block if no other of ours is open.
+     */
     long forOneTransfer() {
         return book.openCount() == 0 ? Math.max(0, free() - othersPending) : forTransfers();
     }

@@ -9,14 +9,16 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes findings into PostgreSQL in one transaction, then into memory. Confined to one thread. */
+/**
+ * Writes {@link TransferUpdates} to PostgreSQL in one transaction, then applies them in memory. Confined to one thread.
+ */
 final class RecordWriter {
     private static final Logger LOGGER = LoggerFactory.getLogger(RecordWriter.class);
 
     private final SettlementContext context;
     private final Database database;
     private final WalletBook book;
-    private final Findings findings;
+    private final TransferUpdates updates;
     private final SettlementCounts counts;
     private int failuresInARow;
     private String lastFailure;
@@ -25,12 +27,12 @@ final class RecordWriter {
             final SettlementContext context,
             final Database database,
             final WalletBook book,
-            final Findings findings,
+            final TransferUpdates updates,
             final SettlementCounts counts) {
         this.context = context;
         this.database = database;
         this.book = book;
-        this.findings = findings;
+        this.updates = updates;
         this.counts = counts;
     }
 
@@ -39,18 +41,18 @@ final class RecordWriter {
         return failuresInARow;
     }
 
-    /** Why the last one failed; null if none did. */
+    /** Returns the reason for the last transfer failure; null if there was none. */
     String lastFailure() {
         return lastFailure;
     }
 
-    boolean hasFindings() {
-        return !findings.isEmpty();
+    boolean hasUpdates() {
+        return !updates.isEmpty();
     }
 
-    /** Writes the findings in a transaction of its own, and returns the work done. */
+    /** Writes the pending updates in their own transaction, and returns the work count. */
     int flush(final long nowMs) throws SQLException {
-        if (findings.isEmpty()) {
+        if (updates.isEmpty()) {
             return 0;
         }
         final int work = database.byIndex(connection -> write(connection, nowMs));
@@ -58,24 +60,24 @@ final class RecordWriter {
         return work;
     }
 
-    /** Writes what was found, and returns the work done. Call {@link #apply} once it is committed. */
+    /** Writes the pending updates and returns the work count. Call {@link #apply} after the commit. */
     int write(final Connection connection, final long nowMs) throws SQLException {
-        if (findings.isEmpty()) {
+        if (updates.isEmpty()) {
             return 0;
         }
-        at(!findings.accepted().isEmpty(), SettlementStep.AFTER_POST);
-        at(!findings.confirmed().isEmpty(), SettlementStep.BEFORE_CONFIRMATION_COMMIT);
-        TransferRecords.accepted(connection, findings.accepted());
-        for (final OpenTransfer transfer : findings.stuck()) {
+        at(!updates.accepted().isEmpty(), SettlementStep.AFTER_POST);
+        at(!updates.confirmed().isEmpty(), SettlementStep.BEFORE_CONFIRMATION_COMMIT);
+        TransferRecords.accepted(connection, updates.accepted());
+        for (final OpenTransfer transfer : updates.stuck()) {
             TransferRecords.stuck(connection, transfer, nowMs);
         }
-        for (final Map.Entry<OpenTransfer, String> entry : findings.failed().entrySet()) {
+        for (final Map.Entry<OpenTransfer, String> entry : updates.failed().entrySet()) {
             TransferRecords.failed(connection, entry.getKey(), entry.getValue(), nowMs);
         }
-        TransferRecords.confirmed(connection, findings.confirmed(), nowMs);
+        TransferRecords.confirmed(connection, updates.confirmed(), nowMs);
         final Map<Integer, Long> amounts = new HashMap<>();
         long height = -1;
-        for (final Map.Entry<OpenTransfer, Long> entry : findings.confirmed().entrySet()) {
+        for (final Map.Entry<OpenTransfer, Long> entry : updates.confirmed().entrySet()) {
             final OpenTransfer transfer = entry.getKey();
             if (transfer.recipient() != null) {
                 amounts.merge(transfer.recipient().id(), transfer.amount(), Long::sum);
@@ -89,26 +91,26 @@ final class RecordWriter {
             WalletRecords.add(connection, amounts);
             Control.nodeHeight(connection, height);
         }
-        BatchRecords.advance(connection, findings.batchIds(), nowMs);
+        BatchRecords.advance(connection, updates.batchIds(), nowMs);
         at(true, SettlementStep.BEFORE_FINDINGS_COMMIT);
         return 1;
     }
 
-    /** Takes what was written into memory. */
+    /** Applies the committed updates in memory. */
     void apply() {
-        at(!findings.accepted().isEmpty(), SettlementStep.AFTER_ACCEPTANCE_COMMIT);
-        at(!findings.confirmed().isEmpty(), SettlementStep.AFTER_CONFIRMATION_COMMIT);
+        at(!updates.accepted().isEmpty(), SettlementStep.AFTER_ACCEPTANCE_COMMIT);
+        at(!updates.confirmed().isEmpty(), SettlementStep.AFTER_CONFIRMATION_COMMIT);
         take();
-        counts.written(findings);
-        findings.clear();
+        counts.written(updates);
+        updates.clear();
     }
 
     private void take() {
-        for (final OpenTransfer transfer : findings.accepted()) {
+        for (final OpenTransfer transfer : updates.accepted()) {
             transfer.state(OpenTransfer.State.PENDING);
             failuresInARow = 0;
         }
-        for (final OpenTransfer transfer : findings.stuck()) {
+        for (final OpenTransfer transfer : updates.stuck()) {
             transfer.state(OpenTransfer.State.STUCK);
             LOGGER.error(
                     "transfer={} tx={} has been pending for more than {} ms: check that the node still makes blocks, "
@@ -117,12 +119,12 @@ final class RecordWriter {
                     transfer.txId(),
                     context.stuckAfterMs);
         }
-        findings.failed().forEach((transfer, detail) -> {
+        updates.failed().forEach((transfer, detail) -> {
             book.fail(transfer);
             failuresInARow++;
             lastFailure = detail;
         });
-        findings.confirmed().keySet().forEach(book::confirm);
+        updates.confirmed().keySet().forEach(book::confirm);
     }
 
     private void at(final boolean reached, final SettlementStep step) {

@@ -11,17 +11,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Follows the chain block by block, and finds the transfers that the node has taken. The oldest is looked up by its id
- * only if it was not found for some time, or if an earlier process left it pending: that costs the node the more, the
- * longer its chain is. Never blocks.
+ * Follows the chain block by block to confirm accepted transfers. A lookup by id gets slower as the chain grows, so it
+ * is used only for the oldest transfer, when that is overdue or was left pending by a previous process. Never blocks.
  */
 final class Tracker {
     private final SettlementContext context;
     private final DecoinNodeClient client;
     private final ChainGuard guard;
-    private final Findings findings;
+    private final TransferUpdates updates;
     private final WalletBook book;
-    /** In a block already, while the answer to their posts is not written yet. */
+    /** Transfers found in a block before their acceptance was recorded, with their heights. */
     private final Map<OpenTransfer, Long> early = new LinkedHashMap<>();
 
     private CompletableFuture<Optional<NodeBlock>> next;
@@ -36,21 +35,21 @@ final class Tracker {
             final SettlementContext context,
             final DecoinNodeClient client,
             final ChainGuard guard,
-            final Findings findings,
+            final TransferUpdates updates,
             final WalletBook book) {
         this.context = context;
         this.client = client;
         this.guard = guard;
-        this.findings = findings;
+        this.updates = updates;
         this.book = book;
     }
 
-    /** {@return true while an answer of the node is awaited} */
+    /** Whether a request to the node is in flight. */
     boolean inFlight() {
         return isUnderWay(next) || isUnderWay(lookup) || isUnderWay(older);
     }
 
-    /** One step, which makes new requests only if that is allowed; returns the work done. */
+    /** Runs one step and returns the work count. Sends new requests only if {@code allowed} is set. */
     int doWork(final long nowMs, final boolean allowed) {
         if (inFlight()) {
             return 0;
@@ -77,8 +76,8 @@ final class Tracker {
         return 1;
     }
 
-    private static boolean isUnderWay(final CompletableFuture<?> answer) {
-        return answer != null && !answer.isDone();
+    private static boolean isUnderWay(final CompletableFuture<?> response) {
+        return response != null && !response.isDone();
     }
 
     private boolean isWritten(final Map.Entry<OpenTransfer, Long> entry) {
@@ -89,14 +88,14 @@ final class Tracker {
         if (transfer.state() == OpenTransfer.State.PREPARED) {
             return false;
         }
-        findings.confirmed(transfer, entry.getValue());
+        updates.confirmed(transfer, entry.getValue());
         return true;
     }
 
-    /** The node's blocks take the oldest first. */
+    /** Returns the oldest accepted, unconfirmed transfer. The node mines transfers in arrival order. */
     private OpenTransfer oldest() {
         for (final OpenTransfer transfer : book.open()) {
-            if (transfer.state() != OpenTransfer.State.PREPARED && !findings.isConfirmed(transfer)) {
+            if (transfer.state() != OpenTransfer.State.PREPARED && !updates.isConfirmed(transfer)) {
                 return transfer;
             }
         }
@@ -134,7 +133,7 @@ final class Tracker {
         nextHeight = block.height() + 1;
         lastHash = block.hash();
         find(block);
-        // There may be more blocks by now.
+        // Poll again immediately, since more blocks may follow.
         lastRoundMs = Long.MIN_VALUE / 2;
     }
 
@@ -150,7 +149,7 @@ final class Tracker {
             if (transfer.state() == OpenTransfer.State.PREPARED) {
                 early.put(transfer, block.height());
             } else {
-                findings.confirmed(transfer, block.height());
+                updates.confirmed(transfer, block.height());
             }
         }
     }
@@ -160,20 +159,20 @@ final class Tracker {
             guard.stop("the node does not know transfer " + late.id() + " (" + late.txId()
                     + ") any more: it has lost what it had accepted");
         } else if (found.get().confirmed()) {
-            findings.confirmed(late, found.get().height());
+            updates.confirmed(late, found.get().height());
             older = client.block(found.get().height());
         } else {
             findStuck(nowMs);
         }
     }
 
-    /** Those behind a transfer that is still pending are, too. */
+    /** Marks overdue transfers as stuck. If the oldest is still pending, so are all later ones. */
     private void findStuck(final long nowMs) {
         for (final OpenTransfer transfer : book.open()) {
             if (transfer.state() == OpenTransfer.State.PENDING
                     && nowMs - transfer.acceptedAtMs() > context.stuckAfterMs
-                    && !findings.isConfirmed(transfer)) {
-                findings.stuck(transfer);
+                    && !updates.isConfirmed(transfer)) {
+                updates.stuck(transfer);
             }
         }
     }

@@ -23,21 +23,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the balances on chain with the records, for wallets with nothing pending. A wallet that has more was paid by
- * somebody else: those transfers are looked up and recorded, each once. A wallet that has less, or that somebody else
- * spent from, stops settlement; but not if its seed was replaced: whoever had stolen that could take from it at any
- * time, and the rest is being moved. Never blocks on the node.
+ * Compares on-chain balances with the records, for wallets with no open transfers. Never blocks on the node.
  *
- * <p>Before anything is posted, all wallets must have been compared, also those with something pending: the records may
- * be those of a backup or of a replica that lacked the last commits, and then the chain has transfers of ours that they
- * do not know. See {@link ExpectedBalances}.
+ * <p>A surplus comes from third-party payments, which are looked up and recorded once each. A deficit or an unknown
+ * outgoing transfer stops settlement. Wallets of a retired seed are an exception: the seed may have been stolen, so the
+ * loss is recorded and draining continues.
+ *
+ * <p>Before the first post, all wallets must pass, including those with open transfers. The records may come from a
+ * backup or a lagging replica, and so lack some of our on-chain transfers. See {@link ExpectedBalances}.
  */
 final class WalletAudit {
     private static final Logger LOGGER = LoggerFactory.getLogger(WalletAudit.class);
 
-    private static final int AT_A_TIME = 32;
+    private static final int MAX_CONCURRENT_REQUESTS = 32;
 
-    /** A transfer of an earlier process that the node has is found by its id meanwhile. */
+    /** Mismatches are tolerated for a few rounds, while a previous process's transfers are looked up by id. */
     private static final int MAX_MISMATCHES = 3;
 
     private final SettlementContext context;
@@ -45,15 +45,15 @@ final class WalletAudit {
     private final ChainGuard guard;
     private final WalletBook book;
     private final ExternalFlows flows;
-    private final Map<Wallet, Question<Long>> balances = new LinkedHashMap<>();
-    private final Map<Wallet, Question<List<NodeTransaction>>> histories = new LinkedHashMap<>();
+    private final Map<Wallet, Lookup<Long>> balances = new LinkedHashMap<>();
+    private final Map<Wallet, Lookup<List<NodeTransaction>>> histories = new LinkedHashMap<>();
     private final Deque<Wallet> waiting = new ArrayDeque<>();
     private final Set<Wallet> suspects = new HashSet<>();
     private final Map<Wallet, Integer> unexplained = new HashMap<>();
     private final Map<Wallet, Long> differing = new HashMap<>();
     private long nextMs;
     private boolean isRoundGood;
-    private boolean isAccused;
+    private boolean hasMismatch;
     private boolean completed;
 
     WalletAudit(
@@ -69,15 +69,15 @@ final class WalletAudit {
         this.flows = flows;
     }
 
-    /** {@return true once all wallets that could be compared have been} */
+    /** Whether the initial audit of all wallets has passed. */
     boolean isCompleted() {
         return completed;
     }
 
     /**
-     * One step.
+     * Runs one step.
      *
-     * @throws SQLException if what was found could not be recorded.
+     * @throws SQLException if an external flow could not be recorded.
      */
     int doWork(final long nowMs) throws SQLException {
         if (!histories.isEmpty()) {
@@ -91,45 +91,45 @@ final class WalletAudit {
         }
         if (waiting.isEmpty()) {
             isRoundGood = true;
-            isAccused = false;
+            hasMismatch = false;
             waiting.addAll(book.wallets());
         }
         final ExpectedBalances expected = completed ? null : new ExpectedBalances(book);
-        while (balances.size() < AT_A_TIME && !waiting.isEmpty()) {
+        while (balances.size() < MAX_CONCURRENT_REQUESTS && !waiting.isEmpty()) {
             final Wallet wallet = waiting.remove();
             if (wallet.isQuiet()) {
-                balances.put(wallet, new Question<>(wallet.version(), client.balance(wallet.address())));
+                balances.put(wallet, new Lookup<>(wallet.version(), client.balance(wallet.address())));
             } else if (!completed) {
                 begin(wallet, expected);
             }
         }
-        endOfPortion(nowMs);
+        scheduleNextRound(nowMs);
         return 1;
     }
 
-    /** What is just being mined is compared when it is in a block. */
+    /** Requests a wallet's balance, or defers it to the next round if one of its transfers is about to be mined. */
     private void begin(final Wallet wallet, final ExpectedBalances expected) {
         if (expected.isMoving(wallet)) {
             isRoundGood = false;
         } else {
-            balances.put(wallet, new Question<>(wallet.version(), client.balance(wallet.address())));
+            balances.put(wallet, new Lookup<>(wallet.version(), client.balance(wallet.address())));
         }
     }
 
-    /** Goes on with the next portion at once; after the last one it is over for a while. */
-    private void endOfPortion(final long nowMs) {
+    /** Schedules the next round if this was the last group of wallets. */
+    private void scheduleNextRound(final long nowMs) {
         if (waiting.isEmpty() && balances.isEmpty() && histories.isEmpty()) {
             completed |= isRoundGood;
-            nextMs = isAccused ? nowMs : nowMs + (isRoundGood ? context.auditMs : context.retryMs);
+            nextMs = hasMismatch ? nowMs : nowMs + (isRoundGood ? context.auditMs : context.retryMs);
         }
     }
 
     private int onBalances(final long nowMs) {
         final ExpectedBalances expected = completed ? null : new ExpectedBalances(book);
-        for (final Map.Entry<Wallet, Question<Long>> entry : balances.entrySet()) {
+        for (final Map.Entry<Wallet, Lookup<Long>> entry : balances.entrySet()) {
             final Wallet wallet = entry.getKey();
             try {
-                final long balance = entry.getValue().answer().join();
+                final long balance = entry.getValue().response().join();
                 if (wallet.version() != entry.getValue().version()) {
                     isRoundGood &= completed;
                     continue;
@@ -143,20 +143,20 @@ final class WalletAudit {
                     isRoundGood = false;
                 } else {
                     differing.put(wallet, balance);
-                    histories.put(wallet, new Question<>(wallet.version(), client.transactions(wallet.address())));
+                    histories.put(wallet, new Lookup<>(wallet.version(), client.transactions(wallet.address())));
                 }
             } catch (final CompletionException ex) {
                 isRoundGood = false;
-                onNoAnswer(wallet, ex.getCause());
+                onBalanceFailure(wallet, ex.getCause());
             }
         }
         balances.clear();
-        endOfPortion(nowMs);
+        scheduleNextRound(nowMs);
         return 1;
     }
 
-    /** A balance that is answered with 500 is how the node shows that an address went negative. */
-    private void onNoAnswer(final Wallet wallet, final Throwable cause) {
+    /** Handles a failed balance request. The node returns HTTP 500 for an address whose balance is negative. */
+    private void onBalanceFailure(final Wallet wallet, final Throwable cause) {
         guard.recheck(wallet.name() + " wallet " + wallet.address() + ": " + cause);
         if (cause instanceof NodeException) {
             LOGGER.warn("wallet={} address={} no balance: {}", wallet.name(), wallet.address(), cause.getMessage());
@@ -164,11 +164,11 @@ final class WalletAudit {
     }
 
     private int onHistories(final long nowMs) throws SQLException {
-        for (final Map.Entry<Wallet, Question<List<NodeTransaction>>> entry : histories.entrySet()) {
+        for (final Map.Entry<Wallet, Lookup<List<NodeTransaction>>> entry : histories.entrySet()) {
             final Wallet wallet = entry.getKey();
             if (wallet.version() == entry.getValue().version()) {
                 try {
-                    explain(wallet, entry.getValue().answer().join());
+                    explain(wallet, entry.getValue().response().join());
                 } catch (final CompletionException ex) {
                     isRoundGood = false;
                     guard.recheck(String.valueOf(ex.getCause()));
@@ -179,7 +179,7 @@ final class WalletAudit {
         }
         histories.clear();
         differing.clear();
-        endOfPortion(nowMs);
+        scheduleNextRound(nowMs);
         return 1;
     }
 
@@ -191,7 +191,7 @@ final class WalletAudit {
         for (final NodeTransaction transaction : history) {
             final long accounted = known.getOrDefault(transaction.id(), 0L);
             if (accounted >= transaction.amount()) {
-                // What is minted can be in several blocks under one id.
+                // An unsigned transfer can appear in several blocks with the same id.
                 known.put(transaction.id(), accounted - transaction.amount());
                 continue;
             }
@@ -200,7 +200,7 @@ final class WalletAudit {
                 continue;
             }
             if (book.isOurs(transaction.sender()) || deposits.contains(transaction.sender())) {
-                accuse(
+                onMismatch(
                         wallet,
                         " took part in transaction " + transaction.id() + ", which is not in the records:"
                                 + " the records are older than the chain, or somebody else has its sender's key");
@@ -217,7 +217,7 @@ final class WalletAudit {
         } else if (!wallet.isQuiet() || theft != null && !theft.confirmed()) {
             isRoundGood = false;
         } else {
-            accuse(
+            onMismatch(
                     wallet,
                     " should hold " + wallet.onChain() + " base units by the records, but the chain says otherwise");
         }
@@ -233,7 +233,7 @@ final class WalletAudit {
                 Math.max(one.height(), other.height()));
     }
 
-    /** What nobody signed for was made from nothing: it is on chain, but counts in development only. */
+    /** Records inflows. Unsigned ones are minted, and count as funds only in development. */
     private void record(final Wallet wallet, final Collection<NodeTransaction> transactions) throws SQLException {
         final List<Inflow> inflows = transactions.stream()
                 .map(transaction -> new Inflow(transaction, transaction.isSigned() || context.developmentFunding))
@@ -252,11 +252,11 @@ final class WalletAudit {
                 .forEach(inflow -> wallet.addSetAside(inflow.transaction().amount()));
     }
 
-    /** The settlement goes on with what is left. The operator is told what is missing. */
+    /** Records and logs a theft from a retired wallet. Settlement continues with the remaining funds. */
     private void recordLoss(final Wallet wallet, final NodeTransaction theft, final long balance) throws SQLException {
         final long left = Math.min(wallet.confirmed(), balance);
         final long loss = wallet.confirmed() - left;
-        // What nobody signed for is the thief's, too, as far as it is gone.
+        // Any further missing amount came out of the minted funds that were set aside.
         final long lossAside = wallet.onChain() - balance - loss;
         LOGGER.error(
                 "wallet={} address={} has lost {} base units by transaction {}, which the exchange has not made",
@@ -280,23 +280,23 @@ final class WalletAudit {
                 counts);
     }
 
-    /** Twice in a row, with the chain verified in between: it is not just a node that is being replaced. */
-    private void accuse(final Wallet wallet, final String of) {
+    /** Stops settlement on a second consecutive mismatch. The chain is verified in between, to rule out a node swap. */
+    private void onMismatch(final Wallet wallet, final String of) {
         final String what = wallet.name() + " wallet " + wallet.address() + of;
         if (suspects.add(wallet)) {
             guard.recheck(what);
-            isAccused = true;
+            hasMismatch = true;
             isRoundGood = false;
         } else {
             guard.stop(what);
         }
     }
 
-    private static boolean allDone(final Map<Wallet, ? extends Question<?>> questions) {
-        return questions.values().stream()
-                .allMatch(question -> question.answer().isDone());
+    private static boolean allDone(final Map<Wallet, ? extends Lookup<?>> lookups) {
+        return lookups.values().stream()
+                .allMatch(lookup -> lookup.response().isDone());
     }
 
-    /** A request about a wallet, with the version that the wallet had when it was asked. */
-    private record Question<T>(long version, CompletableFuture<T> answer) {}
+    /** A request for a wallet, with the wallet's version at the time it was sent. */
+    private record Lookup<T>(long version, CompletableFuture<T> response) {}
 }

@@ -10,26 +10,27 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How many blocks make a deposit certain, by its amount. In settings this is a number of blocks, "final" for what the
- * network itself says, or an object such as {@code {"0": 12, "1000": "final"}} for larger amounts from 1,000 on.
+ * The confirmations that a deposit requires, by amount. The setting is a number of blocks, "final" for the network's
+ * own finality, or tiers such as {@code {"0": 12, "1000": "final"}}, where the second applies to amounts of 1,000 or
+ * more.
  */
 public final class Confirmations {
-    /** For what the network itself calls final. */
+    /** Used in place of a block count when the block must be finalized by the network. */
     public static final int FINAL = 0;
 
-    public static final int BLOCKS_OF_REWARDS = 100;
+    public static final int COINBASE_MATURITY = 100;
 
     private static final String FINAL_TEXT = "final";
     private static final int MAX_BLOCKS = 100_000;
     private static final int BITCOIN_BLOCKS = 2;
-    private static final int BITCOIN_BLOCKS_OF_LARGE = 6;
+    private static final int BITCOIN_LARGE_DEPOSIT_BLOCKS = 6;
 
     private final TreeMap<Long, Integer> blocks = new TreeMap<>();
 
     /**
-     * Reads the setting.
+     * Parses the setting.
      *
-     * @throws IllegalArgumentException if it is none.
+     * @throws IllegalArgumentException if it is invalid.
      */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public Confirmations(final JsonNode setting) {
@@ -45,19 +46,19 @@ public final class Confirmations {
         }
     }
 
-    /** What the network itself calls final, for any amount. */
+    /** Requires a finalized block for any amount. */
     static Confirmations ofNetwork() {
         return new Confirmations(TextNode.valueOf(FINAL_TEXT));
     }
 
-    /** Two blocks, and six from 10 bitcoins on. */
+    /** Requires two confirmations, or six for 10 BTC or more. */
     static Confirmations ofBitcoin() {
         return new Confirmations(
-                JsonNodeFactory.instance.objectNode().put("0", BITCOIN_BLOCKS).put("10", BITCOIN_BLOCKS_OF_LARGE));
+                JsonNodeFactory.instance.objectNode().put("0", BITCOIN_BLOCKS).put("10", BITCOIN_LARGE_DEPOSIT_BLOCKS));
     }
 
     /**
-     * How many blocks an amount needs, its own included; {@link #FINAL} if the network decides.
+     * Returns the confirmations required for an amount, counting the deposit's own block, or {@link #FINAL}.
      *
      * @param amount units of 10<sup>-8</sup>.
      */
@@ -65,28 +66,28 @@ public final class Confirmations {
         return blocks.floorEntry(amount).getValue();
     }
 
-    /** Whether a deposit in a block is certain. */
+    /** Whether a deposit at the given height has enough confirmations. */
     public boolean areMet(final Head head, final long height, final long amount) {
         return height <= confirmedHeight(head, amount);
     }
 
-    /** The newest block that is certain enough for an amount. */
+    /** Returns the height of the latest block that has enough confirmations for an amount. */
     public long confirmedHeight(final Head head, final long amount) {
         final int required = required(amount);
         return required == FINAL ? head.finalHeight() : head.height() - required + 1;
     }
 
-    /** The amounts at which the tiers above this amount's begin. */
+    /** Returns the lower bounds of all tiers above the one that contains the amount. */
     public List<Long> thresholdsAbove(final long amount) {
         return List.copyOf(blocks.tailMap(amount, false).keySet());
     }
 
     /** Whether a block's reward can be spent. */
     public static boolean isMature(final Head head, final long height) {
-        return head.height() - height + 1 >= BLOCKS_OF_REWARDS;
+        return head.height() - height + 1 >= COINBASE_MATURITY;
     }
 
-    boolean askForFinal() {
+    boolean requiresFinality() {
         return blocks.containsValue(FINAL);
     }
 

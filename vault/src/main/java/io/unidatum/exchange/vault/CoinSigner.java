@@ -19,14 +19,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.EpochClock;
 
-/** Signs on Bitcoin, where each version of a payment spends all the coins of those before. */
+/** Signs Bitcoin payments. Each replacement spends all inputs of the previous versions, so only one can be mined. */
 final class CoinSigner implements Signer {
-    /** What is less is worth nothing: spending it would cost as much. */
+    /** The minimum change output in satoshis. A smaller one would cost about its own value to spend. */
     private static final long DUST = 1_000;
 
     private static final long REPLACEMENT_RATE = 2;
     private static final long MAX_RATE = 1_000_000;
-    private static final long ALL_BITCOINS = 21_000_000L * 100_000_000L;
+    private static final long MAX_MONEY = 21_000_000L * 100_000_000L;
     private static final int MAX_COINS = 1_000;
     private static final int MAX_CHANGE = 8;
     private static final Pattern COIN = Pattern.compile("[0-9a-f]{64}:(0|[1-9]\\d{0,8})");
@@ -82,7 +82,7 @@ final class CoinSigner implements Signer {
         final String wallet = own.wallets().get(0);
         final long rate = request.price.maxFee().longValue();
         int size = 0;
-        long least = 0;
+        long minFee = 0;
         long each = 0;
         int parts = request.change + 1;
         while (each < DUST && parts > 0) {
@@ -90,12 +90,12 @@ final class CoinSigner implements Signer {
             final List<String> recipients = new ArrayList<>(Collections.nCopies(parts, wallet));
             paid.forEach(output -> recipients.add(output.address()));
             size = BitcoinTransfer.size(coins.size(), recipients, chain);
-            // Nodes take a replacement only if it pays for itself beyond what they had before.
-            least = Math.max(rate * size, before == null ? 0 : before.fee().longValue() + size * REPLACEMENT_RATE);
-            each = parts == 0 ? 0 : (rest - least) / parts;
+            // Nodes accept a replacement only if it pays the previous fee plus a fee for its own size.
+            minFee = Math.max(rate * size, before == null ? 0 : before.fee().longValue() + size * REPLACEMENT_RATE);
+            each = parts == 0 ? 0 : (rest - minFee) / parts;
         }
         paid.addAll(Collections.nCopies(parts, new BitcoinTransfer.Output(wallet, each)));
-        if (rest < least || paid.isEmpty()) {
+        if (rest < minFee || paid.isEmpty()) {
             throw new Refusal("the coins do not cover the payment and its fee");
         }
         final long fee = rest - parts * each;
@@ -122,8 +122,9 @@ final class CoinSigner implements Signer {
     }
 
     /**
-     * A signature says how much its own coin has, but not how much the others have. So a coin keeps its payment and its
-     * worth: otherwise two lies would add up to one transaction that gives everything away as a fee.
+     * Validates the inputs. A signature commits to the amount of its own input, but not to those of the others. A coin
+     * is therefore bound to one payment and one amount: otherwise the signatures from two requests with false amounts
+     * could be combined into a transaction that spends everything on fees.
      */
     private List<Spent> coins(final Payment before, final PaymentRequest request) throws Refusal {
         final List<Spent> coins = new ArrayList<>(before == null ? List.of() : before.coins());
@@ -132,7 +133,7 @@ final class CoinSigner implements Signer {
                     || !isAmount(BigInteger.valueOf(coin.units()))
                     || coin.account() < 0
                     || coins.size() == MAX_COINS) {
-                throw new Refusal("these are no coins to pay with");
+                throw new Refusal("invalid or too many transaction inputs");
             }
             if (file.isSpent(coin.id())
                     || coins.stream().anyMatch(other -> other.id().equals(coin.id()))) {
@@ -144,13 +145,13 @@ final class CoinSigner implements Signer {
                 || request.price.maxFee().compareTo(BigInteger.valueOf(MAX_RATE)) > 0
                 || request.change < 1
                 || request.change > MAX_CHANGE) {
-            throw new Refusal("no node would take this fee or change");
+            throw new Refusal("invalid fee rate or number of change outputs");
         }
         return coins;
     }
 
     private static boolean isAmount(final BigInteger units) {
-        return units.signum() > 0 && units.compareTo(BigInteger.valueOf(ALL_BITCOINS)) <= 0;
+        return units.signum() > 0 && units.compareTo(BigInteger.valueOf(MAX_MONEY)) <= 0;
     }
 
     private Bip32Key key(final Spent coin) {

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * Signs statements of liabilities that understate no total of the vault's own reading of the journal. It shares no lock
- * with payments. Thread safe.
+ * Signs a statement of liabilities only if no total is lower than the one that the vault computed from the journal. It
+ * shares no lock with payment signing. Thread safe.
  */
 final class StatementSigner {
     private final Map<String, Keys> networks = new HashMap<>();
@@ -43,7 +43,7 @@ final class StatementSigner {
         final long nowS = TimeUnit.MILLISECONDS.toSeconds(clock.time());
         final long toleranceS = TimeUnit.MILLISECONDS.toSeconds(AssetTotals.KEEP_MS);
         if (statement.timeS() < nowS - toleranceS || statement.timeS() > nowS + toleranceS) {
-            throw new Refusal("the statement's time is not the vault's: check the clocks");
+            throw new Refusal("the statement's time differs from the vault's: check the clocks");
         }
         final Map<String, Long> stated = new HashMap<>();
         statement.liabilities().forEach(liability -> stated.put(liability.asset(), liability.total()));

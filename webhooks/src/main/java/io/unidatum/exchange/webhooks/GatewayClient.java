@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The sender's side of {@code /webhook-sender}. Blocks for a bounded time. Thread safe. */
+/** A client of the gateway's {@code /webhook-sender} API. Calls block for a bounded time. Thread safe. */
 final class GatewayClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
@@ -33,12 +33,12 @@ final class GatewayClient {
                 vertx, options, new PoolOptions().setHttp1MaxSize(CONNECTIONS), MAX_RESPONSE_BYTES);
     }
 
-    /** Leases at most so many endpoints that have messages waiting. */
+    /** Leases up to {@code limit} endpoints that have pending messages. */
     JsonObject claim(final int limit) throws IOException {
         return post("claim", JsonObject.of("limit", limit, "allows_localhost", ctx.allowsLocalhost));
     }
 
-    /** Reports on a lease, and returns whether it still holds. A repeated report has no second effect. */
+    /** Reports progress on a lease, and returns whether the lease is still held. Reports are idempotent. */
     boolean report(final JsonObject lease, final JsonObject report) throws IOException, InterruptedException {
         report.put("webhook_id", lease.getLong("webhook_id")).put("lease", lease.getLong("lease"));
         for (int attempt = 1; ; attempt++) {
@@ -60,19 +60,19 @@ final class GatewayClient {
                         ctx.gatewayUrl.resolve("/webhook-sender/" + action).toString())
                 .putHeader("Authorization", "Bearer " + ctx.secret)
                 .putHeader("Content-Type", "application/json");
-        final JsonObject answer;
+        final JsonObject result;
         try {
             final BoundedVertxClient.Response response =
                     http.send(options, body.encode(), TIMEOUT).await();
-            answer = response.body().toString().startsWith("{")
+            result = response.body().toString().startsWith("{")
                     ? response.body().toJsonObject()
                     : JsonObject.of("error", JsonObject.of("message", "HTTP " + response.status()));
         } catch (final Exception ex) {
             throw new IOException(ctx.gatewayUrl + " does not answer (" + ex + "): see WEBHOOKS_GATEWAY_URL", ex);
         }
-        if (answer.getValue("error") instanceof JsonObject error) {
+        if (result.getValue("error") instanceof JsonObject error) {
             throw new IOException(ctx.gatewayUrl + " answers: " + error.getString("message"));
         }
-        return answer;
+        return result;
     }
 }

@@ -23,9 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leases endpoints from the gateways and delivers their messages, which come signed: each endpoint on a thread of its
- * own, one message at a time, and the next only after the gateway has recorded the last. It keeps no state, so any
- * number can run, and any can be killed.
+ * Leases endpoints from the gateways and delivers their pre-signed messages.
+ *
+ * <p>Each endpoint is served by one thread, which sends the next message only after the gateway has recorded the
+ * previous one. A delivery starts only if it can finish within the lease. The sender is stateless, so any number of
+ * instances can run and any of them can be killed.
  */
 public final class WebhookSender implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(WebhookSender.class);
@@ -45,7 +47,7 @@ public final class WebhookSender implements AutoCloseable {
     private final Counter delivered = attempts("delivered");
     private final Counter failed = attempts("failed");
     private GatewayClient gateway;
-    private Courier courier;
+    private DeliveryClient deliveryClient;
     private StatusServer server;
     private volatile String problem = "no gateway has answered yet";
     private volatile boolean isClosed;
@@ -55,7 +57,7 @@ public final class WebhookSender implements AutoCloseable {
     }
 
     /**
-     * Starts a sender. It need not find a gateway yet.
+     * Starts a sender. A gateway need not be reachable yet.
      *
      * @throws IOException if its port cannot be bound.
      */
@@ -76,10 +78,10 @@ public final class WebhookSender implements AutoCloseable {
         // Customers who share a host must not wait for each other's connections.
         final BoundedVertxClient http = new BoundedVertxClient(
                 vertx,
-                Courier.options(ctx),
+                DeliveryClient.options(ctx),
                 new PoolOptions().setHttp1MaxSize(ctx.concurrency),
-                Courier.MAX_RESPONSE_BYTES);
-        courier = new Courier(ctx, http::sendForStatus);
+                DeliveryClient.MAX_RESPONSE_BYTES);
+        deliveryClient = new DeliveryClient(ctx, http::sendForStatus);
         metrics.gauge("exchange_webhooks_up", "1 if a gateway hands out work", () -> problem.isEmpty() ? 1 : 0)
                 .gauge(
                         "exchange_webhooks_busy_ratio",
@@ -89,13 +91,13 @@ public final class WebhookSender implements AutoCloseable {
         threads.execute(this::poll);
     }
 
-    /** What {@code /health} says. */
+    /** Returns the body of the {@code /health} response. */
     public Map<String, Object> health() {
         final String now = problem;
         return now.isEmpty() ? Map.of("status", "UP", "busy", busy.get()) : Map.of("status", "DOWN", "message", now);
     }
 
-    /** Lets deliveries in flight end, so that none is repeated. */
+    /** Stops the sender, waiting for deliveries in flight so that they are not repeated. */
     @Override
     public void close() {
         isClosed = true;
@@ -119,16 +121,16 @@ public final class WebhookSender implements AutoCloseable {
         }
     }
 
-    /** Returns whether more work is waiting. */
+    /** Leases endpoints and starts serving them. Returns whether more work is pending. */
     private boolean claim() {
-        // From before the request, so that the lease ends here before it does at the gateway.
-        final long askedNs = System.nanoTime();
+        // Measure from before the request, so that the lease expires here before it does at the gateway.
+        final long requestedNs = System.nanoTime();
         try {
-            final JsonObject answer = gateway.claim(ctx.concurrency - busy.get());
-            final long lastStartNs = askedNs
-                    + TimeUnit.MILLISECONDS.toNanos(answer.getLong("lease_ms") - LEASE_MARGIN_MS)
+            final JsonObject response = gateway.claim(ctx.concurrency - busy.get());
+            final long lastStartNs = requestedNs
+                    + TimeUnit.MILLISECONDS.toNanos(response.getLong("lease_ms") - LEASE_MARGIN_MS)
                     - ctx.timeout.toNanos();
-            for (final Object lease : answer.getJsonArray("leases")) {
+            for (final Object lease : response.getJsonArray("leases")) {
                 busy.incrementAndGet();
                 threads.execute(() -> serve((JsonObject) lease, lastStartNs));
             }
@@ -136,7 +138,7 @@ public final class WebhookSender implements AutoCloseable {
                 LOGGER.info("event=webhooks_connected gateway={}", ctx.gatewayUrl);
                 problem = "";
             }
-            return answer.getBoolean("more");
+            return response.getBoolean("more");
         } catch (final IOException | RuntimeException ex) {
             final String reason = ex instanceof IOException ? ex.getMessage() : ex.toString();
             if (!isClosed && !reason.equals(problem)) {
@@ -160,7 +162,7 @@ public final class WebhookSender implements AutoCloseable {
         }
     }
 
-    /** Returns the report that ends the lease. */
+    /** Delivers a lease's messages in order, and returns the final report that releases the lease. */
     private JsonObject deliver(final JsonObject lease, final long lastStartNs)
             throws IOException, InterruptedException {
         for (final Object next : lease.getJsonArray("messages")) {
@@ -170,14 +172,14 @@ public final class WebhookSender implements AutoCloseable {
             final JsonObject message = (JsonObject) next;
             final String id = message.getString("id");
             try {
-                courier.post(
+                deliveryClient.post(
                         lease.getString("url"),
                         Map.of(
                                 "webhook-id", id,
                                 "webhook-timestamp", message.getString("timestamp"),
                                 "webhook-signature", message.getString("signature")),
                         message.getString("body"));
-            } catch (final Undelivered ex) {
+            } catch (final DeliveryException ex) {
                 failed.increment();
                 return JsonObject.of("error", ex.getMessage(), "status", ex.status, "retry_after_s", ex.retryAfterS);
             }

@@ -15,9 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Readies the archive's files for a start: checks the catalog, the newest snapshot and the log and journal behind it,
- * and ends each recording that was not stopped in good order behind its last whole frame. The archive's own search
- * is not enough: it looks at the last frame alone, takes some torn ones for whole, and refuses some whole ones.
+ * Performs crash recovery on the archive's files before start-up. It verifies the catalog, the newest snapshot, and the
+ * log and journal after that snapshot. Each recording that was not stopped cleanly is stopped after its last intact
+ * frame.
+ *
+ * <p>The archive's own recovery is insufficient: it examines only the last frame, accepts some torn frames and rejects
+ * some intact ones.
  */
 public final class ArchiveCheck {
     private static final Logger LOGGER = LoggerFactory.getLogger(ArchiveCheck.class);
@@ -39,13 +42,14 @@ public final class ArchiveCheck {
     }
 
     /**
-     * Checks an archive that does not run.
+     * Checks an archive that is not running.
      *
-     * @param leastLogEnd up to which the log is known to have been written. A bad frame before it is no torn write.
-     * @return a damaged file that the node cannot start without.
+     * @param minLogEnd the position up to which the log is known to have been written. A bad frame before it is
+     *     corruption rather than a torn write.
+     * @return a damaged file that the node needs in order to start, if any.
      * @throws IOException if a torn write cannot be erased.
      */
-    public static Optional<Path> run(final Path archiveDir, final SnapshotList snapshots, final long leastLogEnd)
+    public static Optional<Path> run(final Path archiveDir, final SnapshotList snapshots, final long minLogEnd)
             throws IOException {
         final Set<Long> idsWithFiles = idsWithFiles(archiveDir);
         final Set<Long> neededIds = neededIds(snapshots);
@@ -60,8 +64,8 @@ public final class ArchiveCheck {
         final SnapshotList.Snapshot newest = snapshots.newest();
         final List<Path> damaged = new ArrayList<>();
         try (CatalogFile catalog = new CatalogFile(archiveDir)) {
-            // The least end of the log protects its stop position better than the catalog's checksum can.
-            final long guardedId = leastLogEnd == UNKNOWN ? UNKNOWN : snapshots.logRecordingId();
+            // The log's known minimum end is a stronger check of its stop position than the catalog's checksum.
+            final long guardedId = minLogEnd == UNKNOWN ? UNKNOWN : snapshots.logRecordingId();
             if (!catalog.isIntact(idsWithFiles, neededIds, recording -> recording.recordingId() == guardedId)) {
                 return damagedCatalog(archiveDir);
             }
@@ -75,7 +79,7 @@ public final class ArchiveCheck {
             for (final RecordingExtent recording : catalog.recordings()) {
                 final long id = recording.recordingId();
                 if (id == snapshots.logRecordingId()) {
-                    check.needed(recording, newest == null ? 0 : newest.logPosition(), leastLogEnd)
+                    check.needed(recording, newest == null ? 0 : newest.logPosition(), minLogEnd)
                             .ifPresent(damaged::add);
                 } else if (neededIds.contains(id)) {
                     check.needed(recording, 0, UNKNOWN).ifPresent(damaged::add);
@@ -121,29 +125,29 @@ public final class ArchiveCheck {
         return Optional.of(file);
     }
 
-    /** Checks a recording that must be whole from a position on, and must not end before another. */
-    private Optional<Path> needed(final RecordingExtent recording, final long position, final long leastEnd)
+    /** Checks a recording that must be intact from {@code position} on and must reach {@code minEnd}. */
+    private Optional<Path> needed(final RecordingExtent recording, final long position, final long minEnd)
             throws IOException {
         if (recording.startPosition() > position) {
             return damagedCatalog(archiveDir);
         }
         final long from = Math.max(recording.startPosition(), position - position % recording.termLength());
         final long stop = recording.isActive() ? Long.MAX_VALUE : recording.stopPosition();
-        final long end = frames.wholeUpTo(recording, from, stop);
-        if (end < Math.max(position, leastEnd)) {
+        final long end = frames.intactUpTo(recording, from, stop);
+        if (end < Math.max(position, minEnd)) {
             return Optional.of(damaged(recording, end));
         }
         if (recording.isActive()) {
             final long lastBase = lastSegmentBase(recording);
-            final boolean isUnwritten = leastEnd != UNKNOWN && lastBase < 0;
+            final boolean isUnwritten = minEnd != UNKNOWN && lastBase < 0;
             if (!isUnwritten && !isEnd(recording, end, lastBase)) {
                 return Optional.of(damaged(recording, end));
             }
             catalog.stop(recording, end);
         } else if (end != stop) {
             return Optional.of(damaged(recording, end));
-        } else if (leastEnd != UNKNOWN) {
-            // An interrupted truncation or a failed write leaves frames that would count again after the next crash.
+        } else if (minEnd != UNKNOWN) {
+            // An interrupted truncation or a failed write leaves frames that would look valid after the next crash.
             final Path file = recording.file(archiveDir, end);
             if (Files.exists(file)) {
                 TornWrite.cut(file, (int) (end - recording.segmentBase(end)), recording.segmentLength());
@@ -161,8 +165,8 @@ public final class ArchiveCheck {
     }
 
     /**
-     * Behind the newest snapshot a power cut may have left any part of the journal, even if it was stopped in good
-     * order. It ends before the first bad frame there, and the log gives the rest again.
+     * Truncates the journal at the first bad frame after the newest snapshot. A power cut may have lost any part of
+     * that range, even if the recording was stopped cleanly. Replaying the log regenerates the rest.
      *
      * @param flushed the snapshot's position in the journal.
      */
@@ -170,7 +174,7 @@ public final class ArchiveCheck {
         final boolean isActive = recording.isActive();
         final long stop = isActive ? Long.MAX_VALUE : recording.stopPosition();
         final long from = isActive ? Math.min(flushed, lastSegmentBase(recording)) : Math.min(flushed, stop);
-        final long end = frames.wholeUpTo(recording, Math.max(recording.startPosition(), from), stop);
+        final long end = frames.intactUpTo(recording, Math.max(recording.startPosition(), from), stop);
         if (end < flushed) {
             if (isActive) {
                 replaceable(recording);
@@ -191,15 +195,15 @@ public final class ArchiveCheck {
     }
 
     /**
-     * Ends an unfinished snapshot, or a journal that does not reach the newest one, before its first bad frame, whether
-     * that is torn or damaged. Another member gives the rest of the journal.
+     * Stops an unfinished snapshot, or a journal that does not reach the newest one, before its first bad frame,
+     * whether that is torn or damaged. The rest of the journal is then copied from another member.
      */
     private void replaceable(final RecordingExtent recording) throws IOException {
         final long lastBase = lastSegmentBase(recording);
         long end = Math.max(recording.startPosition(), lastBase);
-        // The archive enters a recording before it creates the first file.
+        // The archive adds a recording to the catalog before it creates the first segment file.
         if (lastBase >= 0) {
-            end = frames.wholeUpTo(recording, end, Long.MAX_VALUE);
+            end = frames.intactUpTo(recording, end, Long.MAX_VALUE);
             if (!isEnd(recording, end, lastBase)) {
                 damaged(recording, end);
             }
@@ -213,7 +217,7 @@ public final class ArchiveCheck {
         return file;
     }
 
-    /** Whether no whole frame ever followed. */
+    /** Returns whether the position is the true end of the recording, erasing any torn write that follows it. */
     private boolean isEnd(final RecordingExtent recording, final long position, final long lastBase)
             throws IOException {
         final long base = recording.segmentBase(position);

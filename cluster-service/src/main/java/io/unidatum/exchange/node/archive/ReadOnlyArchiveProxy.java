@@ -40,14 +40,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All that the network can have of a node's archive: it takes the requests of readers, replicating members and backups,
- * and hands on those that list and replay. What would record, stop or erase anything ends here.
+ * Gives remote clients read-only access to a node's archive. It forwards list and replay requests from journal readers,
+ * replicating members and backups, and drops requests that would start, stop or delete a recording.
  *
- * <p>The archive itself cannot tell who asks: it goes by a session's number, which stands in the request and is easily
- * guessed, and so would take a stranger for the node. So it listens to this process alone. For the same reason nobody
- * out there may close a session; one whose client is gone ends with its stream.
+ * <p>The archive cannot enforce this itself. It identifies a client by the session id in the request, which is easy to
+ * guess, so a remote client could impersonate the node. The archive therefore listens only within this process. For the
+ * same reason, requests to close a session are dropped; a session ends when its request stream closes.
  *
- * <p>Confined to the thread that steps it.
+ * <p>Confined to the thread that runs the agent.
  */
 public final class ReadOnlyArchiveProxy implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReadOnlyArchiveProxy.class);
@@ -71,21 +71,21 @@ public final class ReadOnlyArchiveProxy implements Agent {
     private static final String NETWORK = "aeron:udp";
     private static final String TO_ARCHIVE = "aeron:ipc?term-length=64k";
     private static final int FRAGMENT_LIMIT = 10;
-    private static final int MAX_VISITORS = 200;
+    private static final int MAX_CLIENTS = 200;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ConnectRequestDecoder connect = new ConnectRequestDecoder();
     private final AuthConnectRequestDecoder authConnect = new AuthConnectRequestDecoder();
     private final ReplayRequestDecoder replay = new ReplayRequestDecoder();
     private final BoundedReplayRequestDecoder boundedReplay = new BoundedReplayRequestDecoder();
-    private final List<Visitor> visitors = new ArrayList<>();
+    private final List<RemoteClient> clients = new ArrayList<>();
     private final Aeron aeron;
     private final Subscription subscription;
 
     /**
      * Opens the proxy.
      *
-     * @param aeron client of the node's media driver, stepped and closed here.
+     * @param aeron a client of the node's media driver. The proxy invokes its conductor and closes it.
      */
     public ReadOnlyArchiveProxy(final Aeron aeron, final String channel) {
         this.aeron = aeron;
@@ -93,9 +93,9 @@ public final class ReadOnlyArchiveProxy implements Agent {
     }
 
     /**
-     * Opens the proxy on a thread of its own, which looks out now and then.
+     * Runs the proxy on a dedicated polling thread.
      *
-     * @return closes it.
+     * @return a handle that stops the proxy.
      */
     public static AutoCloseable launch(
             final String aeronDirectoryName, final String channel, final ErrorHandler errorHandler) {
@@ -119,16 +119,16 @@ public final class ReadOnlyArchiveProxy implements Agent {
             return 0;
         }
         int work = aeron.conductorAgentInvoker().invoke();
-        for (int i = visitors.size() - 1; i >= 0; i--) {
-            final Visitor visitor = visitors.get(i);
-            if (visitor.image.isClosed()) {
-                visitors.remove(i);
-                CloseHelper.quietClose(visitor.toArchive);
+        for (int i = clients.size() - 1; i >= 0; i--) {
+            final RemoteClient client = clients.get(i);
+            if (client.image.isClosed()) {
+                clients.remove(i);
+                CloseHelper.quietClose(client.toArchive);
             } else {
-                work += visitor.poll();
+                work += client.poll();
             }
         }
-        if (subscription.imageCount() > visitors.size()) {
+        if (subscription.imageCount() > clients.size()) {
             subscription.forEachImage(this::admit);
             work++;
         }
@@ -146,17 +146,17 @@ public final class ReadOnlyArchiveProxy implements Agent {
     }
 
     private void admit(final Image image) {
-        for (final Visitor visitor : visitors) {
-            if (visitor.image == image) {
+        for (final RemoteClient client : clients) {
+            if (client.image == image) {
                 return;
             }
         }
-        if (visitors.size() == MAX_VISITORS) {
-            image.reject("the archive has " + MAX_VISITORS + " clients");
+        if (clients.size() == MAX_CLIENTS) {
+            image.reject("the archive has " + MAX_CLIENTS + " clients");
             return;
         }
-        // A publication for each, because the archive ends a session with the stream that it began by.
-        visitors.add(new Visitor(
+        // Each client gets its own publication, because the archive closes a session when its stream closes.
+        clients.add(new RemoteClient(
                 image, aeron.addExclusivePublication(TO_ARCHIVE, AeronArchive.Configuration.localControlStreamId())));
     }
 
@@ -169,14 +169,14 @@ public final class ReadOnlyArchiveProxy implements Agent {
             return false;
         }
         try {
-            return goesOutAgain(buffer, offset);
+            return targetsNetwork(buffer, offset);
         } catch (final IndexOutOfBoundsException ex) {
             return false;
         }
     }
 
-    /** Whether what is answered or replayed goes to the network, and not into this node's own streams. */
-    private boolean goesOutAgain(final DirectBuffer buffer, final int offset) {
+    /** Whether the response or replay channel is UDP, which keeps the data out of this node's IPC streams. */
+    private boolean targetsNetwork(final DirectBuffer buffer, final int offset) {
         return switch (header.templateId()) {
             case ConnectRequestDecoder.TEMPLATE_ID ->
                 connect.wrapAndApplyHeader(buffer, offset, header)
@@ -200,14 +200,14 @@ public final class ReadOnlyArchiveProxy implements Agent {
         };
     }
 
-    /** One client's stream of requests, and its way to the archive. */
-    private final class Visitor implements ControlledFragmentHandler {
+    /** A remote client's request stream and the publication that forwards it to the archive. */
+    private final class RemoteClient implements ControlledFragmentHandler {
         private final ControlledFragmentAssembler assembler = new ControlledFragmentAssembler(this);
         private final Image image;
         private final ExclusivePublication toArchive;
         private boolean wasRefused;
 
-        private Visitor(final Image image, final ExclusivePublication toArchive) {
+        private RemoteClient(final Image image, final ExclusivePublication toArchive) {
             this.image = image;
             this.toArchive = toArchive;
         }

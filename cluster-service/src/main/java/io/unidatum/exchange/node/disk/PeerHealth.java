@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the other members say of themselves. Blocks for a second a member at most. Not thread safe. */
+/** Queries the other members' health endpoints. Blocks for up to one second per member. Not thread safe. */
 final class PeerHealth {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX_RESPONSE_BYTES = 1024 * 1024;
@@ -25,10 +25,10 @@ final class PeerHealth {
         this.self = self;
     }
 
-    /** The earliest position of the log, in bytes, that another member still has; -1 if none answers. */
+    /** The earliest position of the log, in bytes, that another member still has; -1 if none responds. */
     long earliestLogStart() {
         long earliest = -1;
-        for (final JsonNode health : ask()) {
+        for (final JsonNode health : query()) {
             final long start = health.path("logStart").asLong(-1);
             if (start >= 0 && (earliest < 0 || start < earliest)) {
                 earliest = start;
@@ -37,10 +37,10 @@ final class PeerHealth {
         return earliest;
     }
 
-    /** The ids of the members that answer and whose disk has no room for another snapshot. */
+    /** The ids of the responding members that lack the disk space for another snapshot. */
     List<Integer> withoutSnapshotRoom() {
         final List<Integer> members = new ArrayList<>();
-        for (final JsonNode health : ask()) {
+        for (final JsonNode health : query()) {
             if (!health.path("snapshotRoom").asBoolean(true)) {
                 members.add(health.path("memberId").asInt());
             }
@@ -48,29 +48,29 @@ final class PeerHealth {
         return members;
     }
 
-    /** Whether all other members take part, and none knows of a damaged file. */
-    boolean areAllSound() {
-        final long sound = ask().stream()
+    /** Whether all other members are up and none reports a damaged file. */
+    boolean areAllHealthy() {
+        final long sound = query().stream()
                 .filter(health -> health.path("status").asText().equals("UP"))
                 .filter(health -> !health.path("damaged").asBoolean())
                 .count();
         return sound > 0 && sound == self.members().size() - 1;
     }
 
-    private List<JsonNode> ask() {
-        final List<JsonNode> answers = new ArrayList<>();
+    private List<JsonNode> query() {
+        final List<JsonNode> responses = new ArrayList<>();
         for (final MemberEndpoints member : self.members()) {
             if (member.memberId() != self.memberId()) {
-                final JsonNode answer = ask(member);
-                if (answer != null) {
-                    answers.add(answer);
+                final JsonNode response = query(member);
+                if (response != null) {
+                    responses.add(response);
                 }
             }
         }
-        return answers;
+        return responses;
     }
 
-    private JsonNode ask(final MemberEndpoints member) {
+    private JsonNode query(final MemberEndpoints member) {
         final HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + member.status() + "/health"))
                 .build();
         try {

@@ -32,7 +32,7 @@ final class FolderCheck {
         clusterDir = self.clusterDir();
     }
 
-    /** Removes what a crash has torn, and returns a damaged file that the node must not start with. */
+    /** Erases torn writes, and returns a damaged file that prevents the node from starting, if any. */
     Optional<Path> run() throws IOException {
         acceptLossIfAsked();
         final boolean hasRecordings =
@@ -73,7 +73,7 @@ final class FolderCheck {
             // An older build may have truncated what was reported. Without a term, Aeron begins a new recording.
             positions.onReported(0);
         }
-        return ArchiveCheck.run(self.archiveDir(), snapshots, positions.leastLogEnd());
+        return ArchiveCheck.run(self.archiveDir(), snapshots, positions.minLogEnd());
     }
 
     /** Seals a folder that has passed the check, is new, or holds a verified copy. */

@@ -18,20 +18,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a node without data join: as a founder of a new cluster, or with a copy of what the others have, which it takes
- * before its consensus module starts. {@link JoinDecision} says why it may not simply start. Confined to one thread but
- * for {@link #cancel()}.
+ * Joins a node without data to the cluster. It either founds a new cluster or copies a peer's data before its consensus
+ * module starts. {@link JoinDecision} explains why it cannot simply start. Confined to one thread, except for
+ * {@link #cancel()}.
  */
 final class MemberJoining {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberJoining.class);
-    private static final long ASK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long DAMAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
-    /** What may still be missing of the log when the consensus module starts: it fetches the rest. */
+    /** The log lag at which copying stops. The consensus module catches up on the rest after it starts. */
     private static final long CLOSE_BYTES = 4L * 1024 * 1024;
 
-    private static final int MOST_ROUNDS = 20;
+    private static final int MAX_ROUNDS = 20;
 
     private final LocalMember self;
     private final CopyFolder folder;
@@ -42,14 +42,14 @@ final class MemberJoining {
     private final long startNs = System.nanoTime();
     private volatile boolean isCancelled;
     private boolean isLeaderSource;
-    private String said = "";
-    private long saidNs;
+    private String lastReport = "";
+    private long lastReportNs;
 
     /**
-     * Constructs it.
+     * Creates the join procedure for a node.
      *
-     * @param ballotNs after which no ballot is open any more that this node may have voted in before it started.
-     * @param onState takes what it is doing, for people; empty once it is done.
+     * @param ballotNs the time after which any ballot that this node voted in before it started has closed.
+     * @param onState receives progress messages for the operator, and an empty string on completion.
      */
     MemberJoining(
             final LocalMember self,
@@ -66,9 +66,9 @@ final class MemberJoining {
     }
 
     /**
-     * Sets all data aside, once the others have a leader without this node: then they have all that it acknowledged.
-     * For a file that the node can do without, it waits only a while, and keeps its data if they have none by then.
-     * Call before the archive starts.
+     * Moves all data aside once the peers have a leader without this node, which proves that they hold everything it
+     * acknowledged. If the damaged file is not needed to start, the wait times out and the data is kept. Call before
+     * the archive starts.
      *
      * @throws CancellationException if it was cancelled.
      */
@@ -78,15 +78,15 @@ final class MemberJoining {
                 onState.accept("");
                 return;
             }
-            say("the file " + file + " is damaged: this node waits for the other members to elect a leader,"
+            report("the file " + file + " is damaged: this node waits for the other members to elect a leader,"
                     + " and then copies their data. If a majority has damaged files, restore a backup on all nodes");
-            pause(ASK_INTERVAL_NS);
+            pause(POLL_INTERVAL_NS);
         }
         LOGGER.warn("replacing this node's data by a copy of another member's: damaged={}", file);
         Unchecked.run(folder::setAside);
     }
 
-    /** Whether this node has never been a member, as far as it knows. */
+    /** Whether this node has peers but no record of ever having been a member. */
     boolean isNeeded() {
         return self.members().size() > 1
                 && !Files.exists(self.clusterDir().resolve(NodeStateFile.FILENAME))
@@ -94,7 +94,7 @@ final class MemberJoining {
     }
 
     /**
-     * Waits until this node may start its consensus module, having copied what it must have.
+     * Copies any required data, and blocks until this node may start its consensus module.
      *
      * @throws CancellationException if it was cancelled.
      */
@@ -102,7 +102,7 @@ final class MemberJoining {
         while (true) {
             final JoinDecision decision = decide();
             if (decision.action() == JoinDecision.Action.FOUND && folder.hasOldData()) {
-                say("no other member has data, and this node's data in " + folder.oldData()
+                report("no other member has data, and this node's data in " + folder.oldData()
                         + " is damaged: restore a backup on all nodes");
                 pause(RETRY_NS);
             } else if (decision.action() == JoinDecision.Action.FOUND) {
@@ -123,28 +123,28 @@ final class MemberJoining {
                     pause(RETRY_NS);
                 }
             } else {
-                say(
+                report(
                         decision.action() == JoinDecision.Action.COPY
                                 ? "this node has no data and copies it from member "
                                         + decision.source().memberId()
                                 : decision.reason());
-                pause(ASK_INTERVAL_NS);
+                pause(POLL_INTERVAL_NS);
             }
         }
     }
 
-    /** Ends the waiting and the copying. Any thread. */
+    /** Cancels any waiting or copying. Thread safe. */
     void cancel() {
         isCancelled = true;
     }
 
-    /** By then, ballots that this node voted in are over, and no leader counts a position that it reported. */
+    /** Whether, at the given time, this node's earlier ballots have closed and no leader counts its old position. */
     private boolean hasWaited(final long timeNs) {
         return timeNs - startNs > ballotNs;
     }
 
     private JoinDecision decide() {
-        return decide(peers.ask());
+        return decide(peers.query());
     }
 
     private JoinDecision decide(final List<MemberState> others) {
@@ -160,12 +160,12 @@ final class MemberJoining {
             folder.begin();
             recordings.discardAll();
             awaitRoom(first.source());
-            say("copying from member " + first.source().memberId());
+            report("copying from member " + first.source().memberId());
             final MemberCopy copy = new MemberCopy(recordings, self.members(), own.host());
             copy.copyJournalAndSnapshot(() -> awaitLeader().source(), false);
             final JoinDecision last = copyLog(copy);
             final long votedTerm = last.leader().term() + (last.unanimous() ? 0 : 1);
-            // An earlier attempt may have got this far.
+            // An earlier attempt may have left these files.
             Files.deleteIfExists(RecordingLogCheck.file(self.clusterDir()));
             Files.deleteIfExists(NodeStateCheck.file(self.clusterDir()));
             copy.complete(self.clusterDir(), last.source(), votedTerm);
@@ -184,15 +184,15 @@ final class MemberJoining {
 
     private void awaitRoom(final MemberState source) {
         while (folder.hasOldData() && usableSpace.applyAsLong(self.dataDir()) < source.diskUsedBytes()) {
-            say("there is no room for a copy of " + source.diskUsedBytes() + " bytes beside this node's old data:"
+            report("there is no room for a copy of " + source.diskUsedBytes() + " bytes beside this node's old data:"
                     + " add disk space, or move " + folder.oldData() + " to another disk");
             pause(RETRY_NS);
         }
     }
 
     /**
-     * Copies the log round by round, until it is as long as it was committed at a moment of a leadership that still
-     * holds, and close to its end.
+     * Copies the log in rounds, until the copy reaches a commit position of the current term and is close to the
+     * leader's latest one.
      */
     private JoinDecision copyLog(final MemberCopy copy) {
         JoinDecision before = awaitLeader();
@@ -200,7 +200,7 @@ final class MemberJoining {
             copy.copyLog(before.source(), before.leader().commitPosition());
             final JoinDecision after = awaitLeader();
             final long missing = after.leader().commitPosition() - copy.logPosition();
-            if (after.leader().term() == before.leader().term() && (missing < CLOSE_BYTES || round >= MOST_ROUNDS)) {
+            if (after.leader().term() == before.leader().term() && (missing < CLOSE_BYTES || round >= MAX_ROUNDS)) {
                 return after;
             }
             before = after;
@@ -210,24 +210,24 @@ final class MemberJoining {
     /** Ignores states that were sampled too early to include all that was committed with this node's help. */
     private JoinDecision awaitLeader() {
         while (true) {
-            final long askedNs = System.nanoTime();
-            final JoinDecision decision = decide(peers.ask().stream()
-                    .filter(other -> hasWaited(askedNs - TimeUnit.MILLISECONDS.toNanos(other.ageMs())))
+            final long requestNs = System.nanoTime();
+            final JoinDecision decision = decide(peers.query().stream()
+                    .filter(other -> hasWaited(requestNs - TimeUnit.MILLISECONDS.toNanos(other.ageMs())))
                     .toList());
             if (decision.action() == JoinDecision.Action.COPY) {
                 return decision;
             }
-            say("the copy waits for a leader that a majority of the members follows");
-            pause(ASK_INTERVAL_NS);
+            report("the copy waits for a leader that a majority of the members follows");
+            pause(POLL_INTERVAL_NS);
         }
     }
 
-    private void say(final String state) {
+    private void report(final String state) {
         final long nowNs = System.nanoTime();
         onState.accept(state);
-        if (!state.equals(said) || nowNs - saidNs > REMINDER_NS) {
-            said = state;
-            saidNs = nowNs;
+        if (!state.equals(lastReport) || nowNs - lastReportNs > REMINDER_NS) {
+            lastReport = state;
+            lastReportNs = nowNs;
             LOGGER.info("joining: {}", state);
         }
     }
@@ -236,7 +236,7 @@ final class MemberJoining {
         final long deadlineNs = System.nanoTime() + ns;
         while (System.nanoTime() - deadlineNs < 0) {
             checkNotCancelled();
-            LockSupport.parkNanos(Math.min(ns, ASK_INTERVAL_NS));
+            LockSupport.parkNanos(Math.min(ns, POLL_INTERVAL_NS));
         }
     }
 

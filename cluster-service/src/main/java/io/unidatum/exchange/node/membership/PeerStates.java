@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Asks members what they have. Blocks for a second a member at most. Not thread safe. */
+/** Fetches the {@link MemberState} of members. Blocks for up to one second per member. Not thread safe. */
 public final class PeerStates {
-    /** Where a member answers with its state, below its status address. */
+    /** The path at which a member's status server serves its state. */
     public static final String PATH = "/internal/member";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -24,26 +24,26 @@ public final class PeerStates {
         this.members = members;
     }
 
-    /** For a member that asks all others. */
+    /** Creates a client that queries every member except the given one. */
     public static PeerStates ofOthers(final List<MemberEndpoints> members, final int ownId) {
         return new PeerStates(
                 members.stream().filter(member -> member.memberId() != ownId).toList());
     }
 
-    /** Asks all members, one after the other, and returns the answers of those that reply. */
-    public List<MemberState> ask() {
-        final List<MemberState> answers = new ArrayList<>();
+    /** Queries each member in turn and returns the states of those that respond. */
+    public List<MemberState> query() {
+        final List<MemberState> responses = new ArrayList<>();
         for (final MemberEndpoints member : members) {
-            final MemberState state = ask(member);
+            final MemberState state = query(member);
             if (state != null) {
-                answers.add(state);
+                responses.add(state);
             }
         }
-        return answers;
+        return responses;
     }
 
-    /** Asks one member; null if it does not reply. */
-    public MemberState ask(final MemberEndpoints member) {
+    /** Queries one member; returns null if it does not respond. */
+    public MemberState query(final MemberEndpoints member) {
         try {
             final MemberState state =
                     MemberState.fromMap(mapper.treeToValue(client.get(member.status(), PATH), Map.class));

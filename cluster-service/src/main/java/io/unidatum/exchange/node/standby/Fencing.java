@@ -13,11 +13,11 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Stops the first site for good. An instance exists only once every grantor has been checked. Blocks. */
+/** Stops the first site permanently. An instance exists only once every grantor has been checked. Blocks. */
 public final class Fencing {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    /** A lease, and a margin for its process to end and for clocks that differ in speed. */
+    /** The lease length, plus a margin for the holder to exit and for clock drift. */
     private static final long WAIT_MS = SiteLease.LENGTH.plusSeconds(1).toMillis();
 
     private static final String OTHERWISE =
@@ -26,14 +26,15 @@ public final class Fencing {
     private final SiteSurvey site;
     private final FirstSite first;
     private final GrantorClient grantors;
-    private final Consumer<String> say;
+    private final Consumer<String> progress;
     private String revocableWitness;
     private boolean reliesOnLeases;
 
-    private Fencing(final SiteSurvey site, final FirstSite first, final String secret, final Consumer<String> say) {
+    private Fencing(
+            final SiteSurvey site, final FirstSite first, final String secret, final Consumer<String> progress) {
         this.site = site;
         this.first = first;
-        this.say = say;
+        this.progress = progress;
         grantors = new GrantorClient(new JsonClient(TIMEOUT), secret);
     }
 
@@ -41,8 +42,8 @@ public final class Fencing {
      * Checks that the first site can be stopped, or is off. Changes nothing.
      *
      * @param witness as host:port, or null.
-     * @param isOff whether the operator says that the first site is off.
-     * @param say takes remarks for the operator.
+     * @param isOff whether the operator confirms that the first site is off.
+     * @param progress receives messages for the operator.
      */
     public static Fencing prepare(
             final SiteSurvey site,
@@ -50,9 +51,9 @@ public final class Fencing {
             final String witness,
             final boolean isOff,
             final String secret,
-            final Consumer<String> say)
+            final Consumer<String> progress)
             throws IOException, InterruptedException {
-        final Fencing fencing = new Fencing(site, first, secret, say);
+        final Fencing fencing = new Fencing(site, first, secret, progress);
         fencing.check(witness, isOff || site.isBegun());
         return fencing;
     }
@@ -60,7 +61,7 @@ public final class Fencing {
     /**
      * Revokes the leases and waits until the last one has ended. This cannot be undone.
      *
-     * @return when the witness last heard of the first site, in ms since 1970; 0 if it was not asked.
+     * @return the time of the witness's last grant, in epoch ms; 0 if no witness was queried.
      */
     public long execute() throws IOException, InterruptedException {
         // The standbys come first: until they are revoked, they can enrol a reinstalled witness.
@@ -70,7 +71,7 @@ public final class Fencing {
             agoMs = Math.min(agoMs, grantors.revoke(revocableWitness).toMillis());
             lastGrantMs = site.health(revocableWitness).path("lastGrantMs").asLong();
         }
-        say.accept("The first site's leases are revoked: the last one ends in " + (WAIT_MS - agoMs) + " ms.");
+        progress.accept("The first site's leases are revoked: the last one ends in " + (WAIT_MS - agoMs) + " ms.");
         TimeUnit.MILLISECONDS.sleep(WAIT_MS - agoMs);
         if (!site.isBegun()) {
             first.requireNotFollowed();
@@ -98,7 +99,7 @@ public final class Fencing {
                 if (!isVouchedFor) {
                     throw new IOException(ex.getMessage() + ". Without the witness, " + OTHERWISE, ex);
                 }
-                say.accept("The witness may still let the first site start: " + ex.getMessage());
+                progress.accept("The witness may still let the first site start: " + ex.getMessage());
             }
         }
         if (!reliesOnLeases && !site.isBegun()) {
@@ -124,16 +125,16 @@ public final class Fencing {
         if (first.hasRunWithoutLease()) {
             throw new IOException("the first site has run without a lease, so a revocation would not stop it");
         }
-        // A holder of an older build is content with a majority of the standbys that its STANDBYS names.
-        final boolean isAnyUnasked = site.health(site.grantors).stream()
+        // A lease holder of an older build needs only a majority of the standbys listed in its STANDBYS.
+        final boolean isAnyUnused = site.health(site.grantors).stream()
                 .anyMatch(standby -> standby.path("hasCopy").asBoolean() && isUnused(standby));
-        if (isAnyUnasked && site.grantors.size() + site.nodes() < site.members.size()) {
+        if (isAnyUnused && site.grantors.size() + site.nodes() < site.members.size()) {
             throw new IOException("the first site's STANDBYS does not name every standby, so the one that is left out"
                     + " could keep it running");
         }
     }
 
-    /** Returns how long ago one of them may have granted the last lease, up to {@link #WAIT_MS}. */
+    /** Revokes the standbys' leases and returns the age of their most recent grant, capped at {@link #WAIT_MS}. */
     private long revokeStandbys() throws IOException {
         long agoMs = WAIT_MS;
         for (final MemberEndpoints member : site.grantors) {
@@ -143,7 +144,7 @@ public final class Fencing {
                 agoMs = Math.min(agoMs, ago.toMillis());
             }
         }
-        // This is the first that a standby of an older build tells of its last grant.
+        // A standby of an older build reports its last grant only in the response to a revocation.
         if (!reliesOnLeases && !site.isBegun() && agoMs < SiteLease.LENGTH.toMillis()) {
             throw new IOException("the first site is not off: a standby renewed its lease " + agoMs
                     + " ms ago. The standbys are revoked now. Switch it off, then promote again");

@@ -17,14 +17,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Makes a cluster of a site's standbys, after {@link Fencing} has stopped the first site. It can be repeated, and then
- * continues where it ended. Blocks; not thread safe.
+ * Promotes a site's standbys to a cluster, after {@link Fencing} has stopped the first site. An interrupted promotion
+ * resumes when it is run again. Methods block; not thread safe.
  */
 public final class Promotion {
-    /** For what waits until a copy has been broken off. */
+    /** The timeout for requests that must wait for a running copy to be aborted. */
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(20);
 
-    /** The nodes execute the log from the last snapshot on. */
+    /** The start-up timeout, which allows for replaying the log from the last snapshot. */
     private static final long START_NS = TimeUnit.MINUTES.toNanos(10);
 
     private static final long POLL_MS = 100;
@@ -32,21 +32,22 @@ public final class Promotion {
     private final SiteSurvey site;
     private final String secret;
     private final long lastGrantMs;
-    private final Consumer<String> say;
+    private final Consumer<String> progress;
     private final JsonClient commands = new JsonClient(COMMAND_TIMEOUT);
     private int nodes;
 
     /**
-     * Changes nothing yet.
+     * Prepares a promotion without changing anything.
      *
      * @param lastGrantMs the result of {@link Fencing#execute()}.
-     * @param say takes remarks for the operator.
+     * @param progress receives messages for the operator.
      */
-    public Promotion(final SiteSurvey site, final String secret, final long lastGrantMs, final Consumer<String> say) {
+    public Promotion(
+            final SiteSurvey site, final String secret, final long lastGrantMs, final Consumer<String> progress) {
         this.site = site;
         this.secret = secret;
         this.lastGrantMs = lastGrantMs;
-        this.say = say;
+        this.progress = progress;
         nodes = site.nodes();
     }
 
@@ -69,12 +70,13 @@ public final class Promotion {
         for (final MemberEndpoints member : waiting) {
             final int order = ends.get(member).compareTo(chosen);
             if (order > 0) {
-                say.accept("Member " + member.memberId() + " is left out: it has more of the log than this site took"
-                        + " over with. Keep its folder for what it knows, and start a node there with an empty one.");
+                progress.accept("Member " + member.memberId()
+                        + " is left out: it has more of the log than this site took"
+                        + " over with. Keep its folder for data recovery, and start a node there with an empty one.");
             } else if (order == 0 || nodes <= site.members.size() / 2) {
                 release(member, chosen);
             } else {
-                // Those with a shorter log must not be a majority before the election is over: they could win it.
+                // Members with a shorter log must not form a majority during the election, or one of them could win.
                 later.add(member);
             }
         }
@@ -88,7 +90,7 @@ public final class Promotion {
     private TakeOver awaitLeader() throws IOException, InterruptedException {
         final long deadlineNs = System.nanoTime() + START_NS;
         while (System.nanoTime() - deadlineNs < 0) {
-            final Optional<TakeOver> takeOver = TakeOver.askForComplete(site.questions, site.members);
+            final Optional<TakeOver> takeOver = TakeOver.askForComplete(site.client, site.members);
             if (takeOver.isPresent()) {
                 return takeOver.get();
             }

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads from PostgreSQL what happened to accounts, page by page, oldest first. Thread safe. */
+/** Reads account changes from PostgreSQL in pages, oldest first. Thread safe. */
 public final class StoredChanges {
     private static final int STEPS_OF_EACH_KIND = 1_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** An index finds each row, and ids grow with the sequence, so halving finds where a sequence begins. */
+    /** The probe of a binary search that maps a sequence to an id. Ids are indexed and increase with the sequence. */
     private static final String PROBE = "SELECT $id, $sequence FROM $table WHERE $id >= ? ORDER BY $id LIMIT 1";
 
     private final History history;
@@ -30,9 +30,9 @@ public final class StoredChanges {
     }
 
     /**
-     * Where to go on.
+     * The start of a page.
      *
-     * @param firstOrder the first order that may have been accepted behind it, 0 if that is not known yet.
+     * @param firstOrder the lowest order id that may follow {@code after}, or 0 if not yet determined.
      */
     record Cursor(long after, long firstOrder, long firstTrade) {
         Cursor(final long after) {
@@ -43,13 +43,13 @@ public final class StoredChanges {
     record Page(List<AccountChange> changes, Cursor next) {}
 
     /**
-     * Reads the next page, however long it takes until PostgreSQL has everything and answers.
+     * Reads the next page, retrying until PostgreSQL is available and has caught up.
      *
-     * @return some of it, and whatever else there is up to where the next page begins.
+     * @return all changes between the cursor and the start of the following page.
      */
     CompletableFuture<Page> read(final Set<Long> accounts, final Cursor cursor, final long until) {
-        return history.untilAnswered(() ->
-                history.ask(new History.Need(until, TIMEOUT), connection -> read(connection, accounts, cursor, until)));
+        return history.retryUntilSuccess(() ->
+                history.query(new History.Need(until, TIMEOUT), connection -> read(connection, accounts, cursor, until)));
     }
 
     private Page read(final Connection connection, final Set<Long> accounts, final Cursor cursor, final long until)
@@ -58,8 +58,8 @@ public final class StoredChanges {
                 ? cursor
                 : new Cursor(
                         cursor.after(),
-                        firstBehind(connection, "orders", "order_id", "accepted_sequence", cursor.after()),
-                        firstBehind(connection, "trades", "trade_id", "sequence", cursor.after()));
+                        firstIdAfter(connection, "orders", "order_id", "accepted_sequence", cursor.after()),
+                        firstIdAfter(connection, "trades", "trade_id", "sequence", cursor.after()));
         final OrderSteps steps = OrderSteps.read(connection, accounts, from, until, STEPS_OF_EACH_KIND);
         final List<AccountChange> changes = new ArrayList<>(orders.replay(connection, steps.steps(), from.after()));
         changes.addAll(StoredFunds.read(connection, accounts, from.after(), steps.until()));
@@ -67,22 +67,22 @@ public final class StoredChanges {
         return new Page(changes, steps.next(from));
     }
 
-    /** The lowest id from which on the rows of a table lie after a sequence. */
-    public static long firstBehind(
+    /** Returns the lowest id such that all rows from that id upwards are after the given sequence. */
+    public static long firstIdAfter(
             final Connection connection, final String table, final String id, final String sequence, final long after)
             throws SQLException {
         final String sql = PROBE.replace("$table", table).replace("$id", id).replace("$sequence", sequence);
         long low = 1;
         long high = 1;
         try (PreparedStatement probe = History.prepare(connection, sql)) {
-            // Twice as far each time until it is behind, then halving: short if little happened, and never long.
-            while (!isBehind(probe, high, after)) {
+            // Exponential search: double the upper bound until it is past the sequence, then bisect.
+            while (!isAfter(probe, high, after)) {
                 low = high;
                 high *= 2;
             }
             while (low < high) {
                 final long middle = low + (high - low) / 2;
-                if (isBehind(probe, middle, after)) {
+                if (isAfter(probe, middle, after)) {
                     high = middle;
                 } else {
                     low = middle + 1;
@@ -92,7 +92,7 @@ public final class StoredChanges {
         return low;
     }
 
-    private static boolean isBehind(final PreparedStatement probe, final long id, final long after)
+    private static boolean isAfter(final PreparedStatement probe, final long id, final long after)
             throws SQLException {
         probe.setLong(1, id);
         try (ResultSet row = probe.executeQuery()) {

@@ -11,28 +11,28 @@ import io.unidatum.exchange.sbe.session.RejectCode;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Takes commands of sessions that are logged on: looks at their form, stamps whom they are from, submits them, and
- * sends back what becomes of them. On the event loop.
+ * Validates the commands of logged-on sessions, stamps them with the caller's identity, submits them and sends back the
+ * outcomes. Confined to the binary port's event loop.
  */
 final class BinaryCommandHandler {
     private final CommandSender sender;
-    private final MinNotionalRule smallest;
+    private final MinNotionalRule minNotional;
     private final ReadModel readModel;
-    private final AnswerQueue answers;
+    private final ResponseQueue responses;
     private final BinaryCounters counters;
     private final int maxInFlight;
     private final CommandGate gate = new CommandGate();
-    private final Answer[] taken = new Answer[CommandRules.MAX_BATCH_COMMANDS];
+    private final PendingResponse[] taken = new PendingResponse[CommandRules.MAX_BATCH_COMMANDS];
 
     BinaryCommandHandler(
             final BinaryVerticle.Parts parts,
-            final AnswerQueue answers,
+            final ResponseQueue responses,
             final BinaryCounters counters,
             final int maxInFlight) {
         this.sender = parts.sender();
-        this.smallest = parts.smallest();
+        this.minNotional = parts.minNotional();
         this.readModel = parts.readModel();
-        this.answers = answers;
+        this.responses = responses;
         this.counters = counters;
         this.maxInFlight = maxInFlight;
     }
@@ -64,34 +64,37 @@ final class BinaryCommandHandler {
         return true;
     }
 
-    void onAnswer(final Answer answer) {
-        final BinarySession session = answer.session;
+    void onResponse(final PendingResponse response) {
+        final BinarySession session = response.session;
         session.inFlight--;
-        if (answer.failure == null) {
-            final RejectReason reason = answer.rejectReason();
-            counters.onOutcome(reason, System.nanoTime() - answer.startedNs);
+        if (response.failure == null) {
+            final RejectReason reason = response.rejectReason();
+            counters.onOutcome(reason, System.nanoTime() - response.startedNs);
             if (reason == RejectReason.ORDER_TOO_SMALL) {
-                // Clients that are older than the reject know this answer.
-                session.rejectTooSmall(answer.templateId, answer.requestIdHigh, answer.requestIdLow);
+                // Use the session-level reject, which clients that predate ORDER_TOO_SMALL understand.
+                session.rejectTooSmall(response.templateId, response.requestIdHigh, response.requestIdLow);
                 return;
             }
-            session.send(answer.frame, 0, Answer.FRAME_LENGTH);
-            final long sequence = answer.lastSequence();
+            session.send(response.frame, 0, PendingResponse.FRAME_LENGTH);
+            final long sequence = response.lastSequence();
             if (sequence != 0) {
-                readModel.expect(answer.account(), sequence);
+                readModel.expect(response.account(), sequence);
             }
             return;
         }
         final RejectCode code =
-                switch (answer.failure) {
+                switch (response.failure) {
                     case UNAVAILABLE -> RejectCode.UNAVAILABLE;
                     case BACK_PRESSURED -> RejectCode.OVERLOADED;
                     case IN_DOUBT -> RejectCode.IN_DOUBT;
                 };
-        session.reject(code, answer.templateId, answer.requestIdHigh, answer.requestIdLow);
+        session.reject(code, response.templateId, response.requestIdHigh, response.requestIdLow);
     }
 
-    /** Refuses orders that are worth too little, each by itself. Returns the length of what is left, 0 for nothing. */
+    /**
+     * Rejects and removes each order below the minimum value. Returns the remaining message length, or 0 if nothing
+     * remains.
+     */
     private int withoutTooSmall(
             final BinarySession session, final UnsafeBuffer buffer, final int offset, final int length) {
         if (CommandGate.templateId(buffer, offset) != BatchDecoder.TEMPLATE_ID) {
@@ -120,7 +123,7 @@ final class BinaryCommandHandler {
     }
 
     private boolean isTooSmall(final BinarySession session, final UnsafeBuffer buffer, final int offset) {
-        if (!smallest.refuses(buffer, offset)) {
+        if (!minNotional.refuses(buffer, offset)) {
             return false;
         }
         session.rejectTooSmall(
@@ -139,7 +142,7 @@ final class BinaryCommandHandler {
         if (session.inFlight + count > maxInFlight) {
             return RejectCode.WINDOW_FULL;
         }
-        if (!answers.take(taken, count)) {
+        if (!responses.take(taken, count)) {
             return RejectCode.OVERLOADED;
         }
         final long nowNs = System.nanoTime();
@@ -149,12 +152,12 @@ final class BinaryCommandHandler {
         for (int i = 0; i < count; i++) {
             CommandGate.stamp(
                     buffer, position, session.caller.account(), session.caller.apiKeyId(), session.connectionId);
-            final Answer answer = taken[i];
-            answer.session = session;
-            answer.requestIdHigh = CommandGate.requestIdHigh(buffer, position);
-            answer.requestIdLow = CommandGate.requestIdLow(buffer, position);
-            answer.templateId = CommandGate.templateId(buffer, position);
-            answer.startedNs = nowNs;
+            final PendingResponse response = taken[i];
+            response.session = session;
+            response.requestIdHigh = CommandGate.requestIdHigh(buffer, position);
+            response.requestIdLow = CommandGate.requestIdLow(buffer, position);
+            response.templateId = CommandGate.templateId(buffer, position);
+            response.startedNs = nowNs;
             position += isBatch ? CommandGate.innerLength(buffer, position) : 0;
         }
         final Admission.Refusal refusal = sender.send(
@@ -164,7 +167,7 @@ final class BinaryCommandHandler {
             return RejectCode.NULL_VAL;
         }
         for (int i = 0; i < count; i++) {
-            answers.giveBack(taken[i]);
+            responses.release(taken[i]);
         }
         return switch (refusal) {
             case NOT_PERMITTED -> RejectCode.TRADE_NOT_PERMITTED;
@@ -173,7 +176,7 @@ final class BinaryCommandHandler {
         };
     }
 
-    /** Each of a batch's commands is refused by itself, so that whoever waits for one of them learns of it. */
+    /** Rejects each command of a batch individually, because clients wait for a response per request id. */
     private void rejectAll(
             final BinarySession session,
             final UnsafeBuffer buffer,

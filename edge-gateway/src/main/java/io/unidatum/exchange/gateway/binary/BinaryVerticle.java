@@ -36,10 +36,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The binary port: accepts clients up to the limits, gives each message to who it is for, keeps time. */
+/**
+ * Serves the binary port: accepts connections up to the limits, dispatches messages, and runs heartbeats and timeouts.
+ */
 public final class BinaryVerticle extends VerticleBase {
-    /** How long a client may take to read why its session ended, ms. */
-    static final long FAREWELL_MS = 1_000;
+    /** Time allowed for a client to read the Logout message before its socket is closed. */
+    static final long LOGOUT_LINGER_MS = 1_000;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(BinaryVerticle.class);
     private static final long TICK_MS = 50;
@@ -50,7 +52,7 @@ public final class BinaryVerticle extends VerticleBase {
     private final KeyCheck keys;
     private final PrivateEvents events;
     private final int maxOrdersPerSecond;
-    private final AnswerQueue answers;
+    private final ResponseQueue responses;
     private final BinaryCounters counters;
     private final BinaryCommandHandler commands;
     private final LogonHandler logons;
@@ -67,14 +69,14 @@ public final class BinaryVerticle extends VerticleBase {
     private volatile int port;
     private volatile int sessions;
 
-    /** What all sessions share. */
+    /** Dependencies shared by all sessions. */
     public record Parts(
             ReadModel readModel,
             AccountFeed feed,
             KeyCheck keys,
             TestAccounts testAccounts,
             CommandSender sender,
-            MinNotionalRule smallest,
+            MinNotionalRule minNotional,
             LogicalConnections connections,
             Supplier<Context> connectionsLoop,
             MarketDataSessions.Parts marketData,
@@ -83,8 +85,8 @@ public final class BinaryVerticle extends VerticleBase {
     /**
      * Constructs the port; it is opened when the verticle is deployed.
      *
-     * @param windowSize commands of the gateway under way at most: its sessions may have half of them.
-     * @param maxOrdersPerSecond that an account is told it may send.
+     * @param windowSize the gateway's maximum number of in-flight commands; binary sessions may use half.
+     * @param maxOrdersPerSecond the per-account limit advertised at logon.
      */
     public BinaryVerticle(
             final String host,
@@ -99,10 +101,10 @@ public final class BinaryVerticle extends VerticleBase {
         this.events = new PrivateEvents(
                 parts.feed(), settings.replayBytes, batch -> loop.runOnContext(done -> onEvents(batch)));
         this.maxOrdersPerSecond = maxOrdersPerSecond;
-        // The other half is REST's, whatever market makers do.
-        this.answers = new AnswerQueue(Math.max(1, windowSize / 2), () -> loop.runOnContext(done -> drain()));
-        this.counters = new BinaryCounters(parts.metrics(), this::openSessions, answers::underWay);
-        this.commands = new BinaryCommandHandler(parts, answers, counters, settings.maxInFlight);
+        // Leave half of the window to the other protocols, so that market makers cannot starve them.
+        this.responses = new ResponseQueue(Math.max(1, windowSize / 2), () -> loop.runOnContext(done -> drain()));
+        this.counters = new BinaryCounters(parts.metrics(), this::openSessions, responses::inFlight);
+        this.commands = new BinaryCommandHandler(parts, responses, counters, settings.maxInFlight);
         this.logons = new LogonHandler(this, parts, events);
         this.marketData = new MarketDataSessions(this, parts.marketData(), settings.maxMarketDataSessions);
     }
@@ -111,7 +113,7 @@ public final class BinaryVerticle extends VerticleBase {
         return port;
     }
 
-    /** The number of sessions that are logged on. Any thread may ask. */
+    /** Returns the number of logged-on sessions. May be called from any thread. */
     public int openSessions() {
         return sessions;
     }
@@ -145,7 +147,7 @@ public final class BinaryVerticle extends VerticleBase {
         return counters;
     }
 
-    /** Runs a task on this port's event loop, behind those before; any thread. */
+    /** Queues a task on this port's event loop, in submission order. May be called from any thread. */
     void onLoop(final Runnable task) {
         loop.runOnContext(done -> {
             task.run();
@@ -173,7 +175,7 @@ public final class BinaryVerticle extends VerticleBase {
                         settings.maxSessionsPerAccount);
     }
 
-    /** It is known whom a session acts for: it counts from now on. */
+    /** Registers an authenticated session, which now counts towards the limits. */
     void onCaller(final BinarySession session) {
         byAccount
                 .computeIfAbsent(session.caller.account(), account -> new ArrayList<>())
@@ -200,7 +202,7 @@ public final class BinaryVerticle extends VerticleBase {
     }
 
     private void onConnected(final NetSocket socket) {
-        // As many again as may be logged on may be about to log on, so that they do not keep each other out.
+        // Pending logons are limited separately, so that they do not compete with established sessions.
         if (sockets.size() - sessions - marketData.count() >= settings.maxSessions) {
             counters.onReject(RejectCode.TOO_MANY_SESSIONS);
             socket.close();
@@ -277,7 +279,7 @@ public final class BinaryVerticle extends VerticleBase {
     }
 
     private void drain() {
-        answers.drain(commands::onAnswer);
+        responses.drain(commands::onResponse);
         flush();
     }
 
@@ -308,7 +310,7 @@ public final class BinaryVerticle extends VerticleBase {
                 }
                 case ACTIVE, LOGGING_OUT -> keepAlive(session, nowNs);
                 default -> {
-                    // On its way out, or kept alive by its market data.
+                    // The session has ended, or is a market data session with its own timers.
                 }
             }
         }

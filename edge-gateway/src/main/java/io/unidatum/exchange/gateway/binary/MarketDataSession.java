@@ -19,10 +19,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
-/** The subscriptions of a connection that reads public market data. On the market hub's event loop. */
+/** The subscriptions of a connection that reads public market data. Confined to the market hub's event loop. */
 final class MarketDataSession implements MarketListener {
-    /** How long a client may read nothing, or have no subscription. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    /** A client is disconnected after this time without reading, or without a subscription. */
+    private static final long IDLE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Map<Key, Entry> subscriptions = new LinkedHashMap<>();
     private final AtomicLong unread = new AtomicLong();
@@ -34,14 +34,14 @@ final class MarketDataSession implements MarketListener {
     private long subscribedNs = writableNs;
     private volatile boolean isClosed;
 
-    /** What a client asks for. The symbol is printable ASCII. */
+    /** A subscribe or unsubscribe request. The symbol is printable ASCII. */
     record Request(boolean isSubscribe, String symbol, DataChannel channel, int depth) {}
 
     private record Key(DataChannel channel, String symbol) {}
 
     private record Entry(Subscription subscription, long sinceNs) {}
 
-    /** {@code end} tells the client why, and closes the connection. */
+    /** {@code end} sends a Logout with the reason and closes the connection. */
     MarketDataSession(
             final MarketDataSessions.Parts parts, final NetSocket socket, final BiConsumer<LogoutReason, String> end) {
         this.parts = parts;
@@ -61,13 +61,13 @@ final class MarketDataSession implements MarketListener {
     }
 
     void onRequest(final Request request) {
-        final SubscriptionResult result = isClosed ? null : carryOut(request);
+        final SubscriptionResult result = isClosed ? null : execute(request);
         if (result != null) {
             write(MarketSbe.status(request.symbol(), request.channel(), result, 0));
         }
     }
 
-    /** Is called once a second. */
+    /** Sends a heartbeat and checks timeouts. Called once a second. */
     void onTick(final long nowNs) {
         subscriptions.entrySet().removeIf(entry -> giveUp(entry.getKey(), entry.getValue(), nowNs));
         if (isWritable()) {
@@ -77,14 +77,14 @@ final class MarketDataSession implements MarketListener {
         if (!subscriptions.isEmpty()) {
             subscribedNs = nowNs;
         }
-        if (nowNs - writableNs > PATIENCE_NS) {
+        if (nowNs - writableNs > IDLE_TIMEOUT_NS) {
             end.accept(LogoutReason.SLOW_CONSUMER, "you have read nothing for 30 s");
-        } else if (nowNs - subscribedNs > PATIENCE_NS) {
+        } else if (nowNs - subscribedNs > IDLE_TIMEOUT_NS) {
             end.accept(LogoutReason.HEARTBEAT_TIMEOUT, "you have had no subscription for 30 s");
         }
     }
 
-    /** Requests that still wait are skipped from now on. Any thread. */
+    /** Marks the session as closed, so that queued requests are skipped. May be called from any thread. */
     void onClosed() {
         isClosed = true;
     }
@@ -95,7 +95,7 @@ final class MarketDataSession implements MarketListener {
     }
 
     /** Returns the response, or null if the subscription sends it. */
-    private SubscriptionResult carryOut(final Request request) {
+    private SubscriptionResult execute(final Request request) {
         final Channel channel = Channel.of(request.channel());
         if (channel == null) {
             return SubscriptionResult.UNKNOWN_CHANNEL;
@@ -137,7 +137,10 @@ final class MarketDataSession implements MarketListener {
         return true;
     }
 
-    /** Counts the unread bytes itself: to another thread than its own, a socket looks full after a few writes. */
+    /**
+     * Writes a frame and tracks the backlog. The socket's own check is unusable: from another thread, it reports a full
+     * queue after a few writes.
+     */
     private void write(final byte[] frame) {
         final int limit = parts.limits().webSocketQueueBytes;
         unread.addAndGet(frame.length);

@@ -31,9 +31,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the past from PostgreSQL on a few threads of its own. Each question says which event the tables must have. It
- * waits for a bounded time until the ledger adapter has written it, unless its answer is final before, and fails with
- * 503 HISTORY_UNAVAILABLE rather than answer from before. Starts and goes on without the database. Thread safe.
+ * Runs historical queries against PostgreSQL on a small thread pool.
+ *
+ * <p>Each query names a journal sequence that the ledger must have stored. It waits a bounded time for that, unless its
+ * result is already final, and fails with 503 HISTORY_UNAVAILABLE rather than return stale data. The gateway can start
+ * and run while the database is down. Thread safe.
  */
 public final class History implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(History.class);
@@ -58,9 +60,9 @@ public final class History implements AutoCloseable {
         final HikariConfig config = GatewayPostgres.pool(
                 "gateway-history", GatewayPostgres.connectTo(url, user, password, "edge-gateway"), THREADS);
         config.setReadOnly(true);
-        // A plan for any market and time is right for none: it reads a whole table for who traded little.
+        // A generic plan ignores selectivity, and can scan a whole table for an account or market with few trades.
         config.setConnectionInitSql("SET plan_cache_mode = force_custom_plan");
-        // Shorter than a health probe waits, so that the probe learns why there is no connection, and at once.
+        // Time out before the health probe does, so that it reports the actual connection error.
         config.setConnectionTimeout(1_000);
         config.setValidationTimeout(750);
         this.dataSource = new HikariDataSource(config);
@@ -68,10 +70,10 @@ public final class History implements AutoCloseable {
     }
 
     /**
-     * What the tables must have before they are asked.
+     * The freshness requirement of a query.
      *
-     * @param sequence of an event; it and all before it are written.
-     * @param timeout how long that may take.
+     * @param sequence the ledger must have stored all events up to and including this one.
+     * @param timeout the maximum time to wait for that.
      */
     public record Need(long sequence, Duration timeout) {}
 
@@ -80,14 +82,14 @@ public final class History implements AutoCloseable {
         isHistoryLost = condition;
     }
 
-    /** Whether the database answers. Fails if it cannot be asked. */
+    /** Checks whether the database responds. Fails if no connection can be obtained. */
     public CompletableFuture<Boolean> probe() {
         return run(connection -> connection.isValid(1));
     }
 
     /** An account's order; null if there is none. */
     public CompletableFuture<OrderRecord> order(final long account, final long orderId, final Need need) {
-        return ask(need, connection -> {
+        return query(need, connection -> {
             final String sql = OrderRows.ORDERS + " WHERE order_id = ? AND account_id = ?";
             final List<OrderRecord> found =
                     orderRows.read(connection, new Query(connection, sql).with(orderId, account));
@@ -96,16 +98,16 @@ public final class History implements AutoCloseable {
     }
 
     /**
-     * An account's closed orders.
+     * Returns an account's closed orders.
      *
-     * @param filter which; open orders are left out, because the read model knows them all.
-     * @param asOf sequence of the answer: what closed later is left out, because the read model has it as open.
-     * @return in the order that the filter asks for, one more than the limit if there are more.
+     * @param filter the selection; open orders are excluded, because the read model has them all.
+     * @param asOf orders closed after this sequence are excluded, because the read model reported them as open.
+     * @return the orders in the filter's sort order, with one extra if there is a further page.
      */
     public CompletableFuture<List<OrderRecord>> closedOrders(
             final OrderFilter filter, final Need need, final long asOf) {
-        // A full page has to wait, too: what is open in the tables yet may belong between its orders.
-        return ask(need, connection -> {
+        // Even a full page must wait: an order that the tables still show as open may belong within it.
+        return query(need, connection -> {
             final Span span = TimedTable.ORDERS.bounded(connection, filter.span());
             final String sql = OrderRows.ORDERS + " WHERE account_id = ? AND order_id >= ? AND order_id < ?"
                     + " AND last_sequence <= ? AND status = ANY (?)"
@@ -128,7 +130,7 @@ public final class History implements AutoCloseable {
         });
     }
 
-    /** An order's fills as far as they are written, oldest first; of very many the oldest. */
+    /** Returns an order's stored fills, oldest first. A very long list is truncated. */
     public CompletableFuture<List<Fill>> fills(final long orderId) {
         return run(connection -> {
             final List<Fill> fills = new ArrayList<>();
@@ -140,12 +142,14 @@ public final class History implements AutoCloseable {
     /** A market's last trades up to an instrument sequence, newest first. */
     public CompletableFuture<List<FeedMessage.Trade>> trades(
             final int instrumentId, final long lastSequence, final int limit, final Need need) {
-        return ask(need, connection -> TradeRows.read(connection, instrumentId, lastSequence, limit));
+        return query(need, connection -> TradeRows.read(connection, instrumentId, lastSequence, limit));
     }
 
-    /** What a state image does not tell of each open order, once the tables have all events up to the image. */
+    /**
+     * Returns the fills and timestamps that a state image omits for open orders, once the ledger has reached the image.
+     */
     public CompletableFuture<List<OrderPast>> pasts(final List<Long> orderIds, final Need need) {
-        return ask(need, connection -> PastRows.read(connection, orderIds));
+        return query(need, connection -> BackfillRows.read(connection, orderIds));
     }
 
     @Override
@@ -155,10 +159,10 @@ public final class History implements AutoCloseable {
     }
 
     /**
-     * Prepares a question that is given up after a few seconds.
+     * Prepares a statement with a timeout of a few seconds.
      *
      * @return the statement, to be closed by the caller.
-     * @throws SQLException if PostgreSQL does not answer.
+     * @throws SQLException if the query fails.
      */
     public static PreparedStatement prepare(final Connection connection, final String sql) throws SQLException {
         final PreparedStatement statement = connection.prepareStatement(sql);
@@ -166,69 +170,69 @@ public final class History implements AutoCloseable {
         return statement;
     }
 
-    /** Asks again, after longer and longer pauses, until there is an answer that is no failure, or this is closed. */
-    public <T> CompletableFuture<T> untilAnswered(final Supplier<CompletableFuture<T>> question) {
-        final CompletableFuture<T> answer = new CompletableFuture<>();
-        attempt(question, MIN_RETRY_MS, answer);
-        return answer;
+    /** Retries a query with exponential backoff until it succeeds or this instance is closed. */
+    public <T> CompletableFuture<T> retryUntilSuccess(final Supplier<CompletableFuture<T>> query) {
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        attempt(query, MIN_RETRY_MS, result);
+        return result;
     }
 
     private <T> void attempt(
-            final Supplier<CompletableFuture<T>> question, final long retryMs, final CompletableFuture<T> answer) {
-        question.get().whenComplete((value, failure) -> {
+            final Supplier<CompletableFuture<T>> query, final long retryMs, final CompletableFuture<T> result) {
+        query.get().whenComplete((value, failure) -> {
             if (failure == null) {
-                answer.complete(value);
+                result.complete(value);
             } else if (!executor.isShutdown()) {
                 CompletableFuture.delayedExecutor(retryMs, TimeUnit.MILLISECONDS)
-                        .execute(() -> attempt(question, Math.min(2 * retryMs, MAX_RETRY_MS), answer));
+                        .execute(() -> attempt(query, Math.min(2 * retryMs, MAX_RETRY_MS), result));
             }
         });
     }
 
-    /** Asks anything of the tables; fails with an {@link ApiException} 503 if there is no answer. */
-    public <T> CompletableFuture<T> ask(final Need need, final Question<T> question) {
+    /** Runs a query once the ledger has caught up. Fails with an {@link ApiException} 503 on error or timeout. */
+    public <T> CompletableFuture<T> query(final Need need, final SqlQuery<T> query) {
         if (isHistoryLost.getAsBoolean()) {
             return CompletableFuture.failedFuture(ApiError.historyLost());
         }
-        // How far the tables are is read first: the rows that follow are as new at least.
-        final Question<Found<T>> onceWritten =
+        // Read the ledger's progress first, so that the rows read next are at least as recent.
+        final SqlQuery<Found<T>> onceWritten =
                 connection -> LedgerProgress.request(connection, need.sequence()) >= need.sequence()
-                        ? new Found<>(question.ask(connection))
+                        ? new Found<>(query.run(connection))
                         : null;
-        final Question<Found<T>> atOnce = connection -> {
-            final Found<T> found = onceWritten.ask(connection);
-            final T early = found == null ? question.askEarly(connection) : null;
+        final SqlQuery<Found<T>> atOnce = connection -> {
+            final Found<T> found = onceWritten.run(connection);
+            final T early = found == null ? query.runEarly(connection) : null;
             return early == null ? found : new Found<>(early);
         };
-        final CompletableFuture<T> answer = new CompletableFuture<>();
+        final CompletableFuture<T> result = new CompletableFuture<>();
         final long deadlineNs = System.nanoTime() + need.timeout().toNanos();
-        attempt(atOnce, onceWritten, deadlineNs, MIN_POLL_MS, answer);
-        return answer;
+        attempt(atOnce, onceWritten, deadlineNs, MIN_POLL_MS, result);
+        return result;
     }
 
-    /** An answer, which may be null itself. */
+    /** Wraps a result, to distinguish a null result from a ledger that has not caught up. */
     private record Found<T>(T value) {}
 
-    /** Asks now, and again later until something is found. While it waits, others have the connection. */
+    /** Polls until there is a result, releasing the connection between attempts. */
     private <T> void attempt(
-            final Question<Found<T>> now,
-            final Question<Found<T>> later,
+            final SqlQuery<Found<T>> now,
+            final SqlQuery<Found<T>> later,
             final long deadlineNs,
             final long pollMs,
-            final CompletableFuture<T> answer) {
+            final CompletableFuture<T> result) {
         run(now).whenComplete((found, failure) -> {
             if (failure != null) {
                 warn(failure);
-                answer.completeExceptionally(unavailable(failure));
+                result.completeExceptionally(unavailable(failure));
             } else if (found != null) {
-                answer.complete(found.value());
+                result.complete(found.value());
             } else if (System.nanoTime() - deadlineNs >= 0) {
-                answer.completeExceptionally(ApiError.unavailable(
+                result.completeExceptionally(ApiError.unavailable(
                         UNAVAILABLE, "the ledger has not stored the latest closed orders yet: try again later"));
             } else {
                 final long nextPollMs = Math.min(2 * pollMs, MAX_POLL_MS);
                 CompletableFuture.delayedExecutor(pollMs, TimeUnit.MILLISECONDS)
-                        .execute(() -> attempt(later, later, deadlineNs, nextPollMs, answer));
+                        .execute(() -> attempt(later, later, deadlineNs, nextPollMs, result));
             }
         });
     }
@@ -239,52 +243,52 @@ public final class History implements AutoCloseable {
                 : ApiError.unavailable(UNAVAILABLE, "old orders cannot be read now: try again later");
     }
 
-    private <T> CompletableFuture<T> run(final Question<T> question) {
-        final CompletableFuture<T> answer = new CompletableFuture<>();
+    private <T> CompletableFuture<T> run(final SqlQuery<T> query) {
+        final CompletableFuture<T> result = new CompletableFuture<>();
         try {
             executor.execute(() -> {
                 try (Connection connection = dataSource.getConnection()) {
-                    answer.complete(question.ask(connection));
+                    result.complete(query.run(connection));
                 } catch (final SQLException | RuntimeException ex) {
-                    answer.completeExceptionally(ex);
+                    result.completeExceptionally(ex);
                 }
             });
         } catch (final RejectedExecutionException ex) {
-            answer.completeExceptionally(
+            result.completeExceptionally(
                     ApiError.unavailable("OVERLOADED", "too many requests for old orders at once: try again"));
         }
-        return answer;
+        return result;
     }
 
-    /** Clients learn only that there is no answer: the cause is for the operator, and must not fill the log. */
+    /** Logs the cause of a failure at a limited rate. Clients only receive a generic error. */
     private void warn(final Throwable failure) {
         final long nowNs = System.nanoTime();
         if (!(failure instanceof ApiException) && !executor.isShutdown() && nowNs - nextWarningNs >= 0) {
             nextWarningNs = nowNs + WARNING_INTERVAL_NS;
-            // The pool only says that it has no connection; its cause says why.
+            // The pool's exception is generic; the actual reason is in its cause.
             final String reason = failure + (failure.getCause() == null ? "" : ": " + failure.getCause());
             LOGGER.warn("event=history_failed reason=\"{}\"", reason.replaceAll("[\\p{Cntrl}\"]", " "));
         }
     }
 
-    /** What is asked of the tables, on a thread of this history's. */
-    public interface Question<T> {
+    /** A database query that runs on the history thread pool. */
+    public interface SqlQuery<T> {
         /**
-         * Asks.
+         * Runs the query.
          *
-         * @param connection that only reads.
-         * @throws SQLException if PostgreSQL does not answer.
+         * @param connection a read-only connection.
+         * @throws SQLException if the query fails.
          */
-        T ask(Connection connection) throws SQLException;
+        T run(Connection connection) throws SQLException;
 
         /**
-         * Asks tables that do not have yet what they must have.
+         * Attempts the query before the ledger has caught up.
          *
-         * @param connection that only reads.
-         * @return an answer that nothing still to be written can change; null if there is none.
-         * @throws SQLException if PostgreSQL does not answer.
+         * @param connection a read-only connection.
+         * @return the result if no later write can change it, otherwise null.
+         * @throws SQLException if the query fails.
          */
-        default T askEarly(final Connection connection) throws SQLException {
+        default T runEarly(final Connection connection) throws SQLException {
             return null;
         }
     }

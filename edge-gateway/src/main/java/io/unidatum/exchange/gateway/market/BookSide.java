@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * One side of an aggregated book, best price first. The feed's snapshots are cut; what lies behind the cut is known as
- * far as it has changed since, and is kept out of what is shown until a snapshot reaches it. Not thread safe.
+ * One side of an aggregated book, best price first. Feed snapshots may be truncated. Levels beyond the cut-off are
+ * known only if they have changed since, so they stay hidden until a snapshot covers them. Not thread safe.
  */
 public final class BookSide {
     private final NavigableMap<Long, Long> levels;
@@ -25,7 +25,7 @@ public final class BookSide {
         this.levels = new TreeMap<>(bestFirst);
     }
 
-    /** Takes in a snapshot. {@code changed}, if there is one, is told of each level that is another than before. */
+    /** Applies a snapshot. {@code changed}, if not null, receives each level that differs from before. */
     void reset(final FeedMessage.Levels snapshot, final boolean isTruncated, final BiConsumer<Long, Long> changed) {
         final int count = snapshot.prices().length;
         isCut = isTruncated && count > 0;
@@ -56,7 +56,7 @@ public final class BookSide {
         }
     }
 
-    /** Forgets what may have changed unseen. */
+    /** Discards all levels, which may be stale after a gap. */
     void clear() {
         levels.clear();
     }
@@ -64,18 +64,18 @@ public final class BookSide {
     /** The best levels, best first. */
     public FeedMessage.Levels top(final int depth) {
         final NavigableMap<Long, Long> known = known();
-        // A map's view of a part counts its levels one by one.
-        final int most = Math.min(depth, levels.size());
-        final long[] prices = new long[most];
-        final long[] quantities = new long[most];
+        // Use the size of the full map, because size() of a sub-map takes linear time.
+        final int max = Math.min(depth, levels.size());
+        final long[] prices = new long[max];
+        final long[] quantities = new long[max];
         int count = 0;
         final Iterator<Map.Entry<Long, Long>> best = known.entrySet().iterator();
-        while (count < most && best.hasNext()) {
+        while (count < max && best.hasNext()) {
             final Map.Entry<Long, Long> level = best.next();
             prices[count] = level.getKey();
             quantities[count++] = level.getValue();
         }
-        return count == most
+        return count == max
                 ? new FeedMessage.Levels(prices, quantities)
                 : new FeedMessage.Levels(Arrays.copyOf(prices, count), Arrays.copyOf(quantities, count));
     }
@@ -86,9 +86,9 @@ public final class BookSide {
 
     /** The changes that turn one list of levels into another, best first; quantity 0 for a level that is gone. */
     FeedMessage.Levels changes(final FeedMessage.Levels before, final FeedMessage.Levels after) {
-        final int most = before.prices().length + after.prices().length;
-        final long[] prices = new long[most];
-        final long[] quantities = new long[most];
+        final int max = before.prices().length + after.prices().length;
+        final long[] prices = new long[max];
+        final long[] quantities = new long[max];
         int count = 0;
         int i = 0;
         int j = 0;

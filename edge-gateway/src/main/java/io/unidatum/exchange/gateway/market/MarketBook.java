@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** One market's book, whole as far as the feed has told it. Lives on the hub's event loop. */
+/** The aggregated order book of one market, built from the feed. Confined to the hub's event loop. */
 public final class MarketBook {
     private final BookSide bids = new BookSide(true);
     private final BookSide asks = new BookSide(false);
@@ -19,7 +19,7 @@ public final class MarketBook {
 
     MarketBook() {}
 
-    /** Whether the book has come; until then it cannot be shown. */
+    /** Whether the first snapshot has arrived. The book must not be served before that. */
     public boolean isKnown() {
         return isKnown;
     }
@@ -45,14 +45,14 @@ public final class MarketBook {
         return status;
     }
 
-    /** Begins to collect the changes from now on for somebody. */
+    /** Registers and returns a collector of future level changes. */
     public DepthChanges collect() {
         final DepthChanges collected = new DepthChanges(sequence + 1);
         changes.add(collected);
         return collected;
     }
 
-    /** Stops collecting changes that nobody wants any more. */
+    /** Unregisters a collector. */
     public void forget(final DepthChanges collected) {
         changes.remove(collected);
     }
@@ -61,34 +61,35 @@ public final class MarketBook {
         bids.apply(update.bids());
         asks.apply(update.asks());
         changes.forEach(collected -> collected.add(update.bids(), update.asks()));
-        stand(update.sequence(), update.timeNs(), update.status());
+        advance(update.sequence(), update.timeNs(), update.status());
     }
 
     /**
-     * A snapshot behind a gap of the feed closes it, if it is whole; else clients see by the sequences that it is one.
+     * Applies a snapshot. After a feed gap, a complete snapshot is turned into level changes. A truncated one cannot
+     * be, so clients see a gap in the sequences.
      */
     void on(final FeedMessage.Book book) {
-        final boolean isBehindGap = isKnown && book.sequence() > sequence;
-        if (isBehindGap && book.truncated()) {
+        final boolean isAfterGap = isKnown && book.sequence() > sequence;
+        if (isAfterGap && book.truncated()) {
             bids.clear();
             asks.clear();
         }
-        if (!isKnown || isBehindGap && book.truncated()) {
+        if (!isKnown || isAfterGap && book.truncated()) {
             changes.forEach(collected -> collected.restart(book.sequence() + 1));
         }
-        final boolean isToBeTold = isBehindGap && !book.truncated() && !changes.isEmpty();
-        bids.reset(book.bids(), book.truncated(), isToBeTold ? told(DepthChanges::bids) : null);
-        asks.reset(book.asks(), book.truncated(), isToBeTold ? told(DepthChanges::asks) : null);
+        final boolean emitsChanges = isAfterGap && !book.truncated() && !changes.isEmpty();
+        bids.reset(book.bids(), book.truncated(), emitsChanges ? changeSink(DepthChanges::bids) : null);
+        asks.reset(book.asks(), book.truncated(), emitsChanges ? changeSink(DepthChanges::asks) : null);
         isKnown = true;
-        stand(book.sequence(), book.timeNs(), book.status());
+        advance(book.sequence(), book.timeNs(), book.status());
     }
 
-    private BiConsumer<Long, Long> told(final Function<DepthChanges, Map<Long, Long>> side) {
+    private BiConsumer<Long, Long> changeSink(final Function<DepthChanges, Map<Long, Long>> side) {
         return (price, quantity) ->
                 changes.forEach(collected -> side.apply(collected).put(price, quantity));
     }
 
-    private void stand(final long newSequence, final long newTimeNs, final InstrumentStatus newStatus) {
+    private void advance(final long newSequence, final long newTimeNs, final InstrumentStatus newStatus) {
         sequence = newSequence;
         timeNs = newTimeNs;
         status = newStatus;

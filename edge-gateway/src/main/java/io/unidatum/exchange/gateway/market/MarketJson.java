@@ -9,7 +9,7 @@ import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.List;
 
-/** Market data as clients see it, over REST and WebSocket. Stateless. */
+/** Renders market data as JSON for REST and WebSocket. Stateless. */
 public final class MarketJson {
     private MarketJson() {}
 
@@ -67,7 +67,7 @@ public final class MarketJson {
         return trades(market, trades, message(Channel.TRADES, snapshot));
     }
 
-    static String tradesBehindGap(final Market market, final List<FeedMessage.Trade> trades, final long missingAfter) {
+    static String tradesAfterGap(final Market market, final List<FeedMessage.Trade> trades, final long missingAfter) {
         return trades(market, trades, message(Channel.TRADES, false).put("missing_after", missingAfter));
     }
 

@@ -8,29 +8,29 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** The markets, for any thread. */
+/** Gives any thread access to the market hub by running queries on its event loop. */
 public record Markets(MarketHub hub, Executor loop) {
-    /** Asks something of a market whose book is known; fails with 503 while there is no book. */
-    public <T> CompletableFuture<T> ask(final Instrument instrument, final Function<Market, T> question) {
-        return CompletableFuture.supplyAsync(() -> question.apply(hub.require(instrument)), loop);
+    /** Queries a market. Fails with 503 if its book has not been received yet. */
+    public <T> CompletableFuture<T> query(final Instrument instrument, final Function<Market, T> query) {
+        return CompletableFuture.supplyAsync(() -> query.apply(hub.require(instrument)), loop);
     }
 
-    /** Asks the same of many markets. One that is so new that it has no book is left out; 503 if none has. */
-    public <T> CompletableFuture<List<T>> askAll(
-            final List<Instrument> instruments, final BiFunction<Instrument, Market, T> question) {
+    /** Queries several markets, omitting those without a book. Fails with 503 if none has one. */
+    public <T> CompletableFuture<List<T>> queryAll(
+            final List<Instrument> instruments, final BiFunction<Instrument, Market, T> query) {
         return CompletableFuture.supplyAsync(
                 () -> {
-                    final List<T> answers = new ArrayList<>();
+                    final List<T> responses = new ArrayList<>();
                     for (final Instrument instrument : instruments) {
                         final Market market = hub.market(instrument.instrumentId());
                         if (market.book().isKnown()) {
-                            answers.add(question.apply(instrument, market));
+                            responses.add(query.apply(instrument, market));
                         }
                     }
-                    if (answers.isEmpty() && !instruments.isEmpty()) {
+                    if (responses.isEmpty() && !instruments.isEmpty()) {
                         hub.require(instruments.get(0));
                     }
-                    return answers;
+                    return responses;
                 },
                 loop);
     }

@@ -10,9 +10,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Reads the books order by order, and lets through a snapshot and then updates without a gap. Publishers may differ in
- * their public ids, so each market follows one of them, and changes over with a snapshot when that one is gone or stays
- * behind. Not thread safe.
+ * Decodes the level 3 feed into a snapshot followed by gapless updates. Public order ids can differ between publishers,
+ * so each market follows one publisher, and switches at a snapshot if that one goes silent or lags. Not thread safe.
  */
 final class OrderFeedDecoder {
     private static final long MAX_LAG_NS = FeedLayout.HEARTBEAT_INTERVAL_NS;
@@ -25,7 +24,7 @@ final class OrderFeedDecoder {
     private static final class Followed {
         private int image;
         private long sequence;
-        private long heardNs;
+        private long lastMessageNs;
 
         /** A sequence that another publisher had at {@link #aheadSinceNs}. */
         private long ahead;
@@ -33,12 +32,12 @@ final class OrderFeedDecoder {
         private long aheadSinceNs;
     }
 
-    /** Forgets all books: each begins with a snapshot again. */
+    /** Discards all state, so that each book restarts with a snapshot. */
     void reset() {
         markets.clear();
     }
 
-    /** Reads one message; an image is known by its session id. */
+    /** Decodes one message. {@code image} is the Aeron session id. */
     void decode(
             final int image,
             final long nowNs,
@@ -62,7 +61,7 @@ final class OrderFeedDecoder {
         }
         followed.image = image;
         followed.sequence = book.sequence();
-        followed.heardNs = nowNs;
+        followed.lastMessageNs = nowNs;
 
         final List<BookEntry> orders = new ArrayList<>();
         for (final OrderBookDecoder.OrdersDecoder order : book.orders()) {
@@ -73,7 +72,7 @@ final class OrderFeedDecoder {
 
     private boolean isNext(final Followed followed, final int image, final boolean isSnapshot, final long nowNs) {
         if (image == followed.image) {
-            followed.heardNs = nowNs;
+            followed.lastMessageNs = nowNs;
             return isSnapshot ? book.sequence() > followed.sequence : book.previousSequence() == followed.sequence;
         }
         if (followed.ahead <= followed.sequence) {
@@ -83,6 +82,6 @@ final class OrderFeedDecoder {
         final boolean lags = followed.ahead > followed.sequence && nowNs - followed.aheadSinceNs > MAX_LAG_NS;
         return isSnapshot
                 && book.sequence() >= followed.sequence
-                && (lags || nowNs - followed.heardNs > MAX_SILENCE_NS);
+                && (lags || nowNs - followed.lastMessageNs > MAX_SILENCE_NS);
     }
 }

@@ -9,20 +9,20 @@ import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Reads what a master asks of its firm; all methods throw 400 for what is wrong. Stateless. */
+/** Parses requests for sub-accounts, limits and transfers. Invalid input fails with 400. Stateless. */
 public final class FirmRequests {
     private static final int MAX_DIGITS = 19;
 
     private FirmRequests() {}
 
-    /** An amount in units of 10<sup>-8</sup> of an asset, which is named in upper case. */
+    /** A transfer request. The asset is in upper case, and the amount in units of 10<sup>-8</sup>. */
     public record Transfer(long from, long to, String asset, long amount) {}
 
-    /** Risk limits in one instrument; with id 0, in all that have none of their own. */
+    /** Risk limits for one instrument, or the account's defaults if the id is 0. */
     public record Limits(int instrumentId, LimitsView limits) {}
 
     public static String name(final ObjectNode json) {
-        BodyFields.SUB_ACCOUNT.refuseOthers(json);
+        BodyFields.SUB_ACCOUNT.rejectUnknown(json);
         final String name = Fields.requiredText(json, "name");
         if (name.isBlank() || !AccountNames.isValid(name)) {
             throw RejectTable.of(RejectReason.INVALID_NAME).exception();
@@ -31,7 +31,7 @@ public final class FirmRequests {
     }
 
     public static Limits limits(final ObjectNode json, final InstrumentDirectory instruments) {
-        BodyFields.LIMITS.refuseOthers(json);
+        BodyFields.LIMITS.rejectUnknown(json);
         return new Limits(
                 instruments.idOrAll(Fields.text(json, "symbol")),
                 new LimitsView(
@@ -41,7 +41,7 @@ public final class FirmRequests {
     }
 
     public static Transfer transfer(final ObjectNode json) {
-        BodyFields.TRANSFER.refuseOthers(json);
+        BodyFields.TRANSFER.rejectUnknown(json);
         final Transfer transfer = new Transfer(
                 account(json, "from_account"),
                 account(json, "to_account"),

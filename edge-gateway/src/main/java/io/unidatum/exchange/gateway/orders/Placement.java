@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * A request that places orders, in the form that {@link OrderOnce} needs to recognise and repeat it.
+ * A request that places orders, in the form that {@link IdempotentOrders} needs to recognise and repeat it.
  *
  * @param orders one order, or those of a list in the list's order.
  * @param clientListId empty if there is none.
@@ -57,7 +57,7 @@ public record Placement(
                 && IntStream.range(0, orders.size()).allMatch(i -> matches.test(orders.get(i), existing.get(i)));
     }
 
-    /** The exchange may have reduced the quantity since. */
+    /** Compares the terms, allowing a smaller quantity because the exchange may have reduced the order. */
     private static boolean hasTermsOf(final NewOrderRequest order, final OrderRecord known) {
         return known.symbol().equals(order.instrument().symbol())
                 && known.side() == order.side()

@@ -14,12 +14,12 @@ import io.unidatum.exchange.sbe.common.AccountStatus;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What an account has, may do and pays. Thread safe. */
+/** Spot API queries for an account's balances, permissions and fees. Thread safe. */
 record Accounts(Core core) {
 
     CompletableFuture<JsonNode> account(final Request request) {
         final boolean withoutZero = request.parameters().flag("omitZeroBalances", false);
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         final Caller caller = request.caller();
         return core.account(caller.account(), 0, account -> {
             final boolean isActive = account.status() == AccountStatus.ACTIVE;
@@ -47,7 +47,7 @@ record Accounts(Core core) {
 
     CompletableFuture<JsonNode> commission(final Request request) {
         final Instrument instrument = request.parameters().market(core.instruments());
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         return core.account(request.account(), 0, account -> {
             final Fees fees = Fees.of(account, instrument.instrumentId());
             final ObjectNode json = Json.object().put("symbol", MarketNames.joined(instrument.symbol()));
@@ -59,11 +59,11 @@ record Accounts(Core core) {
         });
     }
 
-    /** The same rates as one list, which clients look for among the wallets. */
+    /** Returns the fee rates as a list, for clients that use the wallet API's endpoint. */
     CompletableFuture<JsonNode> tradeFees(final Request request) {
         final List<Instrument> wanted =
                 core.instruments().oneOrAll(request.parameters().text("symbol"));
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         return core.account(request.account(), 0, account -> {
             return Json.array(wanted, instrument -> {
                 final ObjectNode rates =
@@ -76,9 +76,9 @@ record Accounts(Core core) {
         });
     }
 
-    /** How many orders the account has sent of those that it may send here. */
+    /** Returns the account's usage of the order rate limit at this gateway. */
     CompletableFuture<JsonNode> orderCount(final Request request) {
-        request.parameters().refuseOthers();
+        request.parameters().rejectUnknown();
         return CompletableFuture.completedFuture(Json.array().add(Rules.ordersSent(core, request.account())));
     }
 

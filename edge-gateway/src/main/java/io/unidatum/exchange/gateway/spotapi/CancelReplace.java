@@ -18,7 +18,7 @@ record CancelReplace(Trading trading, OrderEntry entry) {
     private static final int FAILED = -2022;
     private static final int PARTLY_FAILED = -2021;
 
-    /** What one half came to. */
+    /** The result of the cancel or of the new order. */
     private record Half(String result, JsonNode response) {
         static final Half NOT_ATTEMPTED =
                 new Half("NOT_ATTEMPTED", Json.object().nullNode());
@@ -28,16 +28,16 @@ record CancelReplace(Trading trading, OrderEntry entry) {
         }
     }
 
-    /** A request, read whole. */
+    /** A parsed cancel-replace request. */
     private record Terms(
             Target target,
             String cancelId,
             String restriction,
-            Trading.Wanted wanted,
+            Trading.ParsedOrder wanted,
             boolean placesWithoutCancel,
             boolean cancelsBeyondLimit) {}
 
-    CompletableFuture<JsonNode> carryOut(final Request request) {
+    CompletableFuture<JsonNode> execute(final Request request) {
         final Terms terms = read(request);
         return entry.replacesAtomically()
                 ? inOneCommand(request.countedIfPossible(entry), terms)
@@ -54,9 +54,9 @@ record CancelReplace(Trading trading, OrderEntry entry) {
         final Target target = Target.of(parameters, "cancelOrderId", "cancelOrigClientOrderId");
         final String cancelId = parameters.text("cancelNewClientOrderId");
         final String restriction = parameters.word("cancelRestrictions");
-        final Trading.Wanted wanted = trading.wanted(request);
+        final Trading.ParsedOrder wanted = trading.wanted(request);
         final String exceededMode = parameters.word("orderRateLimitExceededMode");
-        parameters.refuseOthers();
+        parameters.rejectUnknown();
         final boolean cancelsBeyondLimit = "CANCEL_ONLY".equals(exceededMode);
         if (exceededMode != null && !cancelsBeyondLimit && !exceededMode.equals("DO_NOTHING")) {
             throw ApiError.badRequest(
@@ -67,7 +67,7 @@ record CancelReplace(Trading trading, OrderEntry entry) {
 
     private CompletableFuture<JsonNode> inOneCommand(final Request request, final Terms terms) {
         return trading.replace(request, terms.target(), terms.restriction(), terms.wanted())
-                .thenApply(replaced -> answer(
+                .thenApply(replaced -> response(
                         new Half("SUCCESS", OrderJson.cancelled(replaced.cancelled(), terms.cancelId())),
                         new Half(
                                 "SUCCESS",
@@ -76,7 +76,10 @@ record CancelReplace(Trading trading, OrderEntry entry) {
                 .exceptionallyCompose(failure -> afterRefusal(request, terms, failure));
     }
 
-    /** Nothing has happened. The client may have asked for the half that is still possible. */
+    /**
+     * Handles a rejected replacement, which had no effect. If the request's mode allows, executes the half that is
+     * still possible.
+     */
     private CompletableFuture<JsonNode> afterRefusal(
             final Request request, final Terms terms, final Throwable failure) {
         final Supplier<CompletableFuture<JsonNode>> refused = () -> CompletableFuture.failedFuture(failure);
@@ -88,13 +91,16 @@ record CancelReplace(Trading trading, OrderEntry entry) {
                 : refused.get();
     }
 
-    /** Whether the gateway's or the account's order rate was exceeded. Too many rejects have the same code. */
+    /**
+     * Whether the gateway's or the account's order rate was exceeded. The limit on repeated rejects has the same code,
+     * but does not count.
+     */
     private static boolean isBeyondLimit(final Request request, final Throwable failure) {
         return !request.isCounted() && Failures.hasCode(failure, "RATE_LIMITED")
                 || Failures.errorOr(failure, ApiError.INTERNAL).equals(RejectTable.of(RejectReason.RATE_LIMITED));
     }
 
-    /** For an exchange that has not switched ReplaceOrder on yet. */
+    /** The fallback for clusters that have not enabled ReplaceOrder yet. */
     private CompletableFuture<JsonNode> inTwoCommands(final Request request, final Terms terms) {
         final Request counted;
         try {
@@ -120,11 +126,11 @@ record CancelReplace(Trading trading, OrderEntry entry) {
             final CompletableFuture<Half> placed = cancelled.isDone() || terms.placesWithoutCancel()
                     ? half(place)
                     : CompletableFuture.completedFuture(Half.NOT_ATTEMPTED);
-            return placed.thenApply(replaced -> answer(cancelled, replaced));
+            return placed.thenApply(replaced -> response(cancelled, replaced));
         });
     }
 
-    /** A refusal is a result; a fault or an unknown outcome is not. */
+    /** Runs one half. A reject becomes a FAILURE result; internal errors and unknown outcomes propagate. */
     private static CompletableFuture<Half> half(final Supplier<CompletableFuture<JsonNode>> step) {
         return Failures.attempt(step).handle((response, failure) -> {
             if (failure == null) {
@@ -141,7 +147,7 @@ record CancelReplace(Trading trading, OrderEntry entry) {
         });
     }
 
-    private static JsonNode answer(final Half cancelled, final Half placed) {
+    private static JsonNode response(final Half cancelled, final Half placed) {
         final ObjectNode data =
                 Json.object().put("cancelResult", cancelled.result()).put("newOrderResult", placed.result());
         data.set("cancelResponse", cancelled.response());

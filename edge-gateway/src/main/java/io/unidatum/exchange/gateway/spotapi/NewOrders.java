@@ -26,14 +26,14 @@ final class NewOrders {
 
     private NewOrders() {}
 
-    /** The order that is asked for; every parameter of it is taken. */
+    /** Parses an order and consumes its parameters. */
     static NewOrderRequest read(
             final Parameters parameters, final Caller caller, final InstrumentDirectory instruments) {
         final Instrument instrument = parameters.market(instruments);
-        final Side side = Words.side(parameters.requiredWord("side"));
+        final Side side = SpotEnums.side(parameters.requiredWord("side"));
         final String typeWord = parameters.requiredWord("type");
         final long trailingBips = parameters.number("trailingDelta", 0, 1);
-        final OrderType type = Words.type(typeWord, trailingBips != 0);
+        final OrderType type = SpotEnums.type(typeWord, trailingBips != 0);
         final boolean isMaker = typeWord.equals("LIMIT_MAKER");
         final TimeInForce timeInForce = timeInForce(parameters, type, isMaker);
         final long quoteAmount = Term.QUOTE_AMOUNT.isOf(type) ? parameters.amount("quoteOrderQty") : 0;
@@ -44,7 +44,7 @@ final class NewOrders {
                         side,
                         type,
                         timeInForce,
-                        Words.prevention(parameters.word("selfTradePreventionMode")),
+                        SpotEnums.prevention(parameters.word("selfTradePreventionMode")),
                         isMaker,
                         false,
                         Term.PRICE.isOf(type) ? parameters.requiredAmount("price") : 0,
@@ -61,19 +61,19 @@ final class NewOrders {
                 .rejectingIfTriggered(true);
     }
 
-    /** What the parameters of a list say of all its orders, or of its pending ones. */
+    /** Terms shared by all orders of a list, or by its pending orders. */
     record Shared(Instrument instrument, Side side, long quantity, SelfTradePrevention prevention) {}
 
     /**
-     * An order of a list, whose own parameters begin with a prefix.
+     * Parses one order of a list from the parameters with the given prefix.
      *
-     * @param unnamed its client's id if it is given none.
+     * @param unnamed the default client order id.
      */
     static NewOrderRequest read(
             final Parameters parameters, final String prefix, final Shared shared, final String unnamed) {
         final String typeWord = parameters.requiredWord(prefix + "Type");
         final long trailingBips = parameters.number(prefix + "TrailingDelta", 0, 1);
-        final OrderType type = Words.type(typeWord, trailingBips != 0);
+        final OrderType type = SpotEnums.type(typeWord, trailingBips != 0);
         final String timeInForce = parameters.word(prefix + "TimeInForce");
         final String name = parameters.text(prefix + "ClientOrderId");
         parameters.skipLabels(prefix + "Strategy");
@@ -82,7 +82,7 @@ final class NewOrders {
                         shared.side(),
                         type,
                         OrderTerms.timeInForce(
-                                type, timeInForce == null ? TimeInForce.GTC : Words.timeInForce(timeInForce)),
+                                type, timeInForce == null ? TimeInForce.GTC : SpotEnums.timeInForce(timeInForce)),
                         shared.prevention(),
                         typeWord.equals("LIMIT_MAKER"),
                         false,
@@ -100,7 +100,7 @@ final class NewOrders {
                 .rejectingIfTriggered(true);
     }
 
-    /** A client's id, or for an order without one an id that follows from its signature. */
+    /** Validates a client order id, or derives one from the request's signature if none is given. */
     static String name(final String given, final Caller caller) {
         if (given != null) {
             return OrderParser.checkClientOrderId(given);
@@ -114,14 +114,14 @@ final class NewOrders {
         return HexFormat.of().formatHex(hash, 0, NAME_BYTES);
     }
 
-    /** Orders without a limit have none, but may say GTC. */
+    /** Parses the time in force. It is required for limit types other than LIMIT_MAKER; the rest accept only GTC. */
     private static TimeInForce timeInForce(final Parameters parameters, final OrderType type, final boolean isMaker) {
         final String word = parameters.word("timeInForce");
         if (Term.PRICE.isOf(type) && !isMaker) {
             if (word == null) {
                 throw ApiError.missing("timeInForce");
             }
-            return Words.timeInForce(word);
+            return SpotEnums.timeInForce(word);
         }
         if (word != null && !word.equals("GTC")) {
             throw new ApiException(400, "NOT_NEEDED", "an order of this type has no timeInForce");

@@ -23,14 +23,14 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Measures, and serves what all gateways have measured. Thread safe. */
+/** Samples the availability of services, and serves the combined history of all gateways. Thread safe. */
 public final class PublicStatus implements AutoCloseable {
     public static final String PATH = "/api/v1/status";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(PublicStatus.class);
     private static final int CACHE_S = 10;
     private static final int READ_S = 5;
-    private static final long LOOK_MS = 1_000;
+    private static final long SAMPLE_INTERVAL_MS = 1_000;
 
     private final ExecutorService database = Executors.newSingleThreadExecutor(Daemons.named("gateway-status"));
     private final Vertx vertx;
@@ -39,21 +39,21 @@ public final class PublicStatus implements AutoCloseable {
     private final StatusRecorder recorder;
     private final long timer;
     private CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
-    private CompletableFuture<String> answer;
-    private long askedNs;
+    private CompletableFuture<String> response;
+    private long requestedNs;
     private volatile JsonNode history;
 
-    /** Begins to measure. Without PostgreSQL, which is null then, there is no history. */
+    /** Starts sampling. If {@code postgres} is null, only the current status is served. */
     public PublicStatus(
             final Vertx vertx, final HealthMonitor monitor, final Metrics metrics, final DataSource postgres) {
         this.vertx = vertx;
         this.monitor = monitor;
         records = postgres == null ? null : new StatusRecords(postgres);
         recorder = new StatusRecorder(records, metrics, Service.offered(monitor));
-        timer = postgres == null ? -1 : vertx.setPeriodic(LOOK_MS, id -> look());
+        timer = postgres == null ? -1 : vertx.setPeriodic(SAMPLE_INTERVAL_MS, id -> sample());
     }
 
-    private void look() {
+    private void sample() {
         if (recorder.note(Instant.now().getEpochSecond(), Service.working(monitor), monitor.figures())) {
             database.execute(recorder::write);
         }
@@ -65,7 +65,7 @@ public final class PublicStatus implements AutoCloseable {
     }
 
     private void serve(final RoutingContext ctx) {
-        Future.fromCompletionStage(answer(), vertx.getOrCreateContext())
+        Future.fromCompletionStage(response(), vertx.getOrCreateContext())
                 .onSuccess(json -> ctx.response()
                         .putHeader("Content-Type", "application/json")
                         .putHeader("Cache-Control", "public, max-age=" + CACHE_S)
@@ -74,25 +74,25 @@ public final class PublicStatus implements AutoCloseable {
                 .onFailure(ctx::fail);
     }
 
-    /** However many ask, PostgreSQL gets one question at a time, and few. */
-    private synchronized CompletableFuture<String> answer() {
-        if (answer == null || System.nanoTime() - askedNs > TimeUnit.SECONDS.toNanos(CACHE_S)) {
-            askedNs = System.nanoTime();
+    /** Returns the cached response. At most one query refreshes it at a time, regardless of the request rate. */
+    private synchronized CompletableFuture<String> response() {
+        if (response == null || System.nanoTime() - requestedNs > TimeUnit.SECONDS.toNanos(CACHE_S)) {
+            requestedNs = System.nanoTime();
             if (records != null && reading.isDone()) {
                 reading = CompletableFuture.runAsync(this::read, database);
             }
-            answer = reading.copy()
+            response = reading.copy()
                     .completeOnTimeout(null, READ_S, TimeUnit.SECONDS)
                     .thenApply(done -> compose());
         }
-        return answer;
+        return response;
     }
 
     private void read() {
         try {
             history = records.history();
         } catch (final SQLException ex) {
-            // The page is needed most when something is down: the last history stays, and says how far it reaches.
+            // The page matters most during an outage, so keep the last history, which includes its own end time.
             LOGGER.debug("event=status_not_read reason={}", ex.toString());
         }
     }
@@ -107,13 +107,13 @@ public final class PublicStatus implements AutoCloseable {
         return Json.text(json.set("history", history));
     }
 
-    /** Hands in the minute that has begun, which would otherwise count as an outage. */
+    /** Flushes the current minute, which would otherwise count as an outage. */
     @Override
     public void close() {
         if (vertx.cancelTimer(timer)) {
             recorder.endMinute();
             CompletableFuture.runAsync(recorder::write, database)
-                    .completeOnTimeout(null, LOOK_MS, TimeUnit.MILLISECONDS)
+                    .completeOnTimeout(null, SAMPLE_INTERVAL_MS, TimeUnit.MILLISECONDS)
                     .join();
         }
         database.shutdown();

@@ -5,22 +5,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * One question to the view.
+ * A pending query to the read model.
  *
  * @param minSequence that the view must have reached.
- * @param deadlineNs on the clock of {@link System#nanoTime()}, after which it is given up.
- * @param question to ask on the view's thread.
- * @param answer completed on the view's thread.
+ * @param deadlineNs the timeout, on the clock of {@link System#nanoTime()}.
+ * @param function runs on the read model's thread.
+ * @param result completed on the read model's thread.
  */
-record Query<T>(long minSequence, long deadlineNs, Function<ExchangeView, T> question, CompletableFuture<T> answer) {
+record Query<T>(long minSequence, long deadlineNs, Function<ExchangeView, T> function, CompletableFuture<T> result) {
     void run(final ExchangeView view) {
         final T value;
         try {
-            value = question.apply(view);
+            value = function.apply(view);
         } catch (final RuntimeException ex) {
-            answer.completeExceptionally(ex);
+            result.completeExceptionally(ex);
             return;
         }
-        answer.complete(value);
+        result.complete(value);
     }
 }

@@ -34,9 +34,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns the view: loads a state image, follows the journal on two members at once, answers queries. Whatever touches the
- * view runs on the thread that steps this agent. If the journal no longer goes back to where the view stands, it starts
- * over with a newer image; if histories differ, it stops and says so.
+ * Owns the exchange view: loads a state image, follows the journal from two members at once, and runs queries. All
+ * access to the view happens on this agent's thread.
+ *
+ * <p>If the journal has been trimmed past the view's position, the agent reloads from a newer image. If the histories
+ * diverge, it stops and reports the fault.
  */
 public final class ReadModelAgent implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReadModelAgent.class);
@@ -76,12 +78,12 @@ public final class ReadModelAgent implements Agent {
     private volatile ReadModelStatus status = ReadModelStatus.none(0, 0, "looking for a state image");
 
     /**
-     * Constructs the agent; nothing happens before its first step.
+     * Creates the agent, which stays idle until its first duty cycle.
      *
-     * @param listener told of what the journal changes, on the view's thread.
-     * @param onLoaded told of a view that was filled from an image, on the view's thread; questions wait for a moment
-     *     until what it gives is done.
-     * @param journalEnd asks the cluster for the sequence of the journal's last event.
+     * @param listener receives journal changes on the agent's thread.
+     * @param onLoaded called on the agent's thread after an image is loaded; queries are held back for a bounded time
+     *     until its future completes.
+     * @param journalEnd queries the cluster for the journal's last sequence.
      * @param publicKeyHex of the gateway's own key.
      */
     public ReadModelAgent(
@@ -120,13 +122,13 @@ public final class ReadModelAgent implements Agent {
             nextCheckNs = nowNs + CHECK_NS;
             check(nowNs);
         }
-        return work + answer();
+        return work + runQueries();
     }
 
     @Override
     public void onClose() {
         closeReader();
-        answerAll(ApiError.unavailable("SHUTTING_DOWN", "this gateway is closing: try again, or use another one"));
+        failAll(ApiError.unavailable("SHUTTING_DOWN", "this gateway is closing: try again, or use another one"));
     }
 
     @Override
@@ -134,12 +136,12 @@ public final class ReadModelAgent implements Agent {
         return "read-model";
     }
 
-    /** How the read model stands, as of 50 ms ago at most. Any thread may ask. */
+    /** Returns the status, which is refreshed every 50 ms. May be called from any thread. */
     public ReadModelStatus status() {
         return status;
     }
 
-    /** Completes on the view's thread if the cluster's history turns out to contradict the view. */
+    /** Completes on the read model's thread if the cluster's history turns out to contradict the view. */
     public CompletionStage<Void> historyLost() {
         return historyLost;
     }
@@ -157,12 +159,12 @@ public final class ReadModelAgent implements Agent {
         return caughtUp;
     }
 
-    boolean hasPresentKeys() {
+    boolean hasCurrentKeys() {
         return !stopped && age.hasCaughtUp(System.nanoTime());
     }
 
-    ViewAge.State heard() {
-        return age.heard(System.nanoTime());
+    ViewAge.State streamState() {
+        return age.streamState(System.nanoTime());
     }
 
     boolean isCutOff() {
@@ -176,8 +178,8 @@ public final class ReadModelAgent implements Agent {
                         ApiError.unavailable("NO_LEADER", "the cluster does not answer: try again in a moment")));
     }
 
-    <T> CompletableFuture<T> ask(
-            final long minSequence, final Duration wait, final Function<ExchangeView, T> question) {
+    <T> CompletableFuture<T> query(
+            final long minSequence, final Duration wait, final Function<ExchangeView, T> function) {
         if (!caughtUp) {
             return CompletableFuture.failedFuture(catchingUp());
         }
@@ -186,14 +188,15 @@ public final class ReadModelAgent implements Agent {
             return CompletableFuture.failedFuture(
                     ApiError.unavailable("OVERLOADED", "too many requests at once: try again in a moment"));
         }
-        final CompletableFuture<T> answer = new CompletableFuture<>();
-        answer.whenComplete((value, failure) -> queries.decrementAndGet());
-        queue.offer(new Query<>(minSequence, System.nanoTime() + wait.toNanos(), question, answer));
-        // What waits for the journal is looked at when that is read, at worst after the thread's short rest.
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        result.whenComplete((value, failure) -> queries.decrementAndGet());
+        queue.offer(new Query<>(minSequence, System.nanoTime() + wait.toNanos(), function, result));
+        // Wake the thread only if the query can run now. Other queries are checked after the next journal poll, at most
+        // one idle period later.
         if (minSequence <= sequence) {
             LockSupport.unpark(thread);
         }
-        return answer;
+        return result;
     }
 
     private void load() {
@@ -269,7 +272,7 @@ public final class ReadModelAgent implements Agent {
         return completion.isDone() ? "" : "fills from before the start have not been read from PostgreSQL yet";
     }
 
-    private int answer() {
+    private int runQueries() {
         int count = 0;
         Runnable task;
         while ((task = tasks.poll()) != null) {
@@ -278,7 +281,7 @@ public final class ReadModelAgent implements Agent {
         }
         if (historyLost.isDone()) {
             if (queries.get() > 0) {
-                answerAll(ApiError.historyLost());
+                failAll(ApiError.historyLost());
             }
             return count;
         }
@@ -287,13 +290,13 @@ public final class ReadModelAgent implements Agent {
             count++;
             waiting.add(query);
         }
-        // A frame is one step of the reader, so the view never stands within a frame here; but a large command's events
-        // fill several, and between those nobody may look.
+        // The reader applies whole frames, but a large command spans several. Queries must not see it partially
+        // applied.
         if (view == null || !view.isBetweenCommands()) {
             return count;
         }
         sequence = view.sequence();
-        // Not the time at which the step began: the process may have been suspended within it.
+        // Read the clock again, because the process may have been paused during this duty cycle.
         final long nowNs = System.nanoTime();
         age.step(nowNs, sequence);
         final ViewAge.State state = age.state(nowNs);
@@ -315,11 +318,11 @@ public final class ReadModelAgent implements Agent {
             final Query<?> query = iterator.next();
             if (nowNs - query.deadlineNs() >= 0) {
                 iterator.remove();
-                query.answer()
+                query.result()
                         .completeExceptionally(
                                 age.state(nowNs) == ViewAge.State.CATCHING_UP
                                         ? catchingUp()
-                                        : notThereYet(query.minSequence()));
+                                        : sequenceNotReached(query.minSequence()));
             }
         }
     }
@@ -328,18 +331,18 @@ public final class ReadModelAgent implements Agent {
         return ApiError.unavailable("STARTING", "this gateway " + CATCHING_UP + ": try again in a moment");
     }
 
-    private ApiException notThereYet(final long minSequence) {
+    private ApiException sequenceNotReached(final long minSequence) {
         return ApiError.unavailable(
                 "SEQUENCE_NOT_REACHED",
                 "this gateway has seen events up to " + sequence + ", not yet " + minSequence + ": try again");
     }
 
-    private void answerAll(final ApiException failure) {
+    private void failAll(final ApiException failure) {
         Query<?> query;
         while ((query = queue.poll()) != null) {
             waiting.add(query);
         }
-        waiting.forEach(pending -> pending.answer().completeExceptionally(failure));
+        waiting.forEach(pending -> pending.result().completeExceptionally(failure));
         waiting.clear();
     }
 

@@ -8,17 +8,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Fills a page with the brand and one language, so that its first screen is right before any script has arrived. */
+/** Inserts the brand and translations into a page, so that it renders correctly before any script has loaded. */
 final class Template {
-    /** One of the names below, or a text to translate. */
-    private static final Pattern GAP = Pattern.compile("\\{\\{([^}]+)}}");
+    /** Matches a placeholder, which holds a variable name or a text to translate. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([^}]+)}}");
 
     private Template() {}
 
     static String fill(final String html, final Brand brand, final String language, final Map<String, String> texts) {
-        return GAP.matcher(html)
-                .replaceAll(gap -> Matcher.quoteReplacement(
-                        switch (gap.group(1)) {
+        return PLACEHOLDER.matcher(html)
+                .replaceAll(placeholder -> Matcher.quoteReplacement(
+                        switch (placeholder.group(1)) {
                             case "name" -> escaped(brand.name.text());
                             case "links" -> brand.links == null ? "" : links(brand.links);
                             case "language" -> language;
@@ -27,11 +27,11 @@ final class Template {
                                 new JsonObject(new LinkedHashMap<>(texts))
                                         .encode()
                                         .replace("<", "\\u003c");
-                            default -> escaped(texts.getOrDefault(gap.group(1), gap.group(1)));
+                            default -> escaped(texts.getOrDefault(placeholder.group(1), placeholder.group(1)));
                         }));
     }
 
-    /** What a browser needs to install the page as an app. It is served two folders below the page. */
+    /** Builds the web app manifest. Its URLs are relative to its location, two levels below the page. */
     static String manifest(final Brand brand, final String logo, final String logoType) {
         return JsonObject.of(
                         "name", brand.name.text(),

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Reads what an endpoint has not been sent yet from the ledger's tables, in the form that REST has. Stateless. */
+/** Reads a webhook's undelivered events from the ledger's tables, in REST's JSON format. Stateless. */
 final class AccountEvents {
     static final String WRITTEN = "SELECT coalesce(max(sequence), 0) FROM journal_position WHERE consumer = 'ledger'";
 
@@ -40,7 +40,7 @@ final class AccountEvents {
             SELECT d.*, encode(deposit_id, 'hex') AS id, name FROM deposits d JOIN assets USING (asset_id)
             WHERE account_id = ? AND d.sequence > ? ORDER BY d.sequence LIMIT ?""";
 
-    /** Each withdrawal twice: as it was when requested, and at its end. */
+    /** Selects each withdrawal twice: once for its request and once for its outcome. */
     private static final String WITHDRAWALS = """
             SELECT withdrawal_id, account_id, asset_id, name, amount, fee, address, requested_at, step.*
             FROM withdrawals JOIN assets USING (asset_id) CROSS JOIN LATERAL (VALUES
@@ -56,7 +56,7 @@ final class AccountEvents {
 
     private AccountEvents() {}
 
-    /** Something to tell; the position is that of {@link AccountChange}, and the trade id 0 unless it is a fill. */
+    /** An event to deliver. The position is as in {@link AccountChange}, and the trade id is 0 except for fills. */
     record Event(String type, long position, long timeNs, long tradeId, ObjectNode data) {
         long sequence() {
             return position / 2;
@@ -73,7 +73,8 @@ final class AccountEvents {
 
     static Page read(final Connection connection, final Webhook webhook, final AssetNetworks networks)
             throws SQLException {
-        // Read first: the tables go on growing between the statements, and only up to here do all have everything.
+        // Read the ledger's progress first. The tables grow between statements, and are only known to be complete up to
+        // this point.
         final long written = Sql.number(connection, WRITTEN);
         final long account = webhook.account();
         final long after = AccountChange.sequenceBefore(webhook.position());
@@ -81,7 +82,7 @@ final class AccountEvents {
         long firstTrade = webhook.firstTrade();
         if (webhook.events().contains("fill")) {
             if (firstTrade == 0) {
-                firstTrade = StoredChanges.firstBehind(connection, "trades", "trade_id", "sequence", after);
+                firstTrade = StoredChanges.firstIdAfter(connection, "trades", "trade_id", "sequence", after);
             }
             for (final String role : List.of("maker", "taker")) {
                 final String sql = FILLS.replace("$role", role);
@@ -117,14 +118,14 @@ final class AccountEvents {
                 .limit(PAGE)
                 .toList();
         return new Page(
-                events, events.isEmpty() ? AccountChange.positionBehind(written) : webhook.position(), firstTrade);
+                events, events.isEmpty() ? AccountChange.positionAfter(written) : webhook.position(), firstTrade);
     }
 
     private static Event fill(final ResultSet row) throws SQLException {
         final Fill fill = Fill.of(FillRows.fill(row, row.getBoolean("maker")));
         return new Event(
                 "fill",
-                AccountChange.positionBehind(fill.sequence()) - (fill.maker() ? 1 : 0),
+                AccountChange.positionAfter(fill.sequence()) - (fill.maker() ? 1 : 0),
                 fill.timeNs(),
                 fill.tradeId(),
                 fill.toJson(row.getString("symbol"))
@@ -153,7 +154,7 @@ final class AccountEvents {
 
     private static Event transfer(final ResultSet row) throws SQLException {
         final TransferRow transfer = TransferRow.of(row);
-        final long position = AccountChange.positionBehind(row.getLong("sequence"));
+        final long position = AccountChange.positionAfter(row.getLong("sequence"));
         return new Event("transfer", position, transfer.timeNs(), 0, transfer.toJson());
     }
 
@@ -175,7 +176,7 @@ final class AccountEvents {
                 row.getLong("sequence"));
         return new Event(
                 "withdrawal",
-                AccountChange.positionBehind(withdrawal.sequence()),
+                AccountChange.positionAfter(withdrawal.sequence()),
                 timeNs,
                 0,
                 FundFacts.withdrawal(row.getString("name"), withdrawal, networks));

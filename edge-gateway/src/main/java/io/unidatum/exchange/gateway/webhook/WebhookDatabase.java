@@ -32,7 +32,7 @@ public final class WebhookDatabase implements AutoCloseable {
     private volatile boolean isMigrated;
     private volatile boolean isFailing;
 
-    /** Statements on one connection; each commits by itself. */
+    /** Work on one connection, in auto-commit mode by default. */
     @FunctionalInterface
     interface Work<T> {
         T run(Connection connection) throws SQLException;
@@ -79,7 +79,7 @@ public final class WebhookDatabase implements AutoCloseable {
         }
     }
 
-    /** One at a time in a process: Flyway locks only once the schema exists. */
+    /** Synchronised within the process, because Flyway can lock only once the schema exists. */
     private static synchronized void migrate(final DataSource direct) {
         Flyway.configure()
                 .dataSource(direct)
@@ -94,7 +94,7 @@ public final class WebhookDatabase implements AutoCloseable {
             LOGGER.warn("event=webhooks_database_failed reason=\"{}\"", cause.toString());
             isFailing = true;
         }
-        return ApiError.unavailable("WEBHOOKS_UNAVAILABLE", "the database of webhooks does not answer: try again");
+        return ApiError.unavailable("WEBHOOKS_UNAVAILABLE", "the webhook database is unavailable: try again");
     }
 
     @Override

@@ -13,7 +13,7 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.orders.BodyFields;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.orders.Fields;
-import io.unidatum.exchange.gateway.orders.OrderName;
+import io.unidatum.exchange.gateway.orders.OrderRef;
 import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.orders.OrderService;
 import io.unidatum.exchange.gateway.orders.RequestId;
@@ -26,14 +26,14 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Orders over WebSocket: reads whom and what a message is about, and leaves the rest to the service that REST uses. */
+/** Handles orders over WebSocket. Resolves the caller and target, then delegates to the service that REST uses. */
 final class OrderMessages {
     private static final Logger LOGGER = LoggerFactory.getLogger(OrderMessages.class);
 
     private final OrderService orders;
     private final Authenticator authenticator;
 
-    /** Each kind with all the fields that it has, beside those of all. */
+    /** The order message types, each with the fields that it permits in addition to the common ones. */
     enum Kind {
         PLACE("order"),
         PLACE_OCO("order"),
@@ -50,7 +50,7 @@ final class OrderMessages {
                     .and(own);
         }
 
-        /** The kind that a message's type names; null if the message is about something else. */
+        /** Returns the kind for a message type, or null if it is not an order message. */
         static Kind of(final String type) {
             return Arrays.stream(values())
                     .filter(kind -> kind.text().equals(type))
@@ -72,23 +72,23 @@ final class OrderMessages {
         this.authenticator = core.authenticator();
     }
 
-    /** Carries a message out, and answers it with its id, if it has one, when the cluster has committed it. */
+    /** Executes a request and responds once the cluster has committed it, echoing any id. */
     void onMessage(final Connection connection, final Kind kind, final ObjectNode json, final JsonNode id) {
-        kind.fields.refuseOthers(json);
+        kind.fields.rejectUnknown(json);
         final CommandOrigin origin = origin(connection, json);
         if (!connection.beginCommand()) {
             throw ApiError.unavailable("OVERLOADED", "too many orders in flight on this socket: wait for responses");
         }
-        final CompletableFuture<OrderService.Answer> answer;
+        final CompletableFuture<OrderService.Response> response;
         try {
-            answer = carryOut(kind, origin, json);
+            response = execute(kind, origin, json);
         } catch (final RuntimeException ex) {
             connection.endCommand();
             throw ex;
         }
-        connection.forgiveMessage();
+        connection.refundMessage();
         final Context loop = Vertx.currentContext();
-        answer.whenComplete((known, failure) -> loop.runOnContext(done -> {
+        response.whenComplete((known, failure) -> loop.runOnContext(done -> {
             connection.endCommand();
             if (failure == null) {
                 connection.send(text(known, id));
@@ -98,7 +98,7 @@ final class OrderMessages {
         }));
     }
 
-    private CompletableFuture<OrderService.Answer> carryOut(
+    private CompletableFuture<OrderService.Response> execute(
             final Kind kind, final CommandOrigin origin, final ObjectNode json) {
         return switch (kind) {
             case PLACE -> orders.place(origin, object(json, "order"));
@@ -116,14 +116,16 @@ final class OrderMessages {
         };
     }
 
-    /** Orders belong to the logical connection that their socket holds: that is what it is for. */
+    /**
+     * Builds the command origin. Orders are tied to the socket's logical connection, if it has one for their account.
+     */
     private CommandOrigin origin(final Connection connection, final ObjectNode json) {
         final Caller caller = callerOf(connection, ClientMessage.scalar(json, "account"));
         final String key = RequestId.checkKey(ClientMessage.scalar(json, "idempotency_key"));
         final LogicalConnection logical = connection.logical();
         return new CommandOrigin(
                 caller,
-                // One signature opens the socket for many orders, so it says nothing of any of them.
+                // One signature authenticates many orders on this socket, so it cannot serve as a request id.
                 key == null ? RequestId.random() : RequestId.of(caller, key),
                 logical != null && logical.account() == caller.account() ? logical.id() : 0);
     }
@@ -149,16 +151,16 @@ final class OrderMessages {
         return authenticator.testAccounts().caller(named);
     }
 
-    private static OrderName target(final ObjectNode json) {
+    private static OrderRef target(final ObjectNode json) {
         final String orderId = ClientMessage.scalar(json, "order_id");
         final String clientOrderId = ClientMessage.scalar(json, "client_order_id");
         if ((orderId == null) == (clientOrderId == null)) {
             throw ApiError.badRequest("MISSING_FIELD", "name the order by order_id or client_order_id");
         }
         if (orderId == null) {
-            return OrderName.of(OrderParser.checkClientOrderId(clientOrderId));
+            return OrderRef.of(OrderParser.checkClientOrderId(clientOrderId));
         }
-        return OrderName.of(Fields.orderId(json, "order_id"));
+        return OrderRef.of(Fields.orderId(json, "order_id"));
     }
 
     private static ObjectNode object(final ObjectNode json, final String field) {
@@ -168,12 +170,12 @@ final class OrderMessages {
         throw ApiError.badRequest("MISSING_FIELD", field + " must be an object, with the fields that REST takes");
     }
 
-    private static ObjectNode text(final OrderService.Answer answer, final JsonNode id) {
-        final ObjectNode json = Subscriptions.answer("response", id).put("status", answer.status());
-        if (answer.replayed()) {
+    private static ObjectNode text(final OrderService.Response response, final JsonNode id) {
+        final ObjectNode json = Subscriptions.response("response", id).put("status", response.status());
+        if (response.replayed()) {
             json.put("replayed", true);
         }
-        json.set("result", answer.json());
+        json.set("result", response.json());
         return json;
     }
 

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Carries out what clients ask for: subscriptions to market data and to their own accounts. On the event loop. */
+/** Handles authentication and subscriptions to market data and account events. Confined to the event loop. */
 public final class Subscriptions {
     private static final byte[] NO_BODY = {};
     private static final Duration VIEW_WAIT = Duration.ofSeconds(3);
@@ -62,16 +62,16 @@ public final class Subscriptions {
         logicalConnections.onTimer(Vertx.currentContext());
         final String lateness = core.readModel().lateness();
         if (lateness == null) {
-            // What made it the present is on its way to this loop already, and comes first.
+            // Defer clearing the warning, so that the catch-up events already queued on this loop are sent first.
             Vertx.currentContext().runOnContext(done -> warn(null));
         } else {
             warn(lateness);
         }
-        letSlowestGo();
+        dropSlowest();
     }
 
-    /** Clients that are behind must not take all of the gateway's memory together. */
-    private void letSlowestGo() {
+    /** Disconnects the slowest client if the combined backlog exceeds the memory limit. */
+    private void dropSlowest() {
         long size = 0;
         AccountQueue slowest = null;
         for (final Set<Connection> listeners : accountListeners.values()) {
@@ -82,7 +82,7 @@ public final class Subscriptions {
             }
         }
         if (size > MAX_WAITING) {
-            slowest.giveUp();
+            slowest.disconnect();
         }
     }
 
@@ -96,7 +96,7 @@ public final class Subscriptions {
     void onMessage(final Connection connection, final ClientMessage message) {
         switch (message.kind()) {
             case PING -> connection.send(pong(message));
-            case HEARTBEAT -> connection.send(answer("heartbeat", message.id()).put("time", Times.now()));
+            case HEARTBEAT -> connection.send(response("heartbeat", message.id()).put("time", Times.now()));
             case AUTH -> authenticate(connection, message);
             case LOGOUT -> logOut(connection, message);
             case SUBSCRIBE -> subscribe(connection, message);
@@ -106,7 +106,7 @@ public final class Subscriptions {
     }
 
     private ObjectNode pong(final ClientMessage message) {
-        final ObjectNode json = answer("pong", message.id()).put("time", Times.now());
+        final ObjectNode json = response("pong", message.id()).put("time", Times.now());
         return hub.status().isStale() ? json.put("stale", true) : json;
     }
 
@@ -139,7 +139,7 @@ public final class Subscriptions {
         if (connection.logical() != null) {
             throw new ApiException(409, "ALREADY_CONNECTED", "log out first: this socket holds a logical connection");
         }
-        // The connection's own id is signed, so that an overheard message is of no use on another connection.
+        // The signature covers the connection id, so a captured message cannot be replayed on another connection.
         final Caller caller = core.authenticator()
                 .authenticate(message.credentials().from(connection.address()), "AUTH", connection.id(), null, NO_BODY);
         if (!caller.mayRead()) {
@@ -157,12 +157,12 @@ public final class Subscriptions {
         if (!caller.mayTrade()) {
             throw new ApiException(403, "NOT_PERMITTED", "this API key cannot trade, so it has no orders to cancel");
         }
-        final ClientMessage.CancelOnDisconnect asked = message.cancelOnDisconnect();
+        final ClientMessage.CancelOnDisconnect requested = message.cancelOnDisconnect();
         final LogicalConnection logical = new LogicalConnection(
                 caller,
-                asked.connectionId() == 0 ? logicalConnections.newId() : asked.connectionId(),
+                requested.connectionId() == 0 ? logicalConnections.newId() : requested.connectionId(),
                 logicalConnections.newId(),
-                TimeUnit.MILLISECONDS.toNanos(asked.graceMs()));
+                TimeUnit.MILLISECONDS.toNanos(requested.graceMs()));
         connection.caller(caller);
         logicalConnections.open(connection, logical, Vertx.currentContext(), (error, resumed) -> {
             if (error != null) {
@@ -171,7 +171,7 @@ public final class Subscriptions {
                 connection.send(authenticated(caller, message)
                         .put("cancel_on_disconnect", true)
                         .put("connection_id", Long.toString(logical.id()))
-                        .put("grace_ms", asked.graceMs())
+                        .put("grace_ms", requested.graceMs())
                         .put("resumed", resumed));
             }
         });
@@ -180,24 +180,24 @@ public final class Subscriptions {
     private void logOut(final Connection connection, final ClientMessage message) {
         final LogicalConnection logical = connection.logical();
         if (logical == null) {
-            connection.send(answer("logged_out", message.id()));
+            connection.send(response("logged_out", message.id()));
             return;
         }
         logicalConnections.logOut(connection, Vertx.currentContext(), error -> {
             if (error != null) {
                 connection.sendError(error, message.id());
             } else {
-                connection.send(answer("logged_out", message.id()).put("connection_id", Long.toString(logical.id())));
+                connection.send(response("logged_out", message.id()).put("connection_id", Long.toString(logical.id())));
             }
         });
     }
 
     private static ObjectNode authenticated(final Caller caller, final ClientMessage message) {
-        return answer("authenticated", message.id()).put("account", Long.toUnsignedString(caller.account()));
+        return response("authenticated", message.id()).put("account", Long.toUnsignedString(caller.account()));
     }
 
     private void subscribe(final Connection connection, final ClientMessage message) {
-        // All that was asked for can be had, or nothing is done.
+        // Validate the whole request before subscribing to anything.
         final List<Instrument> wanted = instruments(message);
         final Set<Connection.Key> keys =
                 new HashSet<>(connection.subscriptions().keySet());
@@ -279,12 +279,12 @@ public final class Subscriptions {
         for (final Channel channel : message.channels()) {
             if (channel == Channel.ACCOUNT) {
                 closeAccount(connection);
-                connection.send(answer("unsubscribed", message.id()).put("channel", channel.text()));
+                connection.send(response("unsubscribed", message.id()).put("channel", channel.text()));
                 continue;
             }
             for (final Instrument instrument : named) {
                 end(connection, key(message, channel, instrument));
-                final ObjectNode json = answer("unsubscribed", message.id())
+                final ObjectNode json = response("unsubscribed", message.id())
                         .put("channel", channel.text())
                         .put("symbol", instrument.symbol());
                 connection.send(
@@ -296,7 +296,7 @@ public final class Subscriptions {
     }
 
     /**
-     * Whom the private channel is about: who authenticated. In development mode nobody needs to, and may name an
+     * Returns the caller for the private channel. In development mode, an unauthenticated client may name a test
      * account.
      */
     private Caller callerOf(final Connection connection, final ClientMessage message) {
@@ -343,13 +343,13 @@ public final class Subscriptions {
 
     private static AccountText subscribedToAccount(
             final ClientMessage message, final long account, final boolean isResumed) {
-        final ObjectNode json = answer("subscribed", message.id())
+        final ObjectNode json = response("subscribed", message.id())
                 .put("channel", "account")
                 .put("account", Long.toUnsignedString(account));
         return AccountText.of(isResumed ? json.put("resumed", true) : json);
     }
 
-    /** Tells the client why if not. */
+    /** Returns whether the account stream is open, and sends the client the error if opening failed. */
     private boolean isAccountOpened(final Connection connection, final ClientMessage message, final Throwable failure) {
         if (!connection.account().isOpen()) {
             return false;
@@ -376,7 +376,7 @@ public final class Subscriptions {
         }
     }
 
-    static ObjectNode answer(final String type, final JsonNode id) {
+    static ObjectNode response(final String type, final JsonNode id) {
         final ObjectNode json = Json.object().put("type", type);
         if (id != null) {
             json.set("id", id);

@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.admin;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settlement.AdoptionOrder;
 import io.unidatum.exchange.cli.settlement.AdoptionOrder.LostPayment;
-import io.unidatum.exchange.cli.settlement.ForgottenPayments;
+import io.unidatum.exchange.cli.settlement.LostNetworkPayments;
 import io.unidatum.exchange.cli.settlement.LastIds;
 import io.unidatum.exchange.cli.settlement.PreviousLedger;
 import io.unidatum.exchange.protocol.Decimal8;
@@ -11,7 +11,13 @@ import java.io.PrintWriter;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Brings the books of an exchange that has forgotten its last moments up to what the chains know. Not thread safe. */
+/**
+ * Brings the records of a restored or promoted exchange up to date with transfers that are already on chain.
+ *
+ * <p>The exchange may have lost withdrawals that were paid. This class debits them from their accounts, so the funds
+ * cannot be withdrawn twice, and raises the id counters past the lost ids. Each adjustment is identified by its reason
+ * text, so an interrupted run can be repeated. Not thread safe.
+ */
 final class AdoptionRun {
     private static final int DIGITS_IN_REASON = 16;
 
@@ -37,13 +43,13 @@ final class AdoptionRun {
     }
 
     /**
-     * Carries it out, or only shows what it would do.
+     * Runs the adoption, or only prints the findings in a dry run.
      *
-     * @return false if it has printed something that is left for the operator.
-     * @throws UserError if settlement stays stopped.
+     * @return false if the output lists steps that remain for the operator.
+     * @throws UserError if settlement cannot be resumed.
      */
     boolean run(final boolean dryRun) throws SQLException {
-        final boolean areNetworksDone = takeOffOnNetworks(dryRun);
+        final boolean areNetworksDone = debitNetworkPayments(dryRun);
         if (!dryRun) {
             old.skipAccounts(database);
         }
@@ -51,7 +57,7 @@ final class AdoptionRun {
             return dryRun || raiseIds(old.lastIds()) && areNetworksDone;
         }
         if (dryRun && !order.isStopped()) {
-            // To look closer it would have to stop.
+            // A full comparison would require stopping settlement.
             out.println("Settlement has resumed: the chain has nothing that the records lack.");
             return true;
         }
@@ -61,18 +67,18 @@ final class AdoptionRun {
             out.println("Settlement stays stopped: " + state);
             return true;
         }
-        final boolean isNumbered = raiseIds(old.lastIds().max(order.lastIds()));
-        // Before settlement goes on, which would find the money missing.
-        final boolean isTakenOff = takeOffOnDecoin();
-        final String obstacle = order.give(true, client.balances(0).sequence());
-        if (obstacle != null) {
-            throw new UserError("settlement stays stopped: " + obstacle);
+        final boolean areIdsRaised = raiseIds(old.lastIds().max(order.lastIds()));
+        // Debit the accounts before settlement resumes, or it would detect a shortfall.
+        final boolean isTakenOff = debitDecoinPayments();
+        final String stopReason = order.give(true, client.balances(0).sequence());
+        if (stopReason != null) {
+            throw new UserError("settlement stays stopped: " + stopReason);
         }
         out.println("Settlement has resumed.");
-        return isTakenOff && isNumbered && areNetworksDone;
+        return isTakenOff && areIdsRaised && areNetworksDone;
     }
 
-    /** Nodes that were restored do not know which ids the lost ones have given since. */
+    /** Raises the id counters, because restored nodes have no record of ids assigned after the backup. */
     private boolean raiseIds(final LastIds last) {
         if (last.equals(LastIds.NONE)) {
             return true;
@@ -87,8 +93,8 @@ final class AdoptionRun {
         }
     }
 
-    /** What left the exchange for withdrawals that it has forgotten leaves their accounts. */
-    private boolean takeOffOnDecoin() throws SQLException {
+    /** Debits accounts for DeCoin withdrawals that were paid but lost in the restore. */
+    private boolean debitDecoinPayments() throws SQLException {
         boolean isDone = true;
         for (final LostPayment payment : order.lostPayments()) {
             final String reason = "withdrawal " + payment.withdrawalId() + ", paid by "
@@ -100,7 +106,7 @@ final class AdoptionRun {
                         + "' -- -" + Decimal8.format(payment.total()));
                 isDone = false;
             } else if (order.isTakenOff(account, reason)
-                    || takeOff(account, order.asset(), "DEC", payment.total(), reason)) {
+                    || debit(account, order.asset(), "DEC", payment.total(), reason)) {
                 order.tookOff(payment, account);
             } else {
                 isDone = false;
@@ -109,16 +115,16 @@ final class AdoptionRun {
         return isDone;
     }
 
-    /** The vault knows whose they were. */
-    private boolean takeOffOnNetworks(final boolean dryRun) throws SQLException {
-        final ForgottenPayments payments = new ForgottenPayments(database);
+    /** Debits accounts for lost withdrawals on the other networks, where the vault's records identify the account. */
+    private boolean debitNetworkPayments(final boolean dryRun) throws SQLException {
+        final LostNetworkPayments payments = new LostNetworkPayments(database);
         boolean isDone = true;
-        for (final ForgottenPayments.Forgotten each : payments.list()) {
+        for (final LostNetworkPayments.Payment each : payments.list()) {
             if (dryRun) {
                 out.println("Account " + each.account() + " still has " + Decimal8.format(each.amount()) + " "
                         + each.asset() + " of " + each.reason());
             } else if (order.isTakenOff(each.account(), each.reason())
-                    || takeOff(each.account(), each.assetId(), each.asset(), each.amount(), each.reason())) {
+                    || debit(each.account(), each.assetId(), each.asset(), each.amount(), each.reason())) {
                 payments.tookOff(each);
             } else {
                 isDone = false;
@@ -127,7 +133,7 @@ final class AdoptionRun {
         return isDone;
     }
 
-    private boolean takeOff(
+    private boolean debit(
             final long account, final int assetId, final String asset, final long amount, final String reason) {
         final String sum = Decimal8.format(amount) + " " + asset;
         try {

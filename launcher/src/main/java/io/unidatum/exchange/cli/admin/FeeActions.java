@@ -46,7 +46,7 @@ final class FeeActions {
         @Override
         void run(final OperatorClient client) {
             final short number = tier(tier);
-            applyAndTell(
+            applyAndReport(
                     client,
                     commands -> commands.setFeeTier()
                             .feeTier(number)
@@ -91,7 +91,7 @@ final class FeeActions {
                         + view.asset(fees.volumeAsset()).name()
                         + ": to change that, first set the other tiers' volumes to 0");
             }
-            applyAndTell(
+            applyAndReport(
                     client,
                     commands -> commands.setVolumeTier()
                             .feeTier(number)
@@ -101,7 +101,7 @@ final class FeeActions {
                             + (volume == 0
                                     ? " is not earned by volume"
                                     : " is earned with " + Decimal8.format(volume) + " " + asset.name() + " in 30 days")
-                            + (isOtherAsset ? ". All volumes begin anew" : ""));
+                            + (isOtherAsset ? ". All volumes restart from zero" : ""));
         }
     }
 
@@ -136,7 +136,7 @@ final class FeeActions {
             }
             final short number = tier(tier);
             final InstrumentView market = instrument(view(), symbol);
-            applyAndTell(
+            applyAndReport(
                     client,
                     commands -> commands.setMarketFees()
                             .instrumentId(market.instrumentId())
@@ -149,7 +149,7 @@ final class FeeActions {
         }
     }
 
-    /** A tier travels in one byte, in which 256 would be tier 0. */
+    /** Checks the range of a tier. It is encoded in one byte, so 256 would wrap to tier 0. */
     static short tier(final int tier) {
         if (tier < 0 || tier >= FeeSchedule.NONE) {
             throw new UserError("a fee tier is a number from 0 to " + (FeeSchedule.NONE - 1));
@@ -183,7 +183,7 @@ final class FeeActions {
         }
     }
 
-    /** Without it, {@code -0.01%} is taken for an unknown option. */
+    /** Prevents picocli from treating a rate such as {@code -0.01%} as an unknown option. */
     static final class NegativeRates implements IParameterPreprocessor {
         @Override
         public boolean preprocess(

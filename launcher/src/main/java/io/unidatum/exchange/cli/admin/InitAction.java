@@ -32,7 +32,7 @@ final class InitAction extends ClusterCommand {
     @Option(names = "--node-key", paramLabel = "HEX", description = "Public key of the nodes")
     private String nodeKey;
 
-    @Option(names = "--accounts-key", paramLabel = "HEX", description = "Public key of the process that serves people")
+    @Option(names = "--accounts-key", paramLabel = "HEX", description = "Public key of the accounts service")
     private String accountsKey;
 
     @Option(names = "--test-accounts", description = "Development only: also create and fund accounts 1001 to 1100")
@@ -52,7 +52,7 @@ final class InitAction extends ClusterCommand {
         return 0;
     }
 
-    /** Parses a public key; null stays null. */
+    /** Parses a hex public key. Returns null if the argument is null. */
     static byte[] publicKey(final String hex) {
         if (hex == null) {
             return null;

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Actions that make assets and instruments. */
+/** Actions that create assets and instruments. */
 final class MarketActions {
     private static final int BAND = 100_000;
 
@@ -24,7 +24,7 @@ final class MarketActions {
 
         @Override
         void run(final OperatorClient client) {
-            applyAndTell(client, Requests.createAsset(assetId, name), "Asset " + name + " is created");
+            applyAndReport(client, Requests.createAsset(assetId, name), "Asset " + name + " is created");
         }
     }
 
@@ -89,13 +89,13 @@ final class MarketActions {
                     maxQuantity == null ? model.maxOrderQuantity() : decimal(maxQuantity),
                     band != null ? band : model == null ? BAND : model.protectionBand());
             final Request rules = model == null ? null : rulesOf(model, terms);
-            applyAndTell(client, Requests.createInstrument(terms), "Instrument " + name + " is created");
+            applyAndReport(client, Requests.createInstrument(terms), "Instrument " + name + " is created");
             if (rules != null) {
-                applyAndTell(client, rules, name + " has the rules of " + model.symbol());
+                applyAndReport(client, rules, name + " has the rules of " + model.symbol());
             }
         }
 
-        /** Null if the model has none that a new instrument lacks. */
+        /** Returns a request that copies the model's collar and durations, or null if they all have their defaults. */
         private static Request rulesOf(final InstrumentView model, final InstrumentTerms terms) {
             final int collar = model.collar();
             final long haltNs = model.haltDuration();

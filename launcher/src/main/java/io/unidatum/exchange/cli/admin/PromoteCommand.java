@@ -36,11 +36,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code exchange promote}: makes a second site the exchange. */
+/**
+ * {@code exchange promote}: fails over to the second site.
+ *
+ * <p>The checks run first, because fencing the first site cannot be undone. The command then starts the nodes, raises
+ * the id counters, promotes PostgreSQL and compares the chains. The gateways get their role last, so no order is
+ * accepted before the ids are safe.
+ */
 @Command(
         name = "promote",
         description = {
-            "Makes this site the exchange, in place of the one that it stands by for. There is no way back.",
+            "Promotes this standby site to replace the first site. This cannot be undone.",
             "Checks that it can finish, stops the first site, starts the nodes, promotes PostgreSQL, compares the "
                     + "chains, opens the gateways, and says what may be missing. It can be repeated."
         },
@@ -50,10 +56,10 @@ import picocli.CommandLine.Option;
             "'exchange manual second-site' has the whole procedure."
         })
 public final class PromoteCommand extends ClusterCommand implements LooksAtRunning {
-    /** More ids than the first site can have given unseen. */
+    /** Exceeds the number of ids that the first site could have assigned without replicating them. */
     private static final long ID_GAP = 1_000_000_000;
 
-    /** Trading does not wait longer for a chain. Payouts do. */
+    /** Maximum time that the chain comparison delays trading. Payouts wait until it has finished. */
     private static final long COMPARISON_S = 15;
 
     private static final String APPLICATION = "exchange-promote";
@@ -98,7 +104,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             description = "Only check that a take-over with these options would work; change nothing")
     private boolean onlyChecks;
 
-    @Option(names = "--list-lost", description = "Afterwards: only list what the first site's database knows beyond")
+    @Option(names = "--list-lost", description = "Afterwards: only list the first site's records that were lost")
     private boolean onlyLists;
 
     @Override
@@ -107,10 +113,10 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         if (onlyChecks && onlyLists) {
             throw new UserError("--check is for before a take-over and --list-lost for afterwards: give only one");
         }
-        // Beside the rest: hosts that are gone take seconds each.
+        // Probe the first site in the background, because each unreachable host takes seconds to time out.
         final CompletableFuture<Optional<DataSource>> first = Optional.ofNullable(standby.get().postgres)
                 .map(servers -> postgres.connectionsAt(data, APPLICATION, servers))
-                .map(database -> CompletableFuture.supplyAsync(() -> ifAnswering(database)))
+                .map(database -> CompletableFuture.supplyAsync(() -> ifReachable(database)))
                 .orElse(CompletableFuture.completedFuture(Optional.empty()));
         try {
             if (!onlyLists) {
@@ -118,7 +124,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             }
             final TakeOver takeOver = TakeOver.askForComplete(new JsonClient(Duration.ofSeconds(2)), cluster.members())
                     .orElseThrow(() -> new UserError("no node of CLUSTER_HOSTS says that it has taken over"));
-            return tellWhatIsLost(first.join(), takeOver) ? 0 : 1;
+            return printLostRecords(first.join(), takeOver) ? 0 : 1;
         } catch (final IOException ex) {
             throw new UserError(ex.getMessage());
         } catch (final SQLException ex) {
@@ -128,7 +134,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
 
     private boolean promote(final CompletableFuture<Optional<DataSource>> first)
             throws IOException, SQLException, InterruptedException {
-        // What can be wrong with the command is found before anything is stopped.
+        // Validate all arguments before anything is stopped.
         if (gatewayKeys == null) {
             throw new UserError("give the public key of this site's gateways with --gateway-key");
         }
@@ -141,10 +147,10 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         final String shared = secret.secret(data);
         PromotionChecks.requireReachable(network.ownHost(), cluster.members());
         final DataSource database = postgres.connections(data, APPLICATION);
-        final SiteSurvey site = new SiteSurvey(cluster.members(), this::say);
+        final SiteSurvey site = new SiteSurvey(cluster.members(), this::report);
         final FirstSite other = new FirstSite(site, firstSite.isSet() ? firstSite.members() : List.of(), witness);
-        final Fencing fencing = Fencing.prepare(site, other, witness, isOff, shared, this::say);
-        // Once nodes run here, the first site is gone, and a refusal would only delay the rest.
+        final Fencing fencing = Fencing.prepare(site, other, witness, isOff, shared, this::report);
+        // Once nodes run here, the first site is already fenced, so a failed check would only delay recovery.
         if (!site.isBegun()) {
             checkDatabase(database, site, operatorKey, keys);
             if (!acceptsLag) {
@@ -152,7 +158,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             }
         }
         if (onlyChecks) {
-            say(
+            report(
                     site.isBegun()
                             ? "A take-over has begun here before. Nothing was changed."
                             : "This site can take over. Nothing was changed.");
@@ -160,7 +166,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         }
 
         final long lastGrantMs = fencing.execute();
-        return open(new Promotion(site, shared, lastGrantMs, this::say).startNodes(), database, keys, first);
+        return open(new Promotion(site, shared, lastGrantMs, this::report).startNodes(), database, keys, first);
     }
 
     private void checkDatabase(
@@ -173,7 +179,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             throw new UserError("POSTGRES_HOST is not a replica, although the first site runs. Name this site's"
                     + " replica, or accept a database that does not follow with --even-if-behind");
         }
-        // The take-over reads these tables later, so the right to do so is tested now.
+        // The take-over reads these tables later, so check the privileges now.
         new PreviousLedger(database).lastIds();
         final Optional<String> rejection = PromotionChecks.rejection(database, operatorKey, keys);
         if (rejection.isPresent()) {
@@ -182,7 +188,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             if (!isOff || !acceptsLag) {
                 throw new UserError(finding);
             }
-            say("The nodes may reject the take-over: " + finding + ".");
+            report("The nodes may reject the take-over: " + finding + ".");
         }
     }
 
@@ -193,24 +199,24 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             final List<byte[]> keys,
             final CompletableFuture<Optional<DataSource>> first)
             throws SQLException {
-        say("The nodes run, from sequence " + takeOver.sequence() + ". Orders that were acknowledged after "
+        report("The nodes run, from sequence " + takeOver.sequence() + ". Orders that were acknowledged after "
                 + Instant.EPOCH.plusNanos(takeOver.timeNs()) + " may be missing.");
-        // In this order, so that no order gets a lost one's id, and nobody trades with DEC that was paid out.
+        // The order of these steps prevents reuse of lost ids and trading with DEC that was already paid out.
         try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network)) {
             AdminAction.apply(
                     client,
                     Requests.raiseIds(new PreviousLedger(database).lastIds().plus(ID_GAP)));
             new Replica(database).promote(takeOver.sequence());
-            say("PostgreSQL is promoted.");
+            report("PostgreSQL is promoted.");
             final CompletableFuture<Boolean> adopted = first.thenApplyAsync(old -> adopt(
                     new AdoptionRun(client, database, new PreviousLedger(old.orElse(database)), decoin.isOn(), out())));
             adopted.copy()
                     .completeOnTimeout(false, COMPARISON_S, TimeUnit.SECONDS)
                     .join();
             keys.forEach(key -> AdminAction.apply(client, Requests.setPrincipal(key, Role.GATEWAY, true)));
-            say("The gateways take orders.");
+            report("The gateways take orders.");
             final boolean isAdopted = adopted.join();
-            tellWhatIsLost(first.join(), takeOver);
+            printLostRecords(first.join(), takeOver);
             return isAdopted;
         }
     }
@@ -219,13 +225,13 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         try {
             return adoption.run(false);
         } catch (final SQLException | UserError ex) {
-            say("The chain was not compared, so payouts wait: " + ex.getMessage()
+            report("The chain was not compared, so payouts wait: " + ex.getMessage()
                     + ". Then run 'exchange settlement adopt'.");
             return false;
         }
     }
 
-    private static Optional<DataSource> ifAnswering(final DataSource database) {
+    private static Optional<DataSource> ifReachable(final DataSource database) {
         try {
             database.getConnection().close();
             return Optional.of(database);
@@ -234,19 +240,19 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         }
     }
 
-    /** Returns whether it can tell. */
-    private boolean tellWhatIsLost(final Optional<DataSource> first, final TakeOver takeOver) throws SQLException {
+    /** Prints the records lost in the take-over. Returns false if the first site's database is unreachable. */
+    private boolean printLostRecords(final Optional<DataSource> first, final TakeOver takeOver) throws SQLException {
         if (first.isEmpty()) {
-            say("STANDBY_POSTGRES does not answer. If it ever does, --list-lost lists what is lost.");
+            report("STANDBY_POSTGRES does not answer. If it ever does, --list-lost lists what is lost.");
             return false;
         }
-        say("What the first site's database knows beyond the take-over:");
+        report("Records in the first site's database after the take-over point:");
         new LostRecords(first.get(), out()).print(takeOver.sequence());
         out().flush();
         return true;
     }
 
-    private void say(final String line) {
+    private void report(final String line) {
         out().println(line);
         out().flush();
     }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange admin show}: the state of the exchange, read from snapshot and journal. */
+/** {@code exchange admin show}: prints the state of the exchange, read from a snapshot and the journal. */
 @Command(
         name = "show",
         description = {
@@ -98,14 +98,14 @@ final class ShowCommand extends ClusterCommand {
     private void members(final PrintWriter out) {
         final Table table = new Table(out, "MEMBER -7, ADDRESS -22, ROLE -9, TERM 6, SEQUENCE 12, CHAIN HASH");
         for (final MemberEndpoints member : cluster.members()) {
-            final Health.Answer answer = Health.of(member.status());
+            final Health.Answer response = Health.of(member.status());
             table.row(
                     member.memberId(),
                     member.ingress(),
-                    answer.code() == 0 ? "no answer" : answer.text("role"),
-                    answer.text("term"),
-                    answer.text("lastSequence"),
-                    answer.text("chainHash"));
+                    response.code() == 0 ? "no answer" : response.text("role"),
+                    response.text("term"),
+                    response.text("lastSequence"),
+                    response.text("chainHash"));
         }
     }
 

@@ -11,9 +11,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What operators say on the public status page. */
+/** Actions that publish and retract messages on the public status page. */
 final class StatusPageActions {
-    private static final int LONGEST = 1_000;
+    private static final int MAX_TEXT_LENGTH = 1_000;
 
     private StatusPageActions() {}
 
@@ -26,7 +26,7 @@ final class StatusPageActions {
             return false;
         }
 
-        /** Runs a statement, and returns the number that it answers with; 0 if there is none. */
+        /** Runs a statement and returns its numeric result, or 0 if it returns no row. */
         final long change(final String sql, final Object... values) {
             try (Connection connection =
                     postgres.connections(data, "exchange-status").getConnection()) {
@@ -39,7 +39,7 @@ final class StatusPageActions {
 
     @Command(
             name = "announce",
-            description = "Publishes a message on the status page: with an incident, or above all else for 14 days.",
+            description = "Publishes a message on the status page: with an incident, or at the top for 14 days.",
             footer = {"", "Example: exchange admin announce \"A disk has failed.\" --incident 2026-12-18T02:00:00Z"})
     static final class Announce extends StatusPageAction {
         @Parameters(paramLabel = "MESSAGE", description = "Everybody can read it")
@@ -51,8 +51,8 @@ final class StatusPageActions {
         @Override
         void run(final OperatorClient client) {
             final String text = message.replaceAll("[\\p{Cc}&&[^\\n]]", "").strip();
-            if (text.isEmpty() || text.length() > LONGEST) {
-                throw new UserError("a message has 1 to " + LONGEST + " characters");
+            if (text.isEmpty() || text.length() > MAX_TEXT_LENGTH) {
+                throw new UserError("a message has 1 to " + MAX_TEXT_LENGTH + " characters");
             }
             beforeChange(client, "Everybody can read this message on the status page");
             final long id = change(

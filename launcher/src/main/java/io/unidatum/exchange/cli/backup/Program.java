@@ -9,25 +9,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Another program, given a time to end in. */
+/** Runs an external program with a timeout. */
 final class Program {
-    private static final int TOLD = 500;
+    private static final int MAX_OUTPUT_LENGTH = 500;
 
     private Program() {}
 
     /**
-     * Runs a program to its end.
+     * Runs a program and waits for it to exit.
      *
-     * @param environment added to this process's own.
-     * @param timeout after which it is killed.
-     * @throws IOException if it cannot be started, fails or does not end; with the last that it said.
+     * @param environment variables to add to the inherited environment.
+     * @param timeout the time after which it is terminated.
+     * @throws IOException if it cannot be started, times out or fails; a failure includes the end of its output.
      */
     static void run(final List<String> command, final Map<String, String> environment, final Duration timeout)
             throws IOException, InterruptedException {
-        final Path said = Files.createTempFile("exchange-", ".log");
+        final Path output = Files.createTempFile("exchange-", ".log");
         try {
             final ProcessBuilder builder =
-                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(said.toFile());
+                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
             builder.environment().putAll(environment);
             final Process process = builder.start();
             process.getOutputStream().close();
@@ -39,15 +39,15 @@ final class Program {
                 process.destroy();
             }
             if (process.exitValue() != 0) {
-                throw new IOException(command.get(0) + " failed: " + end(said));
+                throw new IOException(command.get(0) + " failed: " + end(output));
             }
         } finally {
-            Files.deleteIfExists(said);
+            Files.deleteIfExists(output);
         }
     }
 
     private static String end(final Path file) throws IOException {
         final String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
-        return text.substring(Math.max(0, text.length() - TOLD)).replace('\n', ' ');
+        return text.substring(Math.max(0, text.length() - MAX_OUTPUT_LENGTH)).replace('\n', ' ');
     }
 }

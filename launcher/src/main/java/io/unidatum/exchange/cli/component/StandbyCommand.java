@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code exchange standby}: a node of a second site. */
+/** {@code exchange standby}: runs a standby node at the second site. */
 @Command(
         name = "standby",
         description = "Runs in place of a node on a second site: follows the first site into the node's folder, and "
@@ -49,6 +49,6 @@ public final class StandbyCommand extends NodeCommand {
             throw new UserError("STANDBY_OF and CLUSTER_HOSTS are the same: the latter names this site's own hosts");
         }
         final Standby running = Standby.launch(ctx, options);
-        return new Succession(serving, running, running.released(), next -> super.launch(next, ctx));
+        return new StandbyHandover(serving, running, running.released(), next -> super.launch(next, ctx));
     }
 }

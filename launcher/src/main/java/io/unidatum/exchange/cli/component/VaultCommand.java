@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code exchange vault}: the keys of the networks' wallets. */
+/** {@code exchange vault}: runs the vault, which holds the wallet keys for the blockchain networks. */
 @Command(
         name = "vault",
         description = "Holds the keys of the wallets on the networks of NETWORKS_FILE, and signs the payments of "
@@ -91,7 +91,7 @@ public final class VaultCommand extends ClusterCommand implements ProcessCommand
         final JsonClient client = new JsonClient(Duration.ofSeconds(1));
         final StandbyVault standby = new StandbyVault(
                 ctx, () -> TakeOver.askForComplete(client, ctx.members).map(TakeOver::firstSiteEnd));
-        return new Succession(serving, standby, standby.released(), then);
+        return new StandbyHandover(serving, standby, standby.released(), then);
     }
 
     private void print(final String networks, final NetworkKeys keys) {

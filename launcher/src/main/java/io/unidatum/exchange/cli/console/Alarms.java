@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Which alerts fire: those that Prometheus says, if it can be asked, else those that the processes' metrics of now are
- * enough for. Not thread safe.
+ * Determines which alerts are firing. It queries Prometheus if that is available, and otherwise evaluates the rules
+ * that need only current metrics. Not thread safe.
  */
 final class Alarms {
     private final Map<String, AlarmRule> rules = new HashMap<>();
@@ -20,7 +20,7 @@ final class Alarms {
     private final Map<String, Long> since = new HashMap<>();
     private final String prometheus;
 
-    /** With Prometheus' address; null if there is none. */
+    /** Creates an instance. {@code prometheus} is the URL of Prometheus, or null if there is none. */
     Alarms(final String prometheus) {
         this.prometheus = prometheus;
         for (final AlarmRule rule : AlarmRule.load()) {
@@ -35,25 +35,25 @@ final class Alarms {
     /** An alert that fires. */
     record Alarm(String name, String severity, String summary, String advice, String command) {}
 
-    /** What fires, and who says so. */
+    /** The firing alerts and a description of their source. */
     record Report(List<Alarm> alarms, String source) {}
 
-    Report look(final StatusSample look) {
+    Report evaluate(final StatusSample status) {
         if (prometheus != null) {
-            final Health.Answer answer = Health.get(prometheus + "/api/v1/alerts");
-            if (answer.ok()) {
-                return new Report(fromPrometheus(answer.body()), "Prometheus");
+            final Health.Answer response = Health.get(prometheus + "/api/v1/alerts");
+            if (response.ok()) {
+                return new Report(fromPrometheus(response.body()), "Prometheus");
             }
         }
         final String missing = prometheus == null ? "" : "; Prometheus does not answer";
         return new Report(
-                fromMetrics(look),
+                fromMetrics(status),
                 "the processes' metrics, with " + conditions.size() + " of " + rules.size() + " rules" + missing);
     }
 
-    private List<Alarm> fromPrometheus(final JsonNode answer) {
+    private List<Alarm> fromPrometheus(final JsonNode response) {
         final List<Alarm> alarms = new ArrayList<>();
-        for (final JsonNode alert : answer.at("/data/alerts")) {
+        for (final JsonNode alert : response.at("/data/alerts")) {
             if (alert.path("state").asText().equals("firing")) {
                 final String name = alert.at("/labels/alertname").asText();
                 final AlarmRule rule = rules.get(name);
@@ -68,15 +68,15 @@ final class Alarms {
         return alarms;
     }
 
-    private List<Alarm> fromMetrics(final StatusSample look) {
+    private List<Alarm> fromMetrics(final StatusSample status) {
         final List<Alarm> alarms = new ArrayList<>();
         final Map<String, Long> before = new HashMap<>(since);
         since.clear();
-        conditions.forEach((name, condition) -> condition.holds(look).forEach((process, value) -> {
+        conditions.forEach((name, condition) -> condition.holds(status).forEach((process, value) -> {
             final AlarmRule rule = rules.get(name);
             final String key = name + " " + process;
-            since.put(key, before.getOrDefault(key, look.timeNs()));
-            if (look.timeNs() - since.get(key) >= rule.holdsFor().toNanos()) {
+            since.put(key, before.getOrDefault(key, status.timeNs()));
+            if (status.timeNs() - since.get(key) >= rule.holdsFor().toNanos()) {
                 alarms.add(
                         new Alarm(name, rule.severity(), summary(rule, process, value), rule.advice(), rule.command()));
             }

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds customers, shows their records, and keeps what operators note about them. Thread safe. */
+/** Searches for customers, returns their records and stores operators' notes about them. Thread safe. */
 final class CustomerService {
     private static final Set<String> LISTS = Set.of(
             "orders",
@@ -33,8 +33,8 @@ final class CustomerService {
             "requests",
             "name",
             "notes");
-    private static final int MOST_WORDS = 10;
-    private static final int LONGEST_NAME = 100;
+    private static final int MAX_WORDS = 10;
+    private static final int MAX_NAME_LENGTH = 100;
 
     private final AdminConsole console;
     private final Records records;
@@ -46,29 +46,29 @@ final class CustomerService {
         this.audit = audit;
     }
 
-    /** Whatever the text can be. Without PostgreSQL that is an account's number or an open order's. */
+    /** Searches by every kind of identifier. Without PostgreSQL, only account numbers and open order ids are found. */
     Map<String, Object> search(final Call call) {
         final String text = plain(call.text("find", ""));
         final List<Map<String, Object>> hits = new ArrayList<>(console.read(view -> AdminViews.search(view, text)));
-        final Map<String, Object> answer = new HashMap<>(Map.of("hits", hits));
-        look(call.person(), text.isEmpty() ? "listed the customers" : AuditLog.SEARCH + text);
+        final Map<String, Object> response = new HashMap<>(Map.of("hits", hits));
+        auditAccess(call.person(), text.isEmpty() ? "listed the customers" : AuditLog.SEARCH + text);
         try {
             inRecords(call.person(), text).values().forEach(hits::addAll);
             final String accounts = hits.stream()
                     .map(hit -> (String) hit.get("account"))
                     .filter(Objects::nonNull)
                     .collect(Collectors.joining(",", "{", "}"));
-            answer.putAll(records.ask(call.person(), List.of("names", "emails"), Map.of("accounts", accounts)));
+            response.putAll(records.query(call.person(), List.of("names", "emails"), Map.of("accounts", accounts)));
         } catch (final Refusal | UserError ex) {
-            answer.put("problem", ex.getMessage());
+            response.put("problem", ex.getMessage());
         }
-        answer.put("accounts", console.read(view -> AdminViews.accounts(view, hits)));
-        return answer;
+        response.put("accounts", console.read(view -> AdminViews.accounts(view, hits)));
+        return response;
     }
 
     private Map<String, List<Map<String, Object>>> inRecords(final Person person, final String text) {
         if (text.isEmpty()) {
-            return records.ask(person, List.of("newest"), Map.of());
+            return records.query(person, List.of("newest"), Map.of());
         }
         final List<String> searches = new ArrayList<>(List.of("by-reference"));
         final String words = words(text).map(word -> "'" + word + "':*").collect(Collectors.joining(" & "));
@@ -80,7 +80,7 @@ final class CustomerService {
             searches.add("by-number");
         }
         final String hash = AdminConsole.transactionId(text.replaceFirst("^0[xX](?=\\p{XDigit}{64}$)", ""));
-        return records.ask(
+        return records.query(
                 person,
                 searches,
                 Map.of(
@@ -91,33 +91,33 @@ final class CustomerService {
                         "email", SupportRequests.keyOf(text)));
     }
 
-    /** The account as the cluster has it now. */
+    /** Returns the account's current state in the cluster. */
     Map<String, Object> account(final Call call) {
         return console.read(view -> AdminViews.details(view, numberOf(call)));
     }
 
-    /** Lists of an account's past, and of its owner. */
+    /** Returns the requested lists of account history and owner details. */
     Map<String, List<Map<String, Object>>> lists(final Call call) {
         final List<String> names = List.of(call.text("lists", "").split(","));
         if (!LISTS.containsAll(names)) {
             throw new UserError("lists must be some of " + LISTS);
         }
         final long before = AdminViews.number(call.text("before", ""));
-        look(call.person(), "looked at account " + numberOf(call));
-        return records.ask(
+        auditAccess(call.person(), "looked at account " + numberOf(call));
+        return records.query(
                 call.person(),
                 names.stream().distinct().toList(),
                 Map.of("account", numberOf(call), "before", before < 0 ? Long.MAX_VALUE : before));
     }
 
-    /** New customers, deposits and withdrawals with their decisions, and what support and customers have asked for. */
+    /** Returns the screening decisions, the held items and the open support requests. */
     Map<String, Object> checks(final Call call) {
         require(call.person());
-        final Map<String, Object> answer =
-                new HashMap<>(records.ask(call.person(), List.of("open-requests"), Map.of()));
-        answer.put("checks", console.checks());
-        answer.put("held", console.held());
-        return answer;
+        final Map<String, Object> response =
+                new HashMap<>(records.query(call.person(), List.of("open-requests"), Map.of()));
+        response.put("checks", console.checks());
+        response.put("held", console.held());
+        return response;
     }
 
     Object addNote(final Call call) {
@@ -130,28 +130,28 @@ final class CustomerService {
 
     Object setName(final Call call) {
         final String name = plain(call.text("text", "")).replaceAll("\\s+", " ");
-        if (name.length() > LONGEST_NAME) {
-            throw new UserError("a name can have at most " + LONGEST_NAME + " characters");
+        if (name.length() > MAX_NAME_LENGTH) {
+            throw new UserError("a name can have at most " + MAX_NAME_LENGTH + " characters");
         }
         return write(call, "set-name", "set the name of", name);
     }
 
-    /** The text stays out of the audit log, from which it could not be erased with its customer. */
+    /** Stores a note or name. The text is kept out of the audit log, where it could not be erased with the customer. */
     private Object write(final Call call, final String statement, final String did, final String text) {
         final Person person = call.person();
         require(person);
         account(call);
         audit.note(person.name(), did + " account " + numberOf(call));
         final String words = words(text).collect(Collectors.joining(" "));
-        return records.ask(
+        return records.query(
                 person,
                 List.of(statement),
                 Map.of("account", numberOf(call), "author", person.name(), "text", text, "words", words));
     }
 
-    private void look(final Person person, final String did) {
+    private void auditAccess(final Person person, final String did) {
         if (person.seesCustomers()) {
-            audit.noteLook(person.name(), did);
+            audit.noteAccess(person.name(), did);
         }
     }
 
@@ -165,14 +165,14 @@ final class CustomerService {
         return AdminViews.number(call.text("account", ""));
     }
 
-    /** Without what cannot be seen, and comes along when text is pasted. */
+    /** Removes the invisible characters that pasted text often contains. */
     private static String plain(final String text) {
         return text.replaceAll("[\\p{Cc}\\u200B\\u200E\\u200F\\u202A-\\u202E\\uFEFF&&[^\\n\\t]]", "")
                 .replace('\u00A0', ' ')
                 .strip();
     }
 
-    /** In lower case and without accents, so that "Müller" is found as it is typed anywhere. */
+    /** Splits text into lower-case words without accents, so that "muller" matches "Müller". */
     private static Stream<String> words(final String text) {
         final String folded = Normalizer.normalize(text, Normalizer.Form.NFKD)
                 .replaceAll("\\p{M}", "")
@@ -180,7 +180,7 @@ final class CustomerService {
                 .replace('ı', 'i')
                 .replace("ß", "ss");
         return Stream.of(folded.split("[^\\p{L}\\p{N}]+"))
-                .filter(word -> !word.isEmpty() && word.length() <= LONGEST_NAME)
-                .limit(MOST_WORDS);
+                .filter(word -> !word.isEmpty() && word.length() <= MAX_NAME_LENGTH)
+                .limit(MAX_WORDS);
     }
 }

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Firms and the fee schedule as the page shows them. Stateless. */
+/** Builds the JSON views of firms and the fee schedule for the operators' page. Stateless. */
 final class FirmViews {
     private FirmViews() {}
 
-    static void putFees(final Map<String, Object> answer, final ExchangeView view) {
+    static void putFees(final Map<String, Object> response, final ExchangeView view) {
         final FeeSchedule fees = view.fees();
         final List<Map<String, Object>> tiers = new ArrayList<>();
         final List<Map<String, Object>> own = new ArrayList<>();
@@ -32,9 +32,9 @@ final class FirmViews {
                 }
             }
         }
-        answer.put("fee_tiers", tiers);
-        answer.put("market_fees", own);
-        answer.put("volume_asset", volumeAsset(view));
+        response.put("fee_tiers", tiers);
+        response.put("market_fees", own);
+        response.put("volume_asset", volumeAsset(view));
     }
 
     private static Map<String, Object> rates(
@@ -45,7 +45,7 @@ final class FirmViews {
         return row;
     }
 
-    /** Adds the account's firm, the master first. */
+    /** Adds the accounts of the firm, starting with the master, and the firm's trading volume. */
     static void putFirm(final Map<String, Object> details, final ExchangeView view, final AccountView account) {
         final AccountView master = account.master();
         details.put("firm", master.firm().map(each -> member(view, each)).toList());

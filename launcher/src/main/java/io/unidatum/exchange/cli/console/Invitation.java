@@ -13,13 +13,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Lets somebody in who has no password yet, or has lost it. Whoever has the operator's key can make one, without asking
- * the process: the signature says that it is good.
+ * An invitation that lets an operator set a first password or replace a lost one. It is signed with the operator key,
+ * so it can be created without contacting the running process.
  *
- * @param made when, ms.
+ * @param made the creation time in epoch milliseconds.
  */
 record Invitation(String name, Set<Role> roles, long made) {
-    static final Duration LIFE = Duration.ofHours(1);
+    static final Duration LIFETIME = Duration.ofHours(1);
 
     private static final String DOMAIN = "io.unidatum.exchange invitation v1\n";
     private static final String SECRET_DOMAIN = "io.unidatum.exchange second factor v1\n";
@@ -41,22 +41,22 @@ record Invitation(String name, Set<Role> roles, long made) {
                     && Ed25519Key.verify(key.publicKey(), bytes(DOMAIN + text), decoder.decode(parts[1]))) {
                 final String[] words = text.split(" ");
                 final Invitation invitation = new Invitation(words[1], Role.parse(words[2]), Long.parseLong(words[0]));
-                if (now.toEpochMilli() - invitation.made <= LIFE.toMillis()) {
+                if (now.toEpochMilli() - invitation.made <= LIFETIME.toMillis()) {
                     return invitation;
                 }
             }
         } catch (final IllegalArgumentException ex) {
-            // No Base64: refused below.
+            // The token is malformed and is rejected below.
         }
-        throw over();
+        throw invalid();
     }
 
-    /** What is said of an invitation that is not good, or no longer. */
-    static Refusal over() {
+    /** Returns the error for an invalid, used or expired invitation. */
+    static Refusal invalid() {
         return new Refusal(401, "INVITATION_OVER", "this invitation has been used or has expired: ask for another one");
     }
 
-    /** The authenticator app's secret that comes with a token: always the same, so that nobody keeps it meanwhile. */
+    /** Derives the TOTP secret from the token. It is deterministic, so it need not be stored before acceptance. */
     static byte[] secretOf(final String token, final Ed25519Key key) {
         return Arrays.copyOf(Sha256.of(key.sign(bytes(SECRET_DOMAIN + token))), OneTimeCodes.SECRET_BYTES);
     }

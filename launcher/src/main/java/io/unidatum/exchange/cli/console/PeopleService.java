@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Logging in and out, and the owners' part: who may use the page. Thread safe. */
+/** Handles operator login and logout, and lets owners manage access to the page. Thread safe. */
 final class PeopleService {
     private final PeopleFile people;
     private final LoginService logins;
@@ -28,10 +28,10 @@ final class PeopleService {
         this.clock = clock;
     }
 
-    /** A session that begins: the browser gets the token as a cookie. */
-    record Begun(String token, Person person) {}
+    /** A new session. The token is sent to the browser as a cookie. */
+    record NewSession(String token, Person person) {}
 
-    /** Finds the session of a token; null if nobody is logged in by it. */
+    /** Returns the session for a token, or null if there is none. */
     Sessions.Session session(final String token) {
         return token == null ? null : sessions.use(token);
     }
@@ -41,13 +41,13 @@ final class PeopleService {
         return person != null && person.may(Role.VIEWER) ? person : null;
     }
 
-    Object look(final Call call) {
-        return logins.look(call.text("token", ""));
+    Object previewInvitation(final Call call) {
+        return logins.previewInvitation(call.text("token", ""));
     }
 
     Object accept(final Call call) {
         final Person person = logins.accept(call.text("token", ""), call.text("password"), call.text("code"));
-        // Whoever had this name before is out.
+        // Revoke any existing sessions under this name.
         sessions.end(session -> session.name().equals(person.name()));
         return begin(person, call, "accepted an invitation as " + Role.words(person.roles()));
     }
@@ -57,22 +57,22 @@ final class PeopleService {
         return begin(logins.logIn(name, call.text("password", ""), call.text("code", "")), call, "logged in");
     }
 
-    private Begun begin(final Person person, final Call call, final String did) {
+    private NewSession begin(final Person person, final Call call, final String did) {
         try {
             audit.note(person.name(), did + " from " + call.from());
         } catch (final UserError ex) {
-            // On a full disk operators must get in, too; what they change is refused until it can be recorded.
+            // Operators must be able to log in when the disk is full. Changes are rejected until they can be audited.
             org.slf4j.LoggerFactory.getLogger(PeopleService.class)
                     .error("event=log_in_not_recorded person={}", person.name());
         }
-        return new Begun(sessions.begin(person.name(), call.from()), person);
+        return new NewSession(sessions.begin(person.name(), call.from()), person);
     }
 
-    Object who(final Call call) {
+    Object currentUser(final Call call) {
         return Map.of("name", call.person().name(), "roles", call.person().roles());
     }
 
-    /** Ends the caller's session, or another one of his; owners end anybody's. */
+    /** Ends the current session or the one with the given id. Only owners may end other operators' sessions. */
     Object end(final Call call) {
         final long id =
                 call.body().has("id") ? call.number("id") : call.session().id();
@@ -84,8 +84,8 @@ final class PeopleService {
 
     Object list(final Call call) {
         final boolean isOwner = call.person().may(Role.OWNER);
-        final Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put(
+        final Map<String, Object> response = new LinkedHashMap<>();
+        response.put(
                 "people",
                 people.all().stream()
                         .filter(person -> person.may(Role.VIEWER))
@@ -95,9 +95,9 @@ final class PeopleService {
                 .filter(session ->
                         isOwner || session.name().equals(call.person().name()))
                 .toList();
-        answer.put("sessions", seen);
-        answer.put("current", call.session().id());
-        return answer;
+        response.put("sessions", seen);
+        response.put("current", call.session().id());
+        return response;
     }
 
     Object dismiss(final Call call) {
@@ -107,7 +107,7 @@ final class PeopleService {
             throw new UserError("another owner must remove you");
         }
         if (people.find(name) == null) {
-            throw new UserError("there is nobody named " + name);
+            throw new UserError("there is no operator named " + name);
         }
         audit.note(call.person().name(), "removed " + name);
         people.put(Person.dismissed(name, clock.millis()));

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Who is logged in. A restart of the process ends all sessions. Thread safe. */
+/** Holds the operators' login sessions in memory, so a restart ends all of them. Thread safe. */
 final class Sessions {
-    static final Duration IDLE = Duration.ofMinutes(30);
-    static final Duration LONGEST = Duration.ofHours(12);
+    static final Duration IDLE_TIMEOUT = Duration.ofMinutes(30);
+    static final Duration MAX_AGE = Duration.ofHours(12);
 
-    private static final int MOST = 500;
+    private static final int MAX_SESSIONS = 500;
     private static final int TOKEN_BYTES = 24;
 
     private final SecureRandom random = new SecureRandom();
@@ -28,18 +28,18 @@ final class Sessions {
     }
 
     /**
-     * A browser that somebody is logged in with.
+     * An operator's login session.
      *
-     * @param id that others may see.
-     * @param since when, ms.
-     * @param used when it asked last, ms.
+     * @param id a non-secret identifier.
+     * @param since the login time in epoch milliseconds.
+     * @param used the time of the last request in epoch milliseconds.
      */
     record Session(long id, String name, long since, long used, String from) {}
 
     /** Begins a session and returns the token that the browser keeps. */
     synchronized String begin(final String name, final String from) {
         removeOld();
-        if (sessions.size() >= MOST) {
+        if (sessions.size() >= MAX_SESSIONS) {
             sessions.remove(sessions.keySet().iterator().next());
         }
         final byte[] bytes = new byte[TOKEN_BYTES];
@@ -49,7 +49,7 @@ final class Sessions {
         return token;
     }
 
-    /** Finds a session and prolongs it; null if it has ended. */
+    /** Returns a session and resets its idle timeout, or returns null if it has ended. */
     synchronized Session use(final String token) {
         removeOld();
         return sessions.computeIfPresent(
@@ -68,6 +68,6 @@ final class Sessions {
     private void removeOld() {
         final long now = clock.millis();
         sessions.values()
-                .removeIf(session -> now - session.used > IDLE.toMillis() || now - session.since > LONGEST.toMillis());
+                .removeIf(session -> now - session.used > IDLE_TIMEOUT.toMillis() || now - session.since > MAX_AGE.toMillis());
     }
 }

@@ -19,7 +19,10 @@ import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Which stretch of which member's journal. Read by picocli; each frame's sequence and chained hash are checked. */
+/**
+ * A picocli mixin that selects and reads a range of one member's journal, verifying each frame's sequence and chained
+ * hash.
+ */
 final class MemberJournal {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
 
@@ -44,9 +47,9 @@ final class MemberJournal {
             description = "End with the frame of this sequence; default: the last one now")
     private Long until;
 
-    record Stretch(int memberId, long firstSequence, JournalPoint end) {}
+    record Range(int memberId, long firstSequence, JournalPoint end) {}
 
-    Stretch read(final JournalHandler handler) {
+    Range read(final JournalHandler handler) {
         final MemberEndpoints member = cluster.members().stream()
                 .filter(candidate -> candidate.memberId() == memberId)
                 .findFirst()
@@ -59,14 +62,14 @@ final class MemberJournal {
         final long from = after == null ? first(health) : after;
         final long to = until == null ? health.path("lastSequence").asLong() : until;
         if (to <= from) {
-            return new Stretch(memberId, 0, JournalPoint.ofSequence(from));
+            return new Range(memberId, 0, JournalPoint.ofSequence(from));
         }
         try (ClientDriver driver = ClientDriver.launch(new ClientDriverContext())) {
-            return new Stretch(memberId, from + 1, read(driver, member, from, to, handler));
+            return new Range(memberId, from + 1, read(driver, member, from, to, handler));
         }
     }
 
-    /** A journal that was trimmed is kept from the retention floor on at least. */
+    /** Returns the default start sequence. A trimmed journal is only guaranteed to exist from the retention floor. */
     private static long first(final JsonNode health) {
         return health.path("journalStart").asLong() > 0
                 ? health.path("floorSequence").asLong()
@@ -79,7 +82,7 @@ final class MemberJournal {
             final long from,
             final long to,
             final JournalHandler handler) {
-        final LastPoint last = new LastPoint(handler, to);
+        final BoundedJournalHandler last = new BoundedJournalHandler(handler, to);
         final JournalAccess journal =
                 new JournalAccess(List.of(member), driver.aeronDirectoryName(), network.ownHost());
         final JournalReader reader = new JournalReader(journal.readerContext(JournalPoint.ofSequence(from), last));

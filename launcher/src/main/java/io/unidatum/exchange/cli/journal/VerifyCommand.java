@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code exchange journal verify}: reads it all, checks it, and prints where it ends. */
+/** {@code exchange journal verify}: verifies a member's journal and prints its final sequence, position and hash. */
 @Command(
         name = "verify",
         description = {
@@ -25,14 +25,14 @@ final class VerifyCommand extends BaseCommand implements LooksAtRunning {
     @Override
     public Integer call() {
         final PrintWriter out = out();
-        final MemberJournal.Stretch stretch = journal.read(new StateHashes(out));
+        final MemberJournal.Range range = journal.read(new StateHashes(out));
         out.printf(
                 "member %d sequence %d to %d position %d chainHash %s%n",
-                stretch.memberId(),
-                stretch.firstSequence(),
-                stretch.end().sequence(),
-                stretch.end().position(),
-                hex(stretch.end().chainHash()));
+                range.memberId(),
+                range.firstSequence(),
+                range.end().sequence(),
+                range.end().position(),
+                hex(range.end().chainHash()));
         out.flush();
         return 0;
     }

@@ -6,15 +6,15 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 
-/** Whether the DeCoin node does what settlement relies on. */
+/** Checks that the DeCoin node behaves as settlement requires. */
 record DecoinCheck(Findings findings) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     void run(final URI url) {
         try (DecoinNodeClient node = new DecoinNodeClient(url, TIMEOUT)) {
-            new NodeTrial(node, findings::tell).run();
+            new NodeTrial(node, findings::report).run();
         } catch (final CompletionException ex) {
-            findings.wrong("DeCoin", url + " does not answer: start the node, or correct DECOIN_NODE_URL");
+            findings.fail("DeCoin", url + " does not answer: start the node, or correct DECOIN_NODE_URL");
         }
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange health}: one process's health, for people and for probes. */
+/** {@code exchange health}: prints the health of one process, for operators and health probes. */
 @Command(
         name = "health",
         description = "Prints the /health of a process on this machine.",
@@ -59,7 +59,7 @@ public final class HealthCommand extends DataCommand implements LooksAtRunning {
                             + "gateway-1 and so on")
     private String process;
 
-    /** Constructs the command, to be filled by picocli. */
+    /** Creates the command; picocli injects its options. */
     public HealthCommand() {}
 
     @Override
@@ -81,11 +81,11 @@ public final class HealthCommand extends DataCommand implements LooksAtRunning {
                     case ProcessNames.ACCOUNTS -> host + ":" + accounts.get().port;
                     default -> throw new UserError(process + " must be gateway, node, market-data, ledger or accounts");
                 };
-        final Health.Answer answer = Health.of(endpoint);
-        if (answer.code() == 0) {
+        final Health.Answer response = Health.of(endpoint);
+        if (response.code() == 0) {
             throw new UserError("http://" + endpoint + "/health does not answer");
         }
-        out().println(answer.body().toPrettyString());
-        return answer.ok() ? 0 : 1;
+        out().println(response.body().toPrettyString());
+        return response.ok() ? 0 : 1;
     }
 }

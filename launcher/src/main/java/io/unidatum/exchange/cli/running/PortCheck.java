@@ -15,17 +15,17 @@ import java.util.Map;
 
 /** Checks before a start that all ports are free, and names the setting of one that is not. */
 public final class PortCheck {
-    private final List<Need> needs = new ArrayList<>();
+    private final List<RequiredPort> needs = new ArrayList<>();
 
-    private record Need(String host, int port, boolean udp, String setting) {}
+    private record RequiredPort(String host, int port, boolean udp, String setting) {}
 
     public PortCheck tcp(final String host, final int port, final String setting) {
-        needs.add(new Need(host, port, false, setting));
+        needs.add(new RequiredPort(host, port, false, setting));
         return this;
     }
 
     public PortCheck udp(final String host, final int port, final String setting) {
-        needs.add(new Need(host, port, true, setting));
+        needs.add(new RequiredPort(host, port, true, setting));
         return this;
     }
 
@@ -38,13 +38,13 @@ public final class PortCheck {
     }
 
     /**
-     * Binds each port for a moment.
+     * Binds and releases each port.
      *
-     * @throws UserError that names the first port that is asked for twice, or else taken, and its setting.
+     * @throws UserError if a port is configured twice or is in use; the message names the port and its setting.
      */
     public void run() {
         final Map<String, String> settings = new HashMap<>();
-        for (final Need need : needs) {
+        for (final RequiredPort need : needs) {
             final String key = (need.udp ? "udp " : "tcp ") + need.port;
             final String other = settings.putIfAbsent(key, need.setting);
             if (other != null) {
@@ -56,8 +56,8 @@ public final class PortCheck {
     }
 
     /**
-     * Whether ports of a host can be bound here. A node that PROCESS_WRAPPER puts into a network of its own has an
-     * address that this machine does not.
+     * Returns whether the host is a local address. A node that PROCESS_WRAPPER runs in a separate network has an
+     * address that cannot be bound here.
      */
     public static boolean isOfThisMachine(final String host) {
         try {
@@ -66,12 +66,12 @@ public final class PortCheck {
                     || address.isLoopbackAddress()
                     || NetworkInterface.getByInetAddress(address) != null;
         } catch (final IOException ex) {
-            // Said by the check.
+            // The port check reports an unresolvable host.
             return true;
         }
     }
 
-    private static void bind(final Need need) {
+    private static void bind(final RequiredPort need) {
         final InetSocketAddress address = new InetSocketAddress(need.host, need.port);
         if (address.isUnresolved()) {
             throw new UserError("BIND_HOST=" + need.host + " is not known on this machine");
@@ -96,7 +96,7 @@ public final class PortCheck {
             try {
                 return bindTcp(new InetSocketAddress(host, 0));
             } catch (final IOException ex) {
-                // Said by the check.
+                // The error is reported when the port is checked or bound.
                 return port;
             }
         }
@@ -104,7 +104,7 @@ public final class PortCheck {
 
     private static int bindTcp(final InetSocketAddress address) throws IOException {
         try (ServerSocket socket = new ServerSocket()) {
-            // As servers do it, so that connections of a server that was stopped a moment ago do not count.
+            // Set SO_REUSEADDR as the servers do, so that connections in TIME_WAIT do not block the port.
             socket.setReuseAddress(true);
             socket.bind(address, 1);
             return socket.getLocalPort();

@@ -2,9 +2,9 @@ package io.unidatum.exchange.cli.settings;
 
 import java.util.List;
 
-/** A variable that the compose file and the scripts beside it read from the settings, and no process does. */
+/** A setting that only the Compose file and its scripts read. */
 public record ContainerSetting(String name, String defaultText, String description) {
-    /** All of them, in the order in which they are documented. */
+    /** All container settings, in documentation order. */
     public static final List<ContainerSetting> ALL = List.of(
             of(
                     "COMPOSE_PROJECT_NAME",
@@ -72,7 +72,7 @@ public record ContainerSetting(String name, String defaultText, String descripti
             of(
                     "POSTGRES_MAX_SLOT_WAL",
                     "4GB",
-                    "WAL that the primary keeps for a standby that is away; one that lacks more starts from "
+                    "WAL that the primary keeps for a disconnected standby; one further behind starts from "
                             + "a new copy; `prod`: 16GB"),
             of("REDIS_MEMORY", "512m", "Memory limit of each Redis"),
             of("REDIS_MAXMEMORY", "256mb", "Redis' maxmemory"));

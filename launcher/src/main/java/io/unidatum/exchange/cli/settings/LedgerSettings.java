@@ -9,7 +9,7 @@ import io.unidatum.exchange.settlement.proof.ProofContext;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the ledger adapter's parts need to know, and the seeds that they have in common. */
+/** Settings of the ledger adapter's components, and the custody seeds that they share. */
 public final class LedgerSettings extends SettingGroup {
     public final LedgerContext adapter = new LedgerContext();
     public final SettlementContext settlement = new SettlementContext();
@@ -19,7 +19,7 @@ public final class LedgerSettings extends SettingGroup {
 
     @Setting(
             name = "CUSTODY_SEED_FILE",
-            text = "Seed from which the keys of all wallets are derived. Back it up: whoever has it has the DEC")
+            text = "Seed from which the keys of all wallets are derived. Back it up: it controls all the DEC")
     public Path custodySeedFile = Path.of("DATA_DIR/secrets/custody.seed");
 
     @Setting(

@@ -4,13 +4,15 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 
-/** What standbys and witness demand of whoever promotes a site. Not to be changed afterwards. */
+/**
+ * The setting for the secret that authorises a site promotion at the standbys and the witness. Read-only after parsing.
+ */
 public final class PromotionSecretSettings extends SettingGroup {
     private static final int MIN_LENGTH = 16;
 
     @Setting(
             name = "PROMOTION_SECRET_FILE",
-            text = "File with the secret that `exchange promote` shows to standbys and witness; at least 16 characters")
+            text = "File with the secret that `exchange promote` sends to standbys and witness; at least 16 characters")
     private Path file = Path.of("DATA_DIR/secrets/promotion.secret");
 
     public String secret(final DataSettings data) {

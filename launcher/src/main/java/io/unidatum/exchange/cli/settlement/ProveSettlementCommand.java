@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange prove-settlement}: how a trade is settled on DeCoin, and whether that is so. */
+/** {@code exchange prove-settlement}: prints, and optionally verifies, the proof that a trade was settled on DeCoin. */
 @Command(
         name = "prove-settlement",
         description = "Prints how a trade was settled on the DeCoin chain, with a proof.",
@@ -46,28 +46,28 @@ public final class ProveSettlementCommand extends BaseCommand implements LooksAt
     @Option(names = "--verify", description = "Recompute the proof and look the transfers up on the DeCoin node")
     private boolean verify;
 
-    /** Constructs the command, to be filled by picocli. */
+    /** Creates the command; picocli injects its options. */
     public ProveSettlementCommand() {}
 
     @Override
     public Integer call() throws JsonProcessingException {
         final String host = network.bindHost.equals("0.0.0.0") ? "127.0.0.1" : network.bindHost;
         final String url = "http://" + host + ":" + ledger.adapter.statusPort + PATH + tradeId;
-        final Health.Answer answer = Health.get(url);
-        if (answer.code() == 0 || answer.code() == 503) {
+        final Health.Answer response = Health.get(url);
+        if (response.code() == 0 || response.code() == 503) {
             spec.commandLine().getErr().println("exchange: the ledger adapter does not answer at " + url);
             return SettlementVerdict.UNREACHABLE;
         }
-        if (!answer.ok()) {
-            throw new UserError(answer.body().path("error").path("message").asText("HTTP " + answer.code()));
+        if (!response.ok()) {
+            throw new UserError(response.body().path("error").path("message").asText("HTTP " + response.code()));
         }
-        out().println(answer.body().toPrettyString());
+        out().println(response.body().toPrettyString());
         if (!verify) {
             return SettlementVerdict.PROVEN;
         }
         final String node = decoin.nodeUrl.toString().replaceAll("/$", "");
         final SettlementVerdict verdict = SettlementVerdict.of(
-                MAPPER.treeToValue(answer.body(), TradeProof.class), path -> Health.get(node + path));
+                MAPPER.treeToValue(response.body(), TradeProof.class), path -> Health.get(node + path));
         verdict.lines().forEach(out()::println);
         out().println(
                         switch (verdict.code()) {

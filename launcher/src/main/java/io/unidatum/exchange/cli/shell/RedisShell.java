@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A small shell on Redis: one command a line, its answer below. Not thread safe. */
+/** A minimal Redis shell that reads one command per line and prints each reply. Not thread safe. */
 final class RedisShell implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
@@ -45,10 +45,10 @@ final class RedisShell implements AutoCloseable {
     }
 
     /**
-     * Carries out commands until there are no more.
+     * Executes commands until the end of input, "exit" or "quit".
      *
-     * @param in one command a line; "exit" and "quit" end it.
-     * @return false if a command failed.
+     * @param in the input, with one command per line.
+     * @return false if any command failed.
      */
     boolean run(final BufferedReader in, final PrintWriter out, final boolean prompt) throws IOException {
         boolean good = true;
@@ -69,7 +69,7 @@ final class RedisShell implements AutoCloseable {
                 return good;
             }
             try {
-                print(out, answer(words), "");
+                print(out, execute(words), "");
             } catch (final RedisCommandExecutionException ex) {
                 out.println("(error) " + ex.getMessage());
                 good = false;
@@ -97,14 +97,14 @@ final class RedisShell implements AutoCloseable {
         return words;
     }
 
-    private Object answer(final List<String> words) {
+    private Object execute(final List<String> words) {
         final CommandArgs<String, String> arguments = new CommandArgs<>(StringCodec.UTF8);
         words.subList(1, words.size()).forEach(arguments::add);
-        return connection.sync().dispatch(new Keyword(words.get(0)), new AnyAnswer(), arguments);
+        return connection.sync().dispatch(new Keyword(words.get(0)), new AnyReply(), arguments);
     }
 
-    private static void print(final PrintWriter out, final Object answer, final String indent) {
-        if (answer instanceof List<?> list) {
+    private static void print(final PrintWriter out, final Object reply, final String indent) {
+        if (reply instanceof List<?> list) {
             if (list.isEmpty()) {
                 out.println(indent + "(empty)");
             }
@@ -117,16 +117,16 @@ final class RedisShell implements AutoCloseable {
                     out.println(list.get(i));
                 }
             }
-        } else if (answer instanceof Map<?, ?> map) {
+        } else if (reply instanceof Map<?, ?> map) {
             map.forEach((key, value) -> out.println(indent + key + " = " + value));
         } else {
-            out.println(indent + (answer == null ? "(nil)" : answer));
+            out.println(indent + (reply == null ? "(nil)" : reply));
         }
     }
 
-    /** Takes single answers as they are: the library's own output takes every answer for a list. */
-    private static final class AnyAnswer extends ObjectOutput<String, String> {
-        private AnyAnswer() {
+    /** Preserves scalar replies. The library's default output treats every reply as a list. */
+    private static final class AnyReply extends ObjectOutput<String, String> {
+        private AnyReply() {
             super(StringCodec.UTF8);
             output = null;
         }

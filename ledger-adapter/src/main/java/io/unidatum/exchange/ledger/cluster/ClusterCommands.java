@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commands of one kind that are on their way to the cluster, by what they are about: each at most once at a time, and
- * again only after a pause, since what they do shows in the books only when the ledger has got there. The cluster is
- * waited for on other threads. Confined to one thread.
+ * Sends commands to the cluster asynchronously, keyed by subject, such as a deposit id. At most one command per subject
+ * is in flight, and it is resent only after a delay, since its effect takes time to reach the ledger. Confined to one
+ * thread; the blocking calls run on an executor.
  */
 public final class ClusterCommands {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterCommands.class);
-    private static final int MAX_UNDERWAY = 64;
+    private static final int MAX_IN_FLIGHT = 64;
     private static final int MAX_REMEMBERED = 10_000;
     private static final int THREADS = 4;
     private static final int MAX_QUEUED = 1_024;
@@ -32,17 +32,17 @@ public final class ClusterCommands {
     private final long timeoutNs;
     private final Runnable before;
     private final Runnable after;
-    private final Map<String, CompletableFuture<CommandResult>> underway = new HashMap<>();
+    private final Map<String, CompletableFuture<CommandResult>> inFlight = new HashMap<>();
     private final Map<String, Long> notBeforeMs = new HashMap<>();
     private String trouble;
 
     /**
-     * Constructs it with nothing underway.
+     * Creates a sender.
      *
      * @param gateway null if the adapter has no key for the cluster.
-     * @param executor whose threads wait for the cluster.
-     * @param retryMs pause before a command about the same is sent again.
-     * @param timeoutMs after which there was no outcome.
+     * @param executor runs the blocking calls.
+     * @param retryMs the minimum interval between commands for the same subject.
+     * @param timeoutMs the time to wait for an outcome.
      * @param before called before a command is sent; for tests.
      * @param after called once a command has an outcome; for tests.
      */
@@ -61,31 +61,31 @@ public final class ClusterCommands {
         this.after = after;
     }
 
-    /** Threads that wait for the cluster's answers, for all commands of one owner. */
+    /** Creates the thread pool that runs the blocking calls for all of an owner's commands. */
     public static ExecutorService threads(final String owner) {
         return Daemons.pool(owner + "-command", THREADS, MAX_QUEUED);
     }
 
-    /** Why the last command got no outcome; null if it got one. */
+    /** Returns the latest problem, for the health report; null if there is none. */
     public String trouble() {
         return trouble;
     }
 
-    /** Remembers something else that is wrong; null if nothing is. */
+    /** Sets the problem to report, or clears it if null. */
     public void trouble(final String what) {
         trouble = what;
     }
 
-    /** Whether a command about something would be sent now: none is underway or was sent a moment ago. */
-    public boolean mayBeSent(final String about, final long nowMs) {
-        return underway.size() < MAX_UNDERWAY
-                && !underway.containsKey(about)
-                && nowMs >= notBeforeMs.getOrDefault(about, Long.MIN_VALUE);
+    /** Whether there is capacity, and no command for this subject is in flight or was sent within the retry delay. */
+    public boolean mayBeSent(final String subject, final long nowMs) {
+        return inFlight.size() < MAX_IN_FLIGHT
+                && !inFlight.containsKey(subject)
+                && nowMs >= notBeforeMs.getOrDefault(subject, Long.MIN_VALUE);
     }
 
     /** Sends a command if it {@linkplain #mayBeSent may be sent}, and returns how many were sent. */
-    public int send(final String about, final AdapterCommand command, final RequestId id, final long nowMs) {
-        if (!mayBeSent(about, nowMs)) {
+    public int send(final String subject, final AdapterCommand command, final RequestId id, final long nowMs) {
+        if (!mayBeSent(subject, nowMs)) {
             return 0;
         }
         if (gateway == null) {
@@ -95,10 +95,10 @@ public final class ClusterCommands {
         if (notBeforeMs.size() >= MAX_REMEMBERED) {
             notBeforeMs.clear();
         }
-        notBeforeMs.put(about, nowMs + retryMs);
+        notBeforeMs.put(subject, nowMs + retryMs);
         before.run();
         try {
-            underway.put(about, CompletableFuture.supplyAsync(() -> gateway.execute(command, id, timeoutNs), executor));
+            inFlight.put(subject, CompletableFuture.supplyAsync(() -> gateway.execute(command, id, timeoutNs), executor));
             return 1;
         } catch (final RejectedExecutionException ex) {
             // The pool outlives sessions, so commands of ended ones pile up while the cluster is unreachable.
@@ -107,37 +107,37 @@ public final class ClusterCommands {
         }
     }
 
-    /** Hands over outcomes that have come, and returns how many commands have ended. */
+    /** Passes the received outcomes to the callback, and returns the number of commands that finished. */
     public int collect(final BiConsumer<String, CommandResult> onOutcome) {
         int work = 0;
         for (final Map.Entry<String, CompletableFuture<CommandResult>> entry :
-                Map.copyOf(underway).entrySet()) {
-            final CompletableFuture<CommandResult> answer = entry.getValue();
-            if (!answer.isDone()) {
+                Map.copyOf(inFlight).entrySet()) {
+            final CompletableFuture<CommandResult> response = entry.getValue();
+            if (!response.isDone()) {
                 continue;
             }
             work++;
-            underway.remove(entry.getKey());
-            if (answer.isCompletedExceptionally()) {
-                onFailure(entry.getKey(), answer);
+            inFlight.remove(entry.getKey());
+            if (response.isCompletedExceptionally()) {
+                onFailure(entry.getKey(), response);
             } else {
                 after.run();
                 trouble = null;
-                onOutcome.accept(entry.getKey(), answer.join());
+                onOutcome.accept(entry.getKey(), response.join());
             }
         }
         return work;
     }
 
-    /** Whatever it was: the command is sent again, and the cluster carries it out once. */
-    private void onFailure(final String about, final CompletableFuture<CommandResult> answer) {
-        answer.whenComplete((result, failure) -> {
+    /** Records a failure. Retrying is safe whatever the cause, since the cluster executes the command only once. */
+    private void onFailure(final String subject, final CompletableFuture<CommandResult> response) {
+        response.whenComplete((result, failure) -> {
             final Throwable cause = failure.getCause() == null ? failure : failure.getCause();
             trouble = "the cluster does not answer: " + cause.getMessage();
             if (cause instanceof CommandFailedException) {
-                LOGGER.warn("about={} no outcome yet, sending it again: {}", about, cause.getMessage());
+                LOGGER.warn("about={} no outcome yet, sending it again: {}", subject, cause.getMessage());
             } else {
-                LOGGER.error("about={} a command failed, sending it again", about, cause);
+                LOGGER.error("about={} a command failed, sending it again", subject, cause);
             }
         });
     }

@@ -16,9 +16,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * A DeCoin node over HTTP. Every call returns at once; its future always completes, within the timeout and a second.
- * Nothing is ever sent twice by itself: whether to repeat a post is for the caller to decide, after a look-up by id.
- * Futures of reads fail when there is no answer or one of the wrong kind ({@link NodeException}). Thread safe.
+ * An asynchronous HTTP client for a DeCoin node. Every future completes within a bounded time: a request's timeout,
+ * plus one second for a post through the gate. The client never retries; the caller decides whether to repeat a post,
+ * after a lookup by id. Reads fail if there is no response or an invalid one ({@link NodeException}). Thread safe.
  */
 public final class DecoinNodeClient implements AutoCloseable {
     private static final int THREADS = 2;
@@ -33,7 +33,7 @@ public final class DecoinNodeClient implements AutoCloseable {
 
     private final String url;
     private final Duration timeout;
-    private final Runnable onAnswer;
+    private final Runnable onResponse;
     private final GateAccess gate;
     private final ExecutorService executor;
     private final BoundedHttpClient http;
@@ -46,23 +46,23 @@ public final class DecoinNodeClient implements AutoCloseable {
     }
 
     /**
-     * Constructs a client that tells when something was answered; connects when needed.
+     * Constructs a client with a completion callback; connects when needed.
      *
-     * @param onAnswer called after each future's completion, from any thread; returns at once.
+     * @param onResponse called after each future's completion, from any thread; must not block.
      */
-    public DecoinNodeClient(final URI url, final Duration timeout, final Runnable onAnswer) {
-        this(url, timeout, onAnswer, null);
+    public DecoinNodeClient(final URI url, final Duration timeout, final Runnable onResponse) {
+        this(url, timeout, onResponse, null);
     }
 
     /**
-     * Constructs a client whose posts pass a gate; connects when needed.
+     * Constructs a client whose posts go through a gate; connects when needed.
      *
-     * @param onAnswer called after each future's completion, from any thread; returns at once.
+     * @param onResponse called after each future's completion, from any thread; must not block.
      * @param gate that posts go to; null to post to the node itself.
      */
-    public DecoinNodeClient(final URI url, final Duration timeout, final Runnable onAnswer, final GateAccess gate) {
+    public DecoinNodeClient(final URI url, final Duration timeout, final Runnable onResponse, final GateAccess gate) {
         this.gate = gate;
-        this.onAnswer = onAnswer;
+        this.onResponse = onResponse;
         final String text = url.toString();
         this.url = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
         this.timeout = timeout;
@@ -77,15 +77,15 @@ public final class DecoinNodeClient implements AutoCloseable {
         return url;
     }
 
-    /** Posts a transfer's body, once, and says what became of it; never fails. */
+    /** Posts a transfer directly to the node, once. The future always completes normally. */
     public CompletableFuture<PostOutcome> post(final String body) {
         return post(HttpRequest.newBuilder(URI.create(url + "/transaction")), body, timeout);
     }
 
     /**
-     * Posts a transfer, once: by the gate if there is one, as part of the term that was announced last.
+     * Posts a transfer once, through the gate if there is one, under the last announced term.
      *
-     * @return what became of it; never fails.
+     * @return the outcome; the future always completes normally.
      */
     public CompletableFuture<PostOutcome> post(final String body, final String id) {
         return gate == null
@@ -94,10 +94,10 @@ public final class DecoinNodeClient implements AutoCloseable {
     }
 
     /**
-     * Tells the gate under which term transfers will be posted. Once it has agreed, nothing that was posted under an
-     * earlier term is under way to the node any more.
+     * Announces a term to the gate. Once the gate accepts it, no post from an earlier term is still in flight.
      *
-     * @return why the gate did not agree, empty if it did; never fails. See also {@link #greatestToken()}.
+     * @return an empty string on success, or else the reason; the future always completes normally. See also
+     *     {@link #greatestToken()}.
      */
     public CompletableFuture<String> announce(final long newToken) {
         token(newToken);
@@ -110,22 +110,22 @@ public final class DecoinNodeClient implements AutoCloseable {
                 .build();
         return announced(http.sendAsync(request).handle((response, failure) -> {
             if (failure != null) {
-                return "the gate does not answer (" + NodeAnswers.shortened(String.valueOf(failure.getCause())) + ")";
+                return "the gate does not answer (" + NodeResponses.shortened(String.valueOf(failure.getCause())) + ")";
             }
             noteToken(response);
             return response.statusCode() == OK
                     ? ""
                     : "the gate refused the term: " + response.statusCode() + " "
-                            + NodeAnswers.shortened(response.body());
+                            + NodeResponses.shortened(response.body());
         }));
     }
 
-    /** Sets the token of posts without announcing it. The gate takes a greater one for a new term all the same. */
+    /** Sets the token for posts without announcing it. The gate still treats a higher token as a new term. */
     public void token(final long newToken) {
         token = newToken;
     }
 
-    /** The greatest token that the gate has spoken of; 0 if it has spoken of none. */
+    /** Returns the highest token that the gate has reported; 0 if it has reported none. */
     public long greatestToken() {
         return greatestToken;
     }
@@ -144,18 +144,18 @@ public final class DecoinNodeClient implements AutoCloseable {
         });
     }
 
-    /** What the gate says of itself is not the node's word. */
+    /** Maps a response generated by the gate, which must not be mistaken for a rejection by the node. */
     private PostOutcome ofGate(final String code, final HttpResponse<String> response) {
         noteToken(response);
         boolean maybePosted = true;
         try {
             maybePosted = GateCode.valueOf(code).maybePosted();
         } catch (final IllegalArgumentException ex) {
-            // A code of a later version.
+            // An unknown code from a newer gate leaves the post in doubt.
         }
         return new PostOutcome(
                 maybePosted ? PostOutcome.Kind.IN_DOUBT : PostOutcome.Kind.NOT_SENT,
-                "gate: " + NodeAnswers.shortened(response.body()));
+                "gate: " + NodeResponses.shortened(response.body()));
     }
 
     private CompletableFuture<PostOutcome> post(
@@ -179,20 +179,20 @@ public final class DecoinNodeClient implements AutoCloseable {
             final boolean refused = status >= FIRST_REFUSAL && status < FIRST_ERROR;
             return new PostOutcome(
                     refused ? PostOutcome.Kind.REFUSED : PostOutcome.Kind.IN_DOUBT,
-                    "HTTP " + status + " " + NodeAnswers.shortened(response.body()));
+                    "HTTP " + status + " " + NodeResponses.shortened(response.body()));
         }));
     }
 
     /**
-     * Looks a transfer up. The node looks for it from its oldest block on: ask for the block where that is known.
+     * Looks up a transfer by id. The node scans from its first block, so request the block instead if it is known.
      *
-     * @return the first that the node has with it; empty if it does not know the id.
+     * @return the first transfer with this id; empty if there is none.
      */
     public CompletableFuture<Optional<NodeTransaction>> transaction(final String id) {
         return announced(get("/transaction/" + id)
                 .thenApply(response -> response.statusCode() == NOT_FOUND
                         ? Optional.empty()
-                        : Optional.of(NodeAnswers.transaction(NodeAnswers.json(response)))));
+                        : Optional.of(NodeResponses.transaction(NodeResponses.json(response)))));
     }
 
     /** The height of the chain, which is the index of its last block. */
@@ -201,20 +201,17 @@ public final class DecoinNodeClient implements AutoCloseable {
     }
 
     /**
-     * Height of the chain, found by asking for blocks: quick, however long the chain is. The node's own word takes it
-     * seconds on a long one, in which it does nothing else.
+     * Finds the chain height by probing for blocks, which is fast on a chain of any length. The node's own height query
+     * takes seconds on a long chain, and blocks its other work.
      *
-     * @param near a height that it had; the closer, the fewer questions.
+     * @param near a previous height; the closer it is, the fewer requests are needed.
      * @return the index of its last block.
      */
     public CompletableFuture<Long> height(final long near) {
         return announced(has(near).thenCompose(there -> there ? search(near, Long.MAX_VALUE, 1) : search(0, near, 1)));
     }
 
-    /**
-     * The last block is at {@code present} or above and below {@code absent}, which is far off until one is
-     * missing.
-     */
+    /** Finds the tip in [{@code present}, {@code absent}): doubles the step until a block is missing, then bisects. */
     private CompletableFuture<Long> search(final long present, final long absent, final long step) {
         if (absent - present <= 1) {
             return CompletableFuture.completedFuture(present);
@@ -227,23 +224,23 @@ public final class DecoinNodeClient implements AutoCloseable {
     private CompletableFuture<Boolean> has(final long height) {
         return get("/block/" + height).thenApply(response -> {
             if (response.statusCode() != OK && response.statusCode() != NOT_FOUND) {
-                throw NodeAnswers.failure(response, NodeAnswers.shortened(response.body()));
+                throw NodeResponses.failure(response, NodeResponses.shortened(response.body()));
             }
             return response.statusCode() == OK;
         });
     }
 
-    /** What an address has confirmed, less what it has pending, in base units; see {@link FloatStep} for large ones. */
+    /** Returns the confirmed balance less pending spends, in base units. See {@link FloatStep} for rounding. */
     public CompletableFuture<Long> balance(final String address) {
-        return announced(get("/balance/" + address).thenApply(NodeAnswers::balance));
+        return announced(get("/balance/" + address).thenApply(NodeResponses::balance));
     }
 
-    /** A block; empty if the chain is not that long. */
+    /** Returns the block at a height; empty if the height is above the tip. */
     public CompletableFuture<Optional<NodeBlock>> block(final long height) {
         return announced(get("/block/" + height)
                 .thenApply(response -> response.statusCode() == NOT_FOUND
                         ? Optional.empty()
-                        : Optional.of(NodeAnswers.block(NodeAnswers.json(response)))));
+                        : Optional.of(NodeResponses.block(NodeResponses.json(response)))));
     }
 
     /**
@@ -253,31 +250,31 @@ public final class DecoinNodeClient implements AutoCloseable {
      */
     public CompletableFuture<List<NodeTransaction>> transactions(final String address) {
         return announced(
-                get("/transactions/" + address).thenApply(response -> NodeAnswers.history(NodeAnswers.json(response))));
+                get("/transactions/" + address).thenApply(response -> NodeResponses.history(NodeResponses.json(response))));
     }
 
-    /** Everybody's transfers that wait for a block, in their order. */
+    /** Returns all pending transfers, in the node's order. */
     public CompletableFuture<List<NodeTransaction>> mempool() {
-        return announced(get("/mempool").thenApply(response -> NodeAnswers.transactions(NodeAnswers.json(response))));
+        return announced(get("/mempool").thenApply(response -> NodeResponses.transactions(NodeResponses.json(response))));
     }
 
     /** The validators, which make the blocks: the node's own and those that it knows of. */
     public CompletableFuture<List<NodeValidator>> validators() {
-        return announced(get("/validators").thenApply(response -> NodeAnswers.validators(NodeAnswers.json(response))));
+        return announced(get("/validators").thenApply(response -> NodeResponses.validators(NodeResponses.json(response))));
     }
 
     /** The number of other nodes that the node is connected to. */
     public CompletableFuture<Integer> peers() {
         return announced(
-                get("/peers").thenApply(response -> NodeAnswers.json(response).size()));
+                get("/peers").thenApply(response -> NodeResponses.json(response).size()));
     }
 
-    /** All that the node says at a path such as {@code /block/7}; empty if there is no such thing. */
+    /** Returns the raw JSON at a path such as {@code /block/7}; empty on HTTP 404. */
     public CompletableFuture<Optional<JsonNode>> read(final String path) {
         return announced(get(path)
                 .thenApply(response -> response.statusCode() == NOT_FOUND
                         ? Optional.empty()
-                        : Optional.of(NodeAnswers.json(response))));
+                        : Optional.of(NodeResponses.json(response))));
     }
 
     @Override
@@ -286,7 +283,7 @@ public final class DecoinNodeClient implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> announced(final CompletableFuture<T> future) {
-        future.whenComplete((result, failure) -> onAnswer.run());
+        future.whenComplete((result, failure) -> onResponse.run());
         return future;
     }
 
@@ -299,6 +296,6 @@ public final class DecoinNodeClient implements AutoCloseable {
         final boolean connected = !(cause instanceof ConnectException);
         return new PostOutcome(
                 connected ? PostOutcome.Kind.IN_DOUBT : PostOutcome.Kind.NOT_SENT,
-                whose + NodeAnswers.shortened(String.valueOf(cause)));
+                whose + NodeResponses.shortened(String.valueOf(cause)));
     }
 }

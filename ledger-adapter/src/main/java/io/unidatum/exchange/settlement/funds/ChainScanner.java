@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks through the chain's blocks, in order and each once, for transfers to deposit addresses. How far it is stands
- * in one transaction with what was found. A block that does not follow the one before stops settlement: it is another
- * chain. Never blocks on the node.
+ * Scans DeCoin blocks in order for transfers to deposit addresses. Deposits and the scan position are committed
+ * together, so each block is recorded once. A block that does not link to the previous one indicates a different chain,
+ * and stops settlement. Never blocks on the node.
  */
 final class ChainScanner {
     private static final Logger LOGGER = LoggerFactory.getLogger(ChainScanner.class);
@@ -29,7 +29,7 @@ final class ChainScanner {
     private final TransferService transfers;
     private final ScanRecords records;
     private final UnreadableBlocks unreadable;
-    private final List<CompletableFuture<Optional<NodeBlock>>> asked = new ArrayList<>();
+    private final List<CompletableFuture<Optional<NodeBlock>>> requests = new ArrayList<>();
     private ScanRecords.Position position;
     private long nextMs;
     private CompletableFuture<Optional<NodeBlock>> retry;
@@ -38,19 +38,19 @@ final class ChainScanner {
     ChainScanner(final FundsContext context, final TransferService transfers) {
         this.context = context;
         this.transfers = transfers;
-        records = new ScanRecords(transfers.chain(), transfers.takesMinted());
+        records = new ScanRecords(transfers.chain(), transfers.acceptsMinted());
         unreadable = new UnreadableBlocks(records);
     }
 
-    /** {@return height of the next block to look at, -1 before it is known} */
+    /** Returns the height of the next block to scan; -1 until the position is loaded. */
     long nextHeight() {
         return position == null ? -1 : position.nextHeight();
     }
 
     int doWork(final long nowMs) throws SQLException {
         if (!transfers.isTrusted()) {
-            // What was asked of a node that is not trusted any more does not count.
-            asked.clear();
+            // Discard outstanding requests, since the node is no longer trusted.
+            requests.clear();
             retry = null;
             return 0;
         }
@@ -60,15 +60,15 @@ final class ChainScanner {
             return 1;
         }
         retryHeld(nowMs);
-        if (!asked.isEmpty()) {
-            return asked.stream().allMatch(CompletableFuture::isDone) ? collect(nowMs) : 0;
+        if (!requests.isEmpty()) {
+            return requests.stream().allMatch(CompletableFuture::isDone) ? collect(nowMs) : 0;
         }
-        return nowMs < nextMs ? 0 : ask(nowMs);
+        return nowMs < nextMs ? 0 : request(nowMs);
     }
 
     private void retryHeld(final long nowMs) throws SQLException {
         if (retry != null && retry.isDone()) {
-            // After a failure the block stays held, and has its next turn.
+            // After a failure the block stays held and is retried later.
             final NodeBlock block =
                     retry.exceptionally(failure -> Optional.empty()).join().orElse(null);
             retry = null;
@@ -86,12 +86,12 @@ final class ChainScanner {
         }
     }
 
-    private int ask(final long nowMs) {
+    private int request(final long nowMs) {
         nextMs = nowMs + context.pollMs;
         final long known = transfers.nodeHeight() - position.nextHeight() + 1;
         final int count = (int) Math.max(1, Math.min(MAX_BLOCKS, known));
         for (int i = 0; i < count; i++) {
-            asked.add(transfers.node().block(position.nextHeight() + i));
+            requests.add(transfers.node().block(position.nextHeight() + i));
         }
         return count;
     }
@@ -100,15 +100,15 @@ final class ChainScanner {
         final List<NodeBlock> blocks = new ArrayList<>();
         ScanRecords.Position end = position;
         try {
-            for (final CompletableFuture<Optional<NodeBlock>> answer : asked) {
-                final Optional<NodeBlock> block = answer.join();
+            for (final CompletableFuture<Optional<NodeBlock>> response : requests) {
+                final Optional<NodeBlock> block = response.join();
                 if (block.isEmpty()) {
                     break;
                 }
                 if (!follows(block.get(), end)) {
                     transfers.stop("block " + block.get().height() + " of the node does not follow the block "
                             + (end.nextHeight() - 1) + " that was read before: it is another chain");
-                    asked.clear();
+                    requests.clear();
                     return 1;
                 }
                 blocks.add(block.get());
@@ -118,7 +118,7 @@ final class ChainScanner {
             transfers.recheck("no block " + end.nextHeight() + ": " + ex.getCause());
             nextMs = nowMs + context.retryMs;
         }
-        asked.clear();
+        requests.clear();
         if (!blocks.isEmpty()) {
             record(blocks, end);
             nextMs = blocks.size() == MAX_BLOCKS ? nowMs : nextMs;
@@ -159,7 +159,7 @@ final class ChainScanner {
         final Map<NodeTransaction, Integer> copies = new LinkedHashMap<>();
         transactions.stream()
                 .filter(transaction -> transaction.amount() > 0 && accounts.containsKey(transaction.recipient()))
-                // What an address sends itself, for a block's sake, is nothing new.
+                // A self-transfer that triggers a block is not a deposit.
                 .filter(transaction -> !transaction.sender().equals(transaction.recipient()))
                 .forEach(transaction -> copies.merge(transaction, 1, Integer::sum));
         return copies.entrySet().stream()
@@ -176,7 +176,7 @@ final class ChainScanner {
     /**
      * A transfer to a deposit address.
      *
-     * @param copies how often the block has it: more than once only what nobody signed.
+     * @param copies the number of times that it occurs in the block. Only unsigned transfers can repeat.
      */
     record Found(long account, NodeTransaction transaction, int copies) {}
 }

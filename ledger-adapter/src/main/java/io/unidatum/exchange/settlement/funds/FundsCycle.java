@@ -11,8 +11,8 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
- * The work of one session of settlement: find deposits, have them credited, pay withdrawals, end them, sweep. All that
- * it knows follows from PostgreSQL, so that it can begin again at any point. Confined to settlement's thread.
+ * The funds work of one settlement session: it finds, credits and sweeps deposits, and pays and completes withdrawals.
+ * All state derives from PostgreSQL, so it can restart at any point. Confined to the settlement thread.
  */
 final class FundsCycle implements FundsWork {
     private final TransferService transfers;
@@ -21,9 +21,9 @@ final class FundsCycle implements FundsWork {
     private final PayoutHistory history;
     private final WithdrawalChecks checks;
     private final Payouts payouts;
-    private final WithdrawalEnds ends;
+    private final WithdrawalFinalizer ends;
     private final Sweeps sweeps;
-    private final MissingBlocks missingBlocks;
+    private final BlockTrigger blockTrigger;
     private final ClusterCommands[] commands;
     private volatile long nextHeight = -1;
     private volatile int waiting;
@@ -49,9 +49,9 @@ final class FundsCycle implements FundsWork {
         checks = new WithdrawalChecks(
                 context.checks, refusals, "a.name = 'DEC'", "true", history::isClear, context.pollMs);
         payouts = new Payouts(context, transfers, failures);
-        ends = new WithdrawalEnds(context, transfers, completions);
+        ends = new WithdrawalFinalizer(context, transfers, completions);
         sweeps = new Sweeps(context, transfers);
-        missingBlocks = new MissingBlocks(context, transfers);
+        blockTrigger = new BlockTrigger(context, transfers);
     }
 
     private static ClusterCommands commands(
@@ -81,7 +81,7 @@ final class FundsCycle implements FundsWork {
         work += payouts.doWork(nowMs);
         work += ends.doWork(nowMs);
         work += sweeps.doWork(nowMs, payouts.fundsAreMissing());
-        work += missingBlocks.doWork(nowMs);
+        work += blockTrigger.doWork(nowMs);
         if (work > 0 || trouble != null || waiting != payouts.waiting()) {
             nextHeight = scanner.nextHeight();
             waiting = payouts.waiting();
@@ -94,7 +94,7 @@ final class FundsCycle implements FundsWork {
         return work;
     }
 
-    /** The height of the next block to look at; -1 before it is known. Any thread may call this. */
+    /** Returns the height of the next block to scan; -1 until it is known. Thread safe. */
     long nextHeight() {
         return nextHeight;
     }
@@ -104,7 +104,7 @@ final class FundsCycle implements FundsWork {
         return waiting;
     }
 
-    /** What an operator should know; null if all is well. Any thread may call this. */
+    /** Returns the problem to report to operators; null if there is none. Thread safe. */
     String trouble() {
         return trouble;
     }

@@ -23,13 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pays withdrawals of DEC that the books hold and that no living transfer is for. Those that can never be paid, because
- * of their address, are ended as failed; those that cannot be paid now wait.
+ * Pays accepted DEC withdrawals that have no open or confirmed transfer. Withdrawals to unusable addresses are failed,
+ * and those that cannot be paid yet are retried.
  */
 final class Payouts {
     private static final Logger LOGGER = LoggerFactory.getLogger(Payouts.class);
     private static final int PAGE = 64;
-    private static final long ASKING_MS = 5;
+    private static final long LOOKUP_POLL_MS = 5;
     static final String UNPAID = """
             SELECT w.withdrawal_id, w.account_id, w.address, w.amount, w.fee,
               (SELECT c.wait_reason FROM withdrawal_checks c WHERE c.withdrawal_id = w.withdrawal_id),
@@ -50,7 +50,7 @@ final class Payouts {
     private long after;
     private int waitingInRound;
     private String reasonInRound;
-    private boolean asking;
+    private boolean isLookupPending;
     private int waiting;
     private long waitingSinceMs = Long.MAX_VALUE;
     private String reason;
@@ -62,17 +62,17 @@ final class Payouts {
         history = new PayoutHistory(transfers, context.retryMs);
     }
 
-    /** {@return how many withdrawals could not be paid when they were last looked at} */
+    /** Returns the number of withdrawals that could not be paid in the last round. */
     int waiting() {
         return waiting;
     }
 
-    /** {@return why one has waited for some time, for an operator; null if none has} */
+    /** Returns the reason for a long delay, for operators; null if no withdrawal has waited that long. */
     String reason() {
         return reason;
     }
 
-    /** {@return true if a wallet's confirmed balance did not cover one of them} */
+    /** Whether any withdrawal is waiting, in which case sweeps should include small deposits. */
     boolean fundsAreMissing() {
         return waiting > 0;
     }
@@ -99,8 +99,8 @@ final class Payouts {
             after = unpaid.get(PAGE - 1).id();
         } else {
             after = 0;
-            nextMs = nowMs + (asking ? ASKING_MS : context.pollMs);
-            asking = false;
+            nextMs = nowMs + (isLookupPending ? LOOKUP_POLL_MS : context.pollMs);
+            isLookupPending = false;
             waiting = waitingInRound;
             waitingSinceMs = waiting == 0 ? Long.MAX_VALUE : Math.min(waitingSinceMs, nowMs);
             reason = nowMs - waitingSinceMs > context.timeoutMs ? reasonInRound : null;
@@ -128,7 +128,7 @@ final class Payouts {
                             withdrawal,
                             WaitReason.REFUND,
                             "withdrawal " + withdrawal.id()
-                                    + " is not given back until the chain shows that it was not paid");
+                                    + " is not refunded until the chain shows that it was not paid");
         }
         if (isPaused) {
             return 0;
@@ -167,7 +167,7 @@ final class Payouts {
         return 1;
     }
 
-    /** Whether the chain shows that it has not been paid. No decision of operators replaces that. */
+    /** Whether the chain shows that the withdrawal is unpaid. Operators cannot override this check. */
     private boolean isClear(final Withdrawal withdrawal, final long nowMs) throws SQLException {
         if (history.isClear(withdrawal.id(), withdrawal.address(), nowMs)) {
             return !withdrawal.is(HeldItem.State.HELD)
@@ -175,7 +175,7 @@ final class Payouts {
         }
         final Optional<String> doubt = history.doubt(withdrawal.address());
         if (doubt.isEmpty()) {
-            asking = true;
+            isLookupPending = true;
         } else if (withdrawal.hold() == null || withdrawal.is(HeldItem.State.RELEASED)) {
             transfers.database().transact(connection -> {
                 HeldItems.reopen(connection, withdrawal.item());

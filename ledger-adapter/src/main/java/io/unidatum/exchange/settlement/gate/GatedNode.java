@@ -8,23 +8,23 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
-/** The node behind the gate. Blocks; thread safe. Nothing is sent twice. */
+/** The gate's blocking client for the node. It never retries. Thread safe. */
 final class GatedNode {
     private static final String JSON = "application/json";
     private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
 
     private final String url;
     private final BoundedHttpClient http;
-    private volatile boolean answers = true;
+    private volatile boolean isReachable = true;
 
     GatedNode(final URI url, final long timeoutMs) {
         this.url = url.toString();
         http = new BoundedHttpClient(Duration.ofMillis(timeoutMs), MAX_RESPONSE_BYTES);
     }
 
-    /** Whether the last question was answered. */
-    boolean answers() {
-        return answers;
+    /** Whether the node responded to the last request. */
+    boolean isReachable() {
+        return isReachable;
     }
 
     /**
@@ -33,7 +33,7 @@ final class GatedNode {
      * @throws ConnectException if the node has certainly not seen it.
      * @throws IOException if it may have arrived.
      */
-    GateAnswer post(final PostedTransfer transfer) throws IOException {
+    GateResponse post(final PostedTransfer transfer) throws IOException {
         return send(HttpRequest.newBuilder(URI.create(url + "/transaction"))
                 .header("Content-Type", JSON)
                 .POST(HttpRequest.BodyPublishers.ofByteArray(transfer.body())));
@@ -48,20 +48,20 @@ final class GatedNode {
         return status == 200;
     }
 
-    GateAnswer get(final String pathAndQuery) throws IOException {
+    GateResponse get(final String pathAndQuery) throws IOException {
         return send(HttpRequest.newBuilder(URI.create(url + pathAndQuery)).GET());
     }
 
-    private GateAnswer send(final HttpRequest.Builder request) throws IOException {
+    private GateResponse send(final HttpRequest.Builder request) throws IOException {
         try {
             final HttpResponse<byte[]> response = http.sendForBytes(request.build());
-            answers = true;
-            return GateAnswer.ofNode(
+            isReachable = true;
+            return GateResponse.ofNode(
                     response.statusCode(),
                     response.headers().firstValue("Content-Type").orElse(JSON),
                     response.body());
         } catch (final IOException ex) {
-            answers = false;
+            isReachable = false;
             throw ex;
         }
     }

@@ -13,9 +13,9 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * What is posted and what is not. A term's posts go side by side; a new term begins once those of the one before have
- * ended, so that whoever looks transfers up after its token was accepted sees all that there will be. Blocks; thread
- * safe.
+ * Fences and deduplicates posts. Posts run concurrently under a read lock, and a new term takes the write lock, so it
+ * begins only after the previous term's posts have finished. Lookups made after a token is accepted therefore see every
+ * transfer of earlier terms. Calls block. Thread safe.
  */
 final class PostGate {
     private final GateRecords records;
@@ -50,12 +50,12 @@ final class PostGate {
         return repeated.get();
     }
 
-    /** Why the last thing could not be recorded; empty if it could. */
+    /** Returns the error of the last write to the file; empty if it succeeded. */
     String recordProblem() {
         return recordProblem;
     }
 
-    GateAnswer announce(final long token) {
+    GateResponse announce(final long token) {
         terms.writeLock().lock();
         try {
             if (token < records.token()) {
@@ -65,7 +65,7 @@ final class PostGate {
                 records.token(token);
                 recordProblem = "";
             }
-            return GateAnswer.own(GateCode.TOKEN_ACCEPTED, "term " + token + " may post");
+            return GateResponse.own(GateCode.TOKEN_ACCEPTED, "term " + token + " may post");
         } catch (final IOException ex) {
             return notRecorded(ex);
         } finally {
@@ -73,55 +73,55 @@ final class PostGate {
         }
     }
 
-    GateAnswer post(final long token, final PostedTransfer transfer) {
+    GateResponse post(final long token, final PostedTransfer transfer) {
         if (token > records.token()) {
-            final GateAnswer announced = announce(token);
+            final GateResponse announced = announce(token);
             if (announced.code() != GateCode.TOKEN_ACCEPTED) {
                 return announced;
             }
         }
         terms.readLock().lock();
         try {
-            return token < records.token() ? superseded(token) : alone(transfer);
+            return token < records.token() ? superseded(token) : postExclusively(transfer);
         } finally {
             terms.readLock().unlock();
         }
     }
 
-    private GateAnswer alone(final PostedTransfer transfer) {
+    private GateResponse postExclusively(final PostedTransfer transfer) {
         if (!posting.add(transfer.id())) {
             repeated.incrementAndGet();
-            return GateAnswer.own(GateCode.OUTCOME_UNKNOWN, "the transfer is being posted right now");
+            return GateResponse.own(GateCode.OUTCOME_UNKNOWN, "the transfer is being posted right now");
         }
         try {
             final GateRecords.Posted before = records.find(transfer);
-            final GateAnswer known = before == null ? null : again(transfer, before);
+            final GateResponse known = before == null ? null : onDuplicate(transfer, before);
             return known == null ? send(transfer) : known;
         } finally {
             posting.remove(transfer.id());
         }
     }
 
-    /** What is said to a transfer that was posted before, or may have been; null if it is to be sent. */
-    private GateAnswer again(final PostedTransfer transfer, final GateRecords.Posted before) {
+    /** Returns the response for a transfer that may have been posted before; null if it should be sent again. */
+    private GateResponse onDuplicate(final PostedTransfer transfer, final GateRecords.Posted before) {
         repeated.incrementAndGet();
         if (before.isRefused()) {
-            return GateAnswer.refused(before);
+            return GateResponse.refused(before);
         }
         try {
             if (node.knows(transfer.id())) {
-                return GateAnswer.accepted(transfer.id());
+                return GateResponse.accepted(transfer.id());
             }
         } catch (final IOException ex) {
-            return GateAnswer.own(
+            return GateResponse.own(
                     GateCode.OUTCOME_UNKNOWN, "the transfer was posted before and the node does not answer: " + ex);
         }
         return clock.time() - before.atMs() < quietMs
-                ? GateAnswer.own(GateCode.OUTCOME_UNKNOWN, "the transfer was posted a moment ago: ask again shortly")
+                ? GateResponse.own(GateCode.OUTCOME_UNKNOWN, "the transfer was posted a moment ago: ask again shortly")
                 : null;
     }
 
-    private GateAnswer send(final PostedTransfer transfer) {
+    private GateResponse send(final PostedTransfer transfer) {
         crashPoints.at(GateStep.BEFORE_RECORD);
         try {
             records.sending(transfer, clock.time());
@@ -131,30 +131,30 @@ final class PostGate {
         }
         crashPoints.at(GateStep.RECORDED);
         try {
-            final GateAnswer answer = node.post(transfer);
+            final GateResponse response = node.post(transfer);
             posts.incrementAndGet();
             crashPoints.at(GateStep.ANSWERED);
-            if (answer.status() < 500) {
-                record(transfer, answer);
+            if (response.status() < 500) {
+                record(transfer, response);
             }
             crashPoints.at(GateStep.OUTCOME_RECORDED);
-            return answer;
+            return response;
         } catch (final ConnectException ex) {
             forget(transfer);
-            return GateAnswer.own(GateCode.NODE_UNREACHABLE, "the node cannot be reached: " + ex.getMessage());
+            return GateResponse.own(GateCode.NODE_UNREACHABLE, "the node cannot be reached: " + ex.getMessage());
         } catch (final IOException ex) {
-            return GateAnswer.own(GateCode.NO_ANSWER, "the node has not answered: " + ex);
+            return GateResponse.own(GateCode.NO_ANSWER, "the node has not answered: " + ex);
         }
     }
 
-    private void record(final PostedTransfer transfer, final GateAnswer answer) {
+    private void record(final PostedTransfer transfer, final GateResponse response) {
         try {
-            records.answered(
+            records.recordResponse(
                     transfer,
-                    answer.status(),
-                    answer.status() == 200 ? "" : new String(answer.body(), java.nio.charset.StandardCharsets.UTF_8));
+                    response.status(),
+                    response.status() == 200 ? "" : new String(response.body(), java.nio.charset.StandardCharsets.UTF_8));
         } catch (final IOException ex) {
-            // The node knows it.
+            // The outcome can still be recovered from the node.
             recordProblem = String.valueOf(ex.getMessage());
         }
     }
@@ -167,14 +167,14 @@ final class PostGate {
         }
     }
 
-    private GateAnswer superseded(final long token) {
+    private GateResponse superseded(final long token) {
         superseded.incrementAndGet();
-        return GateAnswer.own(
+        return GateResponse.own(
                 GateCode.TOKEN_SUPERSEDED, "term " + token + " has ended: term " + records.token() + " has begun");
     }
 
-    private GateAnswer notRecorded(final IOException ex) {
+    private GateResponse notRecorded(final IOException ex) {
         recordProblem = String.valueOf(ex.getMessage());
-        return GateAnswer.own(GateCode.NOT_RECORDED, "nothing was posted: " + ex.getMessage());
+        return GateResponse.own(GateCode.NOT_RECORDED, "nothing was posted: " + ex.getMessage());
     }
 }

@@ -23,14 +23,14 @@ import javax.sql.DataSource;
 import org.postgresql.util.PSQLState;
 
 /**
- * One run after the other of the comparison of state machine, books and chain. Each balance is compared as of the event
- * at which the state machine told it, so trading goes on meanwhile and no difference is a matter of timing.
+ * Compares the state machine, the ledger and the chains. Each balance is compared at the sequence at which the state
+ * machine reported it, so trading can continue without causing false differences.
  *
- * <p>Not thread safe; blocks; reads only, unless it was told to remember.
+ * <p>Not thread safe. Calls block, and write nothing unless checkpoints are requested.
  */
 public final class Reconciler {
     private static final String CHECK = "balance";
-    private static final long BOOKS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long LEDGER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long POLL_MS = 20;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final int ALL_WALLETS = 1_000_000;
@@ -43,7 +43,7 @@ public final class Reconciler {
     private final DecoinNodeClient node;
     private final List<NetworkSettings> networks;
 
-    /** The DeCoin node is null if there is none; other assets are on the networks. */
+    /** Creates a reconciler. {@code node} is null without DeCoin, and {@code networks} covers the other assets. */
     public Reconciler(
             final BalanceSource source,
             final DataSource dataSource,
@@ -56,11 +56,11 @@ public final class Reconciler {
     }
 
     /**
-     * Compares everything.
+     * Runs a reconciliation.
      *
      * @param completeHistory true to add up all entries and movements; false to rely on the checkpoints of clean runs.
-     * @param remember whether to leave checkpoints, if it is clean.
-     * @return what was found; never fails, but says why it could not be finished.
+     * @param remember whether to store checkpoints for the sums that match.
+     * @return the report, which includes the reason if the run could not finish.
      */
     public Report run(final boolean completeHistory, final boolean remember) {
         return run(completeHistory, remember, () -> {});
@@ -72,13 +72,13 @@ public final class Reconciler {
             balances(completeHistory, remember, report);
             database.change(connection -> {
                 final long after = completeHistory ? 0 : checkpoint(connection);
-                BookCheck.run(connection, after, completeHistory, report);
+                LedgerCheck.run(connection, after, completeHistory, report);
             });
             chain(completeHistory, report);
             new NetworkCheck(networks, database, RETRY_DELAY).run(report, remember);
             database.transact(WithdrawalPauses::open).forEach(pause -> report.note(pause.text()));
             if (remember && report.differenceCount() == 0) {
-                database.change(connection -> BookCheck.remember(connection, report.sequence()));
+                database.change(connection -> LedgerCheck.remember(connection, report.sequence()));
             }
             return report.end("");
         } catch (final SQLException ex) {
@@ -93,7 +93,9 @@ public final class Reconciler {
         }
     }
 
-    /** The ledger adapter makes the tables when it starts, and brings older ones up to date. */
+    /**
+     * Describes an SQL error. A missing table or column means that the ledger adapter has not yet migrated the schema.
+     */
     private static String cause(final SQLException ex) {
         final String state = ex.getSQLState();
         if (PSQLState.UNDEFINED_TABLE.getState().equals(state)
@@ -113,12 +115,12 @@ public final class Reconciler {
             final BalancesPage page = source.page(cursor);
             first = first < 0 ? page.sequence() : first;
             cursor = page.nextCursor();
-            awaitBooks(page.sequence());
+            awaitLedger(page.sequence());
             compare(page, completeHistory, remember, report);
             page.entries().forEach(entry -> seen.add(new Key(entry.account(), entry.assetId())));
         } while (cursor != 0);
         final long since = first;
-        database.change(connection -> strangers(connection, seen, since, report));
+        database.change(connection -> reportUnknownBalances(connection, seen, since, report));
     }
 
     private void compare(
@@ -129,13 +131,13 @@ public final class Reconciler {
         }
         database.change(connection -> {
             final List<BalancesPage.Entry> right = new ArrayList<>();
-            BookSums.page(connection, page, completeHistory, (entry, books) -> {
+            LedgerSums.page(connection, page, completeHistory, (entry, books) -> {
                 if (isRight(entry, books, page.sequence(), report)) {
                     right.add(entry);
                 }
             });
             if (remember && !right.isEmpty()) {
-                BookSums.checkpoint(connection, right, page.sequence());
+                LedgerSums.checkpoint(connection, right, page.sequence());
             }
         });
         report.compared(
@@ -147,7 +149,7 @@ public final class Reconciler {
     }
 
     private static boolean isRight(
-            final BalancesPage.Entry entry, final BookSums.Balance books, final long sequence, final Report report) {
+            final BalancesPage.Entry entry, final LedgerSums.Balance books, final long sequence, final Report report) {
         final long before = report.differenceCount();
         final String subject = "account " + Long.toUnsignedString(entry.account()) + " " + books.asset();
         final BigDecimal total = BigDecimal.valueOf(entry.available() + entry.held());
@@ -185,8 +187,8 @@ public final class Reconciler {
         return report.differenceCount() == before;
     }
 
-    /** What the books have a balance of and the state machine does not. */
-    private static void strangers(
+    /** Reports balances that exist in the ledger but not in the state machine. */
+    private static void reportUnknownBalances(
             final Connection connection, final Set<Key> seen, final long since, final Report report)
             throws SQLException {
         try (PreparedStatement select = connection.prepareStatement("SELECT account_id, asset_id, available + held,"
@@ -236,8 +238,8 @@ public final class Reconciler {
         }
     }
 
-    private void awaitBooks(final long sequence) throws SQLException, InterruptedException {
-        final long deadlineNs = System.nanoTime() + BOOKS_TIMEOUT_NS;
+    private void awaitLedger(final long sequence) throws SQLException, InterruptedException {
+        final long deadlineNs = System.nanoTime() + LEDGER_TIMEOUT_NS;
         while (true) {
             final long reached =
                     database.transact(connection -> Math.max(0, LedgerProgress.request(connection, sequence)));

@@ -3,13 +3,13 @@ package io.unidatum.exchange.settlement.reconciliation;
 import java.time.Duration;
 
 /**
- * Whether it is time to reconcile: an interval after the last run, or at once if that found a difference where the run
- * before it had found none, since money that is on its way is one for a moment. Confined to one thread.
+ * Schedules reconciliation runs at a fixed interval. A run that finds differences after one that found none is repeated
+ * immediately, since funds in flight can cause a transient difference. Confined to one thread.
  */
 final class RunSchedule {
     private final long intervalNs;
     private boolean hasRun;
-    private boolean looksAgain;
+    private boolean isRecheckDue;
     private long lastDifferences;
     private long lastEndNs;
 
@@ -18,20 +18,20 @@ final class RunSchedule {
     }
 
     boolean isDue(final long nowNs) {
-        return !hasRun || looksAgain || nowNs - lastEndNs >= intervalNs;
+        return !hasRun || isRecheckDue || nowNs - lastEndNs >= intervalNs;
     }
 
-    /** A run has failed: the next comes after the interval. */
+    /** Records a failed run. The next one is due after the normal interval. */
     void failed(final long nowNs) {
         hasRun = true;
-        looksAgain = false;
+        isRecheckDue = false;
         lastEndNs = nowNs;
     }
 
-    /** A run has ended. */
+    /** Records a finished run. */
     void ended(final long nowNs, final long differences) {
         hasRun = true;
-        looksAgain = differences > 0 && lastDifferences == 0;
+        isRecheckDue = differences > 0 && lastDifferences == 0;
         lastDifferences = differences;
         lastEndNs = nowNs;
     }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects what a block has done. Not thread safe. */
+/** Accumulates a block's transfers and fees into a {@link Block}. Not thread safe. */
 final class BlockBuilder {
-    private static final String NOBODY = "0x" + "0".repeat(40);
+    private static final String ZERO_ADDRESS = "0x" + "0".repeat(40);
 
     /** On Gnosis and its test network Chiado, validators are paid in the token GNO, not in the network's coin. */
     private static final Set<Long> STAKED_IN_A_TOKEN = Set.of(100L, 10_200L);
@@ -67,7 +67,7 @@ final class BlockBuilder {
         transfers.forEach(transfer -> add(id, transfer.asset(), transfer.movement()));
     }
 
-    /** Adds a doubt; the transaction is null if only its id is known. */
+    /** Marks a transaction as incompletely reported. {@code transaction} is null if only its id is known. */
     void addDoubt(
             final String id, final BlockBody.Transaction transaction, final boolean hasReceipt, final String reason) {
         doubts.add(new Doubt(id, transaction == null ? "" : address(transaction.from()), hasReceipt, reason));
@@ -76,7 +76,7 @@ final class BlockBuilder {
     Block build(final BlockBody body) {
         if (!STAKED_IN_A_TOKEN.contains(settings.chainId())) {
             for (final BlockBody.Withdrawal each : body.withdrawals()) {
-                add("validator-withdrawal-" + each.index(), ether, new Movement(NOBODY, each.address(), each.units()));
+                add("validator-withdrawal-" + each.index(), ether, new Movement(ZERO_ADDRESS, each.address(), each.units()));
             }
         }
         final List<Arrival> arrivals = new ArrayList<>();
@@ -85,8 +85,8 @@ final class BlockBuilder {
     }
 
     /**
-     * Tracers have invented such payments, and unlike a deposit, the reserve is not checked against a balance. If the
-     * payment is real, reconciliation notes it as a surplus.
+     * Tracers have reported self-destruct payments that never happened, and unlike a deposit, the reserve is not
+     * checked against a balance. If the payment is real, reconciliation notes it as a surplus.
      */
     private boolean mayInflateTheReserve(final Movement movement) {
         return movement.isSelfDestruct()

@@ -5,7 +5,7 @@ import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
-import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Reply;
 import io.unidatum.exchange.network.RpcCall;
 import io.unidatum.exchange.network.ethereum.CallTraces.Trace;
@@ -19,11 +19,11 @@ import java.util.stream.LongStream;
 
 /**
  * Reads a run of blocks from one node in two round trips: one batch for the blocks, then one for their receipts and one
- * for their traces at the same time. Those are requested by hash, since a height means another block after a
- * reorganisation. Thread safe.
+ * for their traces at the same time. Those are requested by hash, since a reorg can change the block at a height.
+ * Thread safe.
  */
 final class BlockReader {
-    /** Bounds the memory for a run of several blocks: everything that is kept costs thousands of gas. */
+    /** Limits the gas in a run of blocks. This bounds memory, since each retained item costs thousands of gas. */
     private static final long MAX_GAS = 100_000_000;
 
     /** A run ends early if fallbacks make it slow, so that what has been read is recorded. */
@@ -54,8 +54,8 @@ final class BlockReader {
                 .toList();
         final List<Reply<Optional<List<Receipt>>>> allReceipts;
         final List<Reply<Map<String, Trace>>> allTraces;
-        try (Overlapped<List<Reply<Map<String, Trace>>>> tracing =
-                new Overlapped<>(() -> traces(isTraced ? hashes : List.of()))) {
+        try (AsyncRequest<List<Reply<Map<String, Trace>>>> tracing =
+                new AsyncRequest<>(() -> traces(isTraced ? hashes : List.of()))) {
             allReceipts = receipts(hashes);
             allTraces = tracing.get();
         }
@@ -90,7 +90,7 @@ final class BlockReader {
         long gas = 0;
         for (final Reply<Optional<BlockBody>> reply : node.nextBatch(reader, calls, BlockDetails.PROBE)) {
             final long height = from + bodies.size();
-            // A block that is too large with its transactions can still be had with their ids.
+            // If the full block is too large, request it with transaction ids only.
             final BlockBody body = (reply.succeeded()
                             ? reply.result()
                             : node.call(reader, BLOCK, Quantity.of(height), false))
@@ -100,7 +100,7 @@ final class BlockReader {
             }
             if (body.height() != height) {
                 throw new NodeException(
-                        "the node at " + node.place() + " responds with another block than " + height, Kind.MALFORMED);
+                        "the node at " + node.place() + " returned the wrong block for height " + height, Kind.MALFORMED);
             }
             bodies.add(body);
             gas += body.gasUsed();

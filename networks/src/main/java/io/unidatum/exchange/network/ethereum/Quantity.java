@@ -6,7 +6,7 @@ import io.unidatum.exchange.network.NodeException.Kind;
 import java.math.BigInteger;
 import java.util.regex.Pattern;
 
-/** Numbers as nodes write them. */
+/** Encodes and parses the hex quantities of Ethereum's JSON-RPC. */
 final class Quantity {
     private static final int HEX = 16;
     private static final int PREFIX = 2;
@@ -24,7 +24,7 @@ final class Quantity {
 
     static BigInteger read(final String text) throws NodeException {
         if (text == null || !FORM.matcher(text).matches()) {
-            throw new NodeException("the node answers with something that is no number", Kind.MALFORMED);
+            throw new NodeException("the node returned an invalid number", Kind.MALFORMED);
         }
         return new BigInteger(text.substring(PREFIX), HEX);
     }
@@ -32,7 +32,7 @@ final class Quantity {
     static long readLong(final String text) throws NodeException {
         final BigInteger number = read(text);
         if (number.bitLength() >= Long.SIZE) {
-            throw new NodeException("the node answers with a number that is too large", Kind.MALFORMED);
+            throw new NodeException("the node returned a number that is too large", Kind.MALFORMED);
         }
         return number.longValue();
     }

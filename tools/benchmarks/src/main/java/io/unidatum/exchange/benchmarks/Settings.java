@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Numbers and words that a benchmark reads from the environment, each with a default. */
+/** Benchmark settings, read from environment variables with defaults. */
 public final class Settings {
     private final Map<String, String> values;
 
@@ -19,65 +19,54 @@ public final class Settings {
     }
 
     /**
-     * A number.
+     * Returns an integer setting, or the default if it is not set.
      *
-     * @param standard if it is not set.
-     * @throws IllegalArgumentException if it is no number, or less.
+     * @throws IllegalArgumentException if the value is not an integer or is below the minimum.
      */
-    public long number(final String name, final long standard, final long least) {
+    public long number(final String name, final long defaultValue, final long min) {
         final String value = values.get(name);
         if (value == null || value.isBlank()) {
-            return standard;
+            return defaultValue;
         }
         try {
             final long number = Long.parseLong(value.trim().replace("_", ""));
-            if (number >= least) {
+            if (number >= min) {
                 return number;
             }
         } catch (final NumberFormatException e) {
             throw new IllegalArgumentException(name + "=" + value + " must be a whole number", e);
         }
-        throw new IllegalArgumentException(name + "=" + value + " must be at least " + least);
+        throw new IllegalArgumentException(name + "=" + value + " must be at least " + min);
     }
 
     /**
-     * A number that fits an {@code int}.
+     * Returns an {@code int} setting, or the default if it is not set.
      *
-     * @param standard if it is not set.
-     * @throws IllegalArgumentException if it is no number, or less, or too large.
+     * @throws IllegalArgumentException if the value is not an integer or is out of range.
      */
-    public int count(final String name, final int standard, final int least) {
-        final long number = number(name, standard, least);
+    public int count(final String name, final int defaultValue, final int min) {
+        final long number = number(name, defaultValue, min);
         if (number > Integer.MAX_VALUE) {
             throw new IllegalArgumentException(name + "=" + number + " must be at most " + Integer.MAX_VALUE);
         }
         return (int) number;
     }
 
-    /**
-     * A word.
-     *
-     * @param standard if it is not set.
-     */
-    public String word(final String name, final String standard) {
+    /** Returns a text setting, or the default if it is not set. */
+    public String word(final String name, final String defaultValue) {
         final String value = values.get(name);
-        return value == null || value.isBlank() ? standard : value.trim();
+        return value == null || value.isBlank() ? defaultValue : value.trim();
+    }
+
+    /** Splits a comma-separated setting, or the default if it is not set. */
+    public List<String> words(final String name, final String defaultValue) {
+        return Stream.of(word(name, defaultValue).split(",")).map(String::strip).toList();
     }
 
     /**
-     * Several words with commas between them.
+     * Returns the parts selected by {@code PART}, a comma-separated list of lower-case names; all parts by default.
      *
-     * @param standard if it is not set.
-     */
-    public List<String> words(final String name, final String standard) {
-        return Stream.of(word(name, standard).split(",")).map(String::strip).toList();
-    }
-
-    /**
-     * The parts of a benchmark that {@code PART} names in lower case, with commas between them.
-     *
-     * @return those to run; all if it is not set.
-     * @throws IllegalArgumentException if there is none of a name.
+     * @throws IllegalArgumentException if a name is unknown.
      */
     public <E extends Enum<E>> List<E> parts(final List<E> parts) {
         final List<String> names = words("PART", "all");

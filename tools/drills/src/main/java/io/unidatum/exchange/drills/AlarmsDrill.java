@@ -6,7 +6,7 @@ import io.unidatum.exchange.drills.alarm.AlarmRules;
 import io.unidatum.exchange.drills.alarm.AlarmTestExchange;
 import io.unidatum.exchange.drills.alarm.AlarmWatch;
 import io.unidatum.exchange.drills.alarm.PrometheusServer;
-import io.unidatum.exchange.drills.alarm.Sighting;
+import io.unidatum.exchange.drills.alarm.AlertObservation;
 import io.unidatum.exchange.drills.exchange.FreePorts;
 import io.unidatum.exchange.drills.exchange.Ports;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
@@ -21,27 +21,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Each alarm must fire in a real Prometheus when its cause is there, and end when the runbook has been followed. */
+/** Checks against a real Prometheus that each alert fires on its cause and resolves when the runbook is followed. */
 final class AlarmsDrill {
     static final int FACTOR = 10;
     private static final int ACCOUNTS = 20;
     private static final int REQUESTS_PER_SECOND = 30;
     private static final String BACKUPS = "BACKUP_STATUS_PORT";
-    /** What the rule file says to change with the settings. */
+    /** Shortened intervals in seconds. The alert thresholds that depend on these settings are adjusted to match. */
     private static final Map<String, Integer> INTERVALS = Map.of("SNAPSHOT_INTERVAL_S", 30, "BACKUP_INTERVAL_S", 30);
 
     private AlarmsDrill() {}
 
     static int run(final String name) throws Exception {
-        final Optional<String> whyNot = PrometheusServer.whyNot();
-        if (whyNot.isPresent()) {
-            System.out.println("skipped: " + whyNot.get());
+        final Optional<String> unavailableReason = PrometheusServer.unavailableReason();
+        if (unavailableReason.isPresent()) {
+            System.out.println("skipped: " + unavailableReason.get());
             return DrillRun.SKIPPED;
         }
         final List<AlarmCase> cases = chosen();
         final int factor = Math.toIntExact(DrillSettings.number("FACTOR", FACTOR, 1));
         final DrillRun run = new DrillRun(name, exchangeSettings());
-        cases.forEach(one -> one.needs().forEach(need -> wish(run.equipment(), need)));
+        cases.forEach(one -> one.needs().forEach(need -> useIfAvailable(run.equipment(), need)));
         return run.play((targets, folder, console) -> watch(cases, factor, targets, folder, console));
     }
 
@@ -56,7 +56,7 @@ final class AlarmsDrill {
         try (PrometheusServer prometheus = new PrometheusServer(
                         exchange,
                         folder.resolve("prometheus"),
-                        AlarmRules.quickened(factor, INTERVALS),
+                        AlarmRules.accelerated(factor, INTERVALS),
                         targets(exchange));
                 AlarmTestExchange target = new AlarmTestExchange(
                         exchange,
@@ -89,13 +89,13 @@ final class AlarmsDrill {
                 .toList();
     }
 
-    private static void wish(final Equipment equipment, final AlarmTestExchange.Need need) {
+    private static void useIfAvailable(final Equipment equipment, final AlarmTestExchange.Need need) {
         switch (need) {
-            case DISKS -> equipment.wish(Equipment.Part.DISK_IMAGES);
-            case CLOCKS -> equipment.wish(Equipment.Part.CLOCKS);
-            case SLOW_DISKS -> equipment.wish(Equipment.Part.SLOW_DISKS);
+            case DISKS -> equipment.useIfAvailable(Equipment.Part.DISK_IMAGES);
+            case CLOCKS -> equipment.useIfAvailable(Equipment.Part.CLOCKS);
+            case SLOW_DISKS -> equipment.useIfAvailable(Equipment.Part.SLOW_DISKS);
             case BACKUPS -> {
-                // The machine has it, or not.
+                // There is nothing to set up: this only requires an installed pg_dump.
             }
         }
     }
@@ -106,7 +106,7 @@ final class AlarmsDrill {
         settings.put("RECONCILE_INTERVAL_S", "10");
         settings.put(BACKUPS, Integer.toString(FreePorts.contiguous(1)));
         settings.put("WEBHOOKS_PORT", Integer.toString(FreePorts.contiguous(1)));
-        // As in production. With 0 a node's heartbeats wait for its disk, too.
+        // Use the production level. At level 0, a slow disk also delays a node's heartbeats.
         settings.put("FILE_SYNC_LEVEL", "1");
         return settings;
     }
@@ -134,17 +134,17 @@ final class AlarmsDrill {
             if (one.needs().stream().allMatch(target::has)) {
                 watch.run(one);
             } else {
-                verdict.note(String.join(", ", one.alarms()) + " not caused: this machine lacks what it takes");
+                verdict.note(String.join(", ", one.alarms()) + " not caused: a prerequisite is missing");
             }
         }
         console.line("waiting for alerts that look back over minutes");
         watch.finish();
-        for (final Sighting sighting : watch.sightings().values()) {
-            final String line = sighting.alarm() + " " + sighting;
-            verdict.check(line, sighting.isComplete(), line);
+        for (final AlertObservation observation : watch.observations().values()) {
+            final String line = observation.alarm() + " " + observation;
+            verdict.check(line, observation.isComplete(), line);
         }
         verdict.check("each step could be taken, and left a healthy exchange", watch.problems());
-        console.figure("alarms", watch.sightings().size(), "alarms");
+        console.figure("alarms", watch.observations().size(), "alarms");
         return console.verdict(verdict, "Each alert fired, and ended with its runbook.");
     }
 }

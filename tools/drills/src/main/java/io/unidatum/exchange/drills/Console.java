@@ -4,11 +4,11 @@ import io.unidatum.exchange.drills.judge.Verdict;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Tells a person how a drill goes on, and scripts what it came to. Thread safe. */
+/** Prints a drill's progress messages and machine-readable figures. Thread safe. */
 final class Console {
     private final String drill;
     private final long startNs = System.nanoTime();
-    private final StringBuilder told = new StringBuilder();
+    private final StringBuilder transcript = new StringBuilder();
 
     Console(final String drill) {
         this.drill = drill;
@@ -22,14 +22,14 @@ final class Console {
 
     synchronized void plain(final String text) {
         System.out.println(text);
-        told.append(text).append('\n');
+        transcript.append(text).append('\n');
     }
 
     void figure(final String name, final long value, final String unit) {
         plain("FIGURE drill." + drill + "." + name + " " + value + " " + unit);
     }
 
-    /** Prints the verdict, and returns whether nothing was wrong. */
+    /** Prints the verdict and returns true if there were no violations. */
     boolean verdict(final Verdict verdict, final String ifClean) {
         plain("\n" + verdict + "\n");
         plain(verdict.isClean() ? ifClean : "THE DRILL HAS FAILED.");
@@ -37,8 +37,8 @@ final class Console {
         return verdict.isClean();
     }
 
-    /** All that was printed so far. */
-    synchronized String told() {
-        return told.toString();
+    /** Returns all output so far. */
+    synchronized String transcript() {
+        return transcript.toString();
     }
 }

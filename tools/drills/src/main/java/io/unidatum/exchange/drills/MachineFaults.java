@@ -14,7 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
-/** What can happen to the disks and clocks of nodes that have their own. */
+/** Creates disk and clock faults for the nodes. */
 final class MachineFaults {
     private static final List<Duration> STEPS = List.of(
             Duration.ofSeconds(2),
@@ -92,8 +92,8 @@ final class MachineFaults {
         return clock(targets, targets.follower(), "follower");
     }
 
-    private static Fault clock(final DrillTargets targets, final String node, final String who) {
+    private static Fault clock(final DrillTargets targets, final String node, final String role) {
         final Duration step = STEPS.get(targets.random().nextInt(STEPS.size()));
-        return new ClockStep(targets.exchange(), targets.clocks(), node, who, step);
+        return new ClockStep(targets.exchange(), targets.clocks(), node, role, step);
     }
 }

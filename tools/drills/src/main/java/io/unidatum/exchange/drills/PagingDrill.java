@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** All trades are read page by page while more come in and the gateway that answers dies; none may be missing. */
+/** Pages through all trades while new ones arrive and the serving gateway is killed. No trade may be missed. */
 final class PagingDrill {
     static final long TRADES = 1_000_000;
     private static final int KILLS = 3;
@@ -76,7 +76,7 @@ final class PagingDrill {
                 exchange.nodeHealth(0).path("lastSequence").asLong());
         final Verdict verdict = new Verdict();
         verdict.check("the pages have the journal's trades, each once and in its order", differences(record, pager));
-        verdict.check("the gateway died meanwhile", pager.changes() > 0, "the reader never had to go elsewhere");
+        verdict.check("the gateway died meanwhile", pager.changes() > 0, "the reader never failed over");
         witness.judge(record, verdict);
         console.figure("trades", record.trades().size(), "trades");
         console.figure("read", pager.read(), "trades");

@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All machines with a disk lose their power at once, over and over, while accounts trade, deposit and withdraw. The
- * gateways stay up: whatever they have told anybody must still be true afterwards.
+ * Repeatedly cuts power to all stateful processes at once, while accounts trade, deposit and withdraw. The gateways
+ * stay up, and everything that they acknowledged must survive.
  */
 final class PowerCutDrill {
     static final int CUTS = 10;
 
-    private static final Duration DARK = Duration.ofSeconds(1);
-    private static final int MOST_PAUSE_MS = 8_000;
+    private static final Duration OUTAGE = Duration.ofSeconds(1);
+    private static final int MAX_PAUSE_MS = 8_000;
 
     private PowerCutDrill() {}
 
     static int run(final String name) throws Exception {
         final long cuts = DrillSettings.number("DRILLS", CUTS, 1);
-        // So that cuts meet snapshots that are being written, or deleted.
+        // Take frequent snapshots, so that some cuts interrupt writing or deleting one.
         final DrillRun run = new DrillRun(name, Map.of("SNAPSHOT_INTERVAL_S", "15"));
         run.equipment().need(Equipment.Part.POWER);
         return run.run((session, targets) -> LedgerDrill.withFunds(session, targets, () -> {
@@ -30,8 +30,8 @@ final class PowerCutDrill {
             for (int cut = 0; cut < cuts; cut++) {
                 final FixWitness fix = new FixWitness(targets.exchange());
                 session.awaitFullLoad();
-                session.quiet(Duration.ofMillis(1_000 + targets.random().nextInt(MOST_PAUSE_MS)));
-                session.inject(MachineFaults.powerCut(targets), DARK);
+                session.quiet(Duration.ofMillis(1_000 + targets.random().nextInt(MAX_PAUSE_MS)));
+                session.inject(MachineFaults.powerCut(targets), OUTAGE);
                 wrong.addAll(fix.judge());
                 reports += fix.reports();
             }

@@ -37,13 +37,13 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * The first site is lost under load, burnt down or cut off, and the second takes over: it has what it says it has, the
- * first does not go on beside it, and nobody is credited or paid twice. Used by one thread.
+ * Destroys or isolates the first site under load and promotes the second. Checks that the reported data loss is
+ * accurate, that the first site stops, and that nothing is credited or paid twice. Not thread safe.
  */
 final class SiteDrill implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final long TRADING_WITHIN_MS = 60_000;
-    private static final long LOST_AT_MOST_MS = 1_000;
+    private static final long MAX_LOSS_MS = 1_000;
     private static final int FIRST_ACCOUNT_AFTERWARDS = 1_051;
     private static final long SAMPLE_MS = 500;
     private static final int PAYMENTS = 20;
@@ -95,11 +95,11 @@ final class SiteDrill implements AutoCloseable {
 
         final RunningExchange second = site.exchange();
         final long beginNs = System.nanoTime();
-        final String said = site.promote(0, true);
+        final String output = site.promote(0, true);
         Await.until("the second site is healthy", TIMEOUT, second::isHealthy);
         figures.put("trading_after", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs));
-        Files.writeString(folder.resolve("promote.txt"), said);
-        said.lines().filter(line -> !line.isBlank() && !line.startsWith("  ")).forEach(console::plain);
+        Files.writeString(folder.resolve("promote.txt"), output);
+        output.lines().filter(line -> !line.isBlank() && !line.startsWith("  ")).forEach(console::plain);
         final List<String> beside = isCutOff ? reconnectFirst() : List.of();
 
         final LoadSettings after = DrillSettings.load("after", seed).at(rate).from(FIRST_ACCOUNT_AFTERWARDS);
@@ -109,11 +109,11 @@ final class SiteDrill implements AutoCloseable {
             if (isCutOff) {
                 session.verdict().check("the first site stays down when it reaches a reinstalled witness", beside);
             }
-            judgeLoss(before, said, session);
+            judgeLoss(before, output, session);
             session.reach(DrillSettings.operations(rate) / 2);
             new FundsJudge(second, TIMEOUT).judgeAfter(funds, session.verdict());
             if (payments != null) {
-                payments.goOnAt(second);
+                payments.resumeAt(second);
                 new ChainJudge(second, second.ethereum().orElseThrow(), TIMEOUT)
                         .judge(payments, firstSequence, session.verdict());
             }
@@ -123,7 +123,7 @@ final class SiteDrill implements AutoCloseable {
         }
     }
 
-    /** Returns what was asked of the first site, and what it answered. */
+    /** Runs the load, fails the first site and returns the history of requests to that site. */
     private List<Operation> loadAndLose(final long seed, final Path history) throws IOException, InterruptedException {
         try (RacingLoad load = new RacingLoad(first, DrillSettings.load("before", seed), history)) {
             load.start();
@@ -153,10 +153,10 @@ final class SiteDrill implements AutoCloseable {
             if (isCutOff) {
                 cutOff();
             } else {
-                burn();
+                destroyFirstSite();
             }
             load.stop();
-            load.awaitAnswers(TIMEOUT);
+            load.awaitResponses(TIMEOUT);
             console.line("the load has stopped: " + load.counts());
         }
         return HistoryFile.read(history);
@@ -173,7 +173,7 @@ final class SiteDrill implements AutoCloseable {
         site.awaitFollowing();
     }
 
-    private void burn() {
+    private void destroyFirstSite() {
         funds.stop();
         final List<String> all = new ArrayList<>(first.processes().all().keySet());
         all.removeIf(process -> process.equals("run") || process.endsWith("-devnet"));
@@ -183,7 +183,7 @@ final class SiteDrill implements AutoCloseable {
         console.line("kill -9 of the whole first site: " + String.join(", ", all));
     }
 
-    /** To the first site, processes that are dead look the same as those that it cannot reach. */
+    /** Simulates a partition by killing the first site's peers, which it cannot distinguish from unreachable ones. */
     private void cutOff() throws InterruptedException {
         final List<String> leased = leased(first);
         final List<ProcessHandle> handles = leased.stream()
@@ -197,7 +197,7 @@ final class SiteDrill implements AutoCloseable {
         site.killWitness();
         faultMs = System.currentTimeMillis();
         console.line("the first site reaches neither the second nor the witness");
-        // Long enough to pay out what the second site will never hear of.
+        // Allow time for payouts that are never replicated to the second site.
         TimeUnit.MILLISECONDS.sleep(SiteLease.LENGTH.toMillis() / 2);
         funds.stop();
         Await.until("the first site stops by itself", TIMEOUT, () -> handles.stream()
@@ -208,7 +208,7 @@ final class SiteDrill implements AutoCloseable {
         Await.until("the standbys answer", TIMEOUT, () -> site.standbys().allMatch(health -> health.has("role")));
     }
 
-    /** Returns the processes that run again nevertheless. */
+    /** Lets the first site restart, and returns the processes that wrongly started despite the takeover. */
     private List<String> reconnectFirst() throws IOException {
         site.reinstallWitness();
         final List<String> leased = leased(first);
@@ -233,11 +233,11 @@ final class SiteDrill implements AutoCloseable {
         return names;
     }
 
-    private void judgeLoss(final List<Operation> before, final String said, final DrillSession session)
+    private void judgeLoss(final List<Operation> before, final String output, final DrillSession session)
             throws IOException, SQLException {
-        final Matcher statement = STATEMENT.matcher(said);
+        final Matcher statement = STATEMENT.matcher(output);
         if (!statement.find()) {
-            throw new IllegalStateException("promote does not say what may be missing: " + said);
+            throw new IllegalStateException("promote does not say what may be missing: " + output);
         }
         final long sequence = Long.parseLong(statement.group(1));
         final long statedMs = Instant.parse(statement.group(2)).toEpochMilli();
@@ -246,7 +246,7 @@ final class SiteDrill implements AutoCloseable {
                         before,
                         JournalDump.read(site.exchange(), sequence),
                         isCutOff ? new Database(first).sequence() : sequence,
-                        said,
+                        output,
                         verdict)
                 .figures()
                 .forEach((figure, writes) -> session.figure(figure, writes, "writes"));
@@ -262,7 +262,7 @@ final class SiteDrill implements AutoCloseable {
                     "the first site acknowledged nothing after its lease",
                     describe(acknowledged.stream().filter(operation -> operation.sentAtMs() > endMs)));
         } else {
-            verdict.check("at most the last second is missing", before(lost, faultMs - LOST_AT_MOST_MS));
+            verdict.check("at most the last second is missing", before(lost, faultMs - MAX_LOSS_MS));
         }
         final long lastId = acknowledged.stream()
                 .mapToLong(operation -> operation.answer().order().orderId())

@@ -9,7 +9,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.gateway.fix.session.FixClient;
 import io.unidatum.exchange.gateway.fix.session.FixService;
 import java.util.HashMap;
@@ -21,8 +21,8 @@ import quickfix.Message;
 import quickfix.UnsupportedMessageType;
 
 /**
- * Tells a client of all that happens to the accounts whose keys it has, from where its session stands: each thing once
- * and in order, however long it was away.
+ * The FIX drop copy service. It streams the events of every account for which the client has presented a key, once each
+ * and in order. It resumes from the session's stored position, however long the client was disconnected.
  */
 public final class DropCopy implements FixService {
     private static final int MAX_ACCOUNTS = 500;
@@ -39,8 +39,8 @@ public final class DropCopy implements FixService {
     @Override
     public void onLogon(final FixClient client) {
         final Map<Long, Caller> callers;
-        final boolean wantsFunding = Words.isYes(client.logon(), Tags.FUNDING_EVENTS);
-        final boolean withSubAccounts = Words.isYes(client.logon(), Tags.SUB_ACCOUNTS);
+        final boolean wantsFunding = FixValues.isYes(client.logon(), Tags.FUNDING_EVENTS);
+        final boolean withSubAccounts = FixValues.isYes(client.logon(), Tags.SUB_ACCOUNTS);
         try {
             callers = callersOf(client);
 
@@ -59,7 +59,7 @@ public final class DropCopy implements FixService {
                         client.position(),
                         change -> {
                             if (wantsFunding || change instanceof Execution) {
-                                tell(client, callers, change, withSubAccounts || callers.size() > 1);
+                                deliver(client, callers, change, withSubAccounts || callers.size() > 1);
                             }
                         },
                         client::hasRoom));
@@ -79,8 +79,8 @@ public final class DropCopy implements FixService {
     }
 
     /**
-     * Who may read which account. A key belongs to one account, so a log-on proves that it has a key of each: all sign
-     * the same text.
+     * Authenticates all keys in the Logon and returns the callers by account. Each account needs its own key, and all
+     * keys sign the same text.
      */
     private static Map<Long, Caller> callersOf(final FixClient client) throws FieldNotFound {
         final Map<Long, Caller> callers = new HashMap<>();
@@ -100,7 +100,7 @@ public final class DropCopy implements FixService {
         return callers;
     }
 
-    private void tell(
+    private void deliver(
             final FixClient client,
             final Map<Long, Caller> callers,
             final AccountChange change,

@@ -19,12 +19,12 @@ import quickfix.field.SubscriptionRequestType;
 import quickfix.field.Symbol;
 
 /**
- * What a client asks for. Immutable.
+ * A parsed MarketDataRequest. Immutable.
  *
- * @param id the client's own.
- * @param type of {@link SubscriptionRequestType}.
- * @param depth levels a side; 1 for the best price.
- * @param instruments whose markets; none when a subscription ends.
+ * @param id the client's MDReqID.
+ * @param type a {@link SubscriptionRequestType} value.
+ * @param depth levels per side; 1 for the top of the book.
+ * @param instruments empty when unsubscribing.
  */
 record MarketRequest(
         String id,
@@ -34,15 +34,18 @@ record MarketRequest(
         boolean hasAsks,
         boolean hasTrades,
         List<Instrument> instruments) {
-    /** Deepest book that the feed tells of. */
+    /** Maximum depth that the feed provides. */
     static final int MAX_DEPTH = 1_000;
 
-    /** Most levels that can be asked for, as clients are used to it; no more than {@link #MAX_DEPTH} come. */
-    private static final int HIGHEST_DEPTH = 5_000;
+    /**
+     * Maximum depth accepted in a request, for compatibility with existing clients. At most {@link #MAX_DEPTH} levels
+     * are sent.
+     */
+    private static final int MAX_REQUESTED_DEPTH = 5_000;
 
     private static final int MAX_ID_LENGTH = 64;
 
-    /** Each depth costs a comparison an update, so they are few. */
+    /** Requests are rounded up to these depths, because each distinct depth costs one comparison per update. */
     private static final int[] DEPTHS = {1, 5, 10, 20, 50, 100, 200, 500, MAX_DEPTH};
 
     static MarketRequest parse(final Message message, final InstrumentDirectory known)
@@ -76,14 +79,14 @@ record MarketRequest(
     }
 
     private static int depth(final Message message) throws FieldNotFound, RequestRejected {
-        final int asked = message.isSetField(MarketDepth.FIELD) ? message.getInt(MarketDepth.FIELD) : 0;
-        if (asked < 0 || asked > HIGHEST_DEPTH) {
+        final int requested = message.isSetField(MarketDepth.FIELD) ? message.getInt(MarketDepth.FIELD) : 0;
+        if (requested < 0 || requested > MAX_REQUESTED_DEPTH) {
             throw new RequestRejected(
                     MDReqRejReason.UNSUPPORTED_MARKETDEPTH,
-                    "MarketDepth (264) must be 0 for the whole book, 1 for the best price, or up to " + HIGHEST_DEPTH);
+                    "MarketDepth (264) must be 0 for the whole book, 1 for the best price, or up to " + MAX_REQUESTED_DEPTH);
         }
         for (final int depth : DEPTHS) {
-            if (asked > 0 && depth >= asked) {
+            if (requested > 0 && depth >= requested) {
                 return depth;
             }
         }

@@ -2,21 +2,21 @@ package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.account.Execution;
 import io.unidatum.exchange.gateway.orders.AmendRequest;
-import io.unidatum.exchange.gateway.orders.OrderName;
+import io.unidatum.exchange.gateway.orders.OrderRef;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Cancels and replacements that are under way, by the numbers of their messages. The journal tells what they did to an
- * order, and by that they are found again, oldest first. In the client's turn.
+ * Tracks in-flight cancel and replace requests by MsgSeqNum. Each execution from the journal is matched to the oldest
+ * request that could have caused it. Confined to the connection's event loop.
  */
 final class Changes {
-    private final Map<Integer, Change> underWay = new LinkedHashMap<>();
+    private final Map<Integer, Change> inFlight = new LinkedHashMap<>();
 
-    /** A request to change an order, and the effect that it has if it is carried out. A cancel's terms are null. */
-    record Change(int number, OrderName order, Execution.Kind effect, String name, AmendRequest terms) {
+    /** A request to change an order, with its expected effect. The terms are null for a cancel. */
+    record Change(int number, OrderRef order, Execution.Kind effect, String name, AmendRequest terms) {
         private boolean isCauseOf(final Execution execution) {
             return effect == execution.kind()
                     && (order.orderId() == 0
@@ -39,28 +39,28 @@ final class Changes {
     }
 
     void add(final Change change) {
-        underWay.put(change.number(), change);
+        inFlight.put(change.number(), change);
     }
 
     boolean contains(final int number) {
-        return underWay.containsKey(number);
+        return inFlight.containsKey(number);
     }
 
     void remove(final int number) {
-        underWay.remove(number);
+        inFlight.remove(number);
     }
 
-    /** Whether an order is just being given this name. */
+    /** Whether an in-flight replace assigns this ClOrdID. */
     boolean isNaming(final String name) {
-        return underWay.values().stream()
+        return inFlight.values().stream()
                 .anyMatch(change -> change.effect() == Execution.Kind.REPLACED
                         && change.name().equals(name));
     }
 
-    /** Takes out the change that caused an execution; null if no change of this session did. */
+    /** Removes and returns the request that caused an execution, or null if none of this session did. */
     Change take(final Execution execution) {
-        // Nearly always the first: the cluster carries them out as they were sent.
-        for (final Iterator<Change> changes = underWay.values().iterator(); changes.hasNext(); ) {
+        // The first entry nearly always matches, because the cluster executes requests in order.
+        for (final Iterator<Change> changes = inFlight.values().iterator(); changes.hasNext(); ) {
             final Change change = changes.next();
             if (change.isCauseOf(execution)) {
                 changes.remove();

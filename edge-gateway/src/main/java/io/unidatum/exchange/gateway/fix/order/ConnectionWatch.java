@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.fix.order;
 
-import io.unidatum.exchange.gateway.connection.ConnectionHold;
+import io.unidatum.exchange.gateway.connection.ConnectionHandle;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.gateway.fix.session.FixClient;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import java.nio.charset.StandardCharsets;
@@ -10,20 +10,20 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Cancel on disconnect, if the log-on asks for it: the session's orders belong to a logical connection, the same at
- * every gateway, and are cancelled if nobody holds it for the grace period. A client that logs out has them cancelled
- * at once.
+ * Implements cancel on disconnect for sessions that request it at logon. The session's orders belong to a logical
+ * connection whose id is the same on every gateway. They are cancelled when the grace period passes without a
+ * reconnect, or immediately on logout.
  */
 final class ConnectionWatch {
     private final FixClient client;
-    private final ConnectionHold hold;
+    private final ConnectionHandle hold;
     private final long connectionId;
 
     ConnectionWatch(final FixClient client, final OrderParts parts) {
         this.client = client;
-        this.hold = new ConnectionHold(
+        this.hold = new ConnectionHandle(
                 parts.connections(), parts.connectionsLoop(), error -> client.logout(error.message()));
-        this.connectionId = Words.isYes(client.logon(), Tags.CANCEL_ON_DISCONNECT) ? idOf(client) : 0;
+        this.connectionId = FixValues.isYes(client.logon(), Tags.CANCEL_ON_DISCONNECT) ? idOf(client) : 0;
     }
 
     /** The id of the logical connection that the session's orders belong to; 0 for none. */
@@ -31,7 +31,7 @@ final class ConnectionWatch {
         return connectionId;
     }
 
-    /** Begins to be watched; the client is logged out if it cannot be. */
+    /** Opens the logical connection if one was requested. Logs the client out on failure. */
     void open(final Runnable opened) {
         if (connectionId == 0) {
             opened.run();

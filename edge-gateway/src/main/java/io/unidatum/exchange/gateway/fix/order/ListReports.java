@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.fix.order;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.sbe.common.ListType;
 import java.util.List;
@@ -30,29 +30,32 @@ final class ListReports {
     private static final int ALL_DONE = 5;
     private static final int OTHER = 99;
 
-    /** As the dictionaries have them. */
+    /** The field order of the repeating group, as defined in the dictionary. */
     private static final int[] ENTRY = {
         ClOrdID.FIELD, Symbol.FIELD, OrderID.FIELD, OrdRejReason.FIELD, Tags.ERROR_CODE, Text.FIELD, 0
     };
 
     private ListReports() {}
 
-    /** The most common dictionary has the reason with each order, older copies of this exchange's beside them. */
+    /**
+     * Builds a list reject. The common spot dictionary expects the reason in each order entry, whereas older versions
+     * of this exchange's dictionary expect it at the top level.
+     */
     static Message rejected(final OrderSession session, final Message request, final ApiError error) {
         final Message status = status(request, RESPONSE, ALL_DONE_BY_REJECT);
         if (!session.client().logon().isSetField(Tags.MESSAGE_HANDLING)) {
-            return Answers.explained(status, error);
+            return Responses.explained(status, error);
         }
         for (final Group order : request.getGroups(NoOrders.FIELD)) {
             final Group group = new Group(NoOrders.FIELD, ClOrdID.FIELD, ENTRY);
-            Answers.copy(order, group, ClOrdID.FIELD, Symbol.FIELD);
+            Responses.copy(order, group, ClOrdID.FIELD, Symbol.FIELD);
             group.setInt(OrdRejReason.FIELD, OTHER);
-            status.addGroup(Answers.explained(group, error));
+            status.addGroup(Responses.explained(group, error));
         }
         return status;
     }
 
-    /** All orders of a list are closed. */
+    /** Builds the status that is sent when all orders of a list have closed. */
     static Message ended(final String name, final OrderRecord order) {
         final Message status = status(
                 name,
@@ -64,7 +67,7 @@ final class ListReports {
         return status;
     }
 
-    /** The response to a request whose list exists. */
+    /** Builds the response to an accepted list request. */
     static Message accepted(
             final Message request, final String name, final List<OrderRecord> orders, final boolean isDone) {
         final Message status = isDone
@@ -92,7 +95,7 @@ final class ListReports {
     }
 
     private static Message status(final String name, final String contingency, final int type, final int listStatus) {
-        final Message status = Words.message(MsgType.LIST_STATUS);
+        final Message status = FixValues.message(MsgType.LIST_STATUS);
         status.setString(Tags.CLIENT_LIST_ID, name);
         status.setString(Tags.CONTINGENCY_TYPE, contingency);
         status.setInt(ListStatusType.FIELD, type);

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.fix.message.Tags;
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import io.unidatum.exchange.gateway.orders.AmendRequest;
 import io.unidatum.exchange.gateway.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.orders.OrderParser;
@@ -44,7 +44,7 @@ record OrderReader(InstrumentDirectory instruments) {
     private static final int SOR = 25032;
     private static final int MAX_BIPS = 9_999;
 
-    /** Fields that ask for what this exchange does not do, unless they say no. */
+    /** Fields of unsupported features. Any value other than N is rejected. */
     private static final Map<Integer, String> UNSUPPORTED = new TreeMap<>(Map.of(
             PegOffsetValue.FIELD,
             "PegOffsetValue",
@@ -61,7 +61,7 @@ record OrderReader(InstrumentDirectory instruments) {
         return read(fields, true);
     }
 
-    /** Reads an order; one that is not sized is an exit that gets its quantity from its entry. */
+    /** Parses an order. {@code isSized} is false for an exit that takes its quantity from its entry. */
     NewOrderRequest read(final FieldMap fields, final boolean isSized) throws FieldNotFound, IncorrectTagValue {
         UNSUPPORTED.forEach((field, name) -> {
             if (!fields.getOptionalString(field).orElse("N").equals("N")) {
@@ -118,12 +118,12 @@ record OrderReader(InstrumentDirectory instruments) {
                                 bips * SpecialTerms.PPM_PER_BIP,
                                 0),
                         name)
-                .rejectingIfTriggered(Words.isYes(fields, Tags.REJECT_IF_TRIGGERED))
+                .rejectingIfTriggered(FixValues.isYes(fields, Tags.REJECT_IF_TRIGGERED))
                 .with(new ExitOptions(
-                        Words.isYes(fields, Tags.PERSISTENT), Words.isYes(fields, Tags.KEEP_ON_DISCONNECT)));
+                        FixValues.isYes(fields, Tags.PERSISTENT), FixValues.isYes(fields, Tags.KEEP_ON_DISCONNECT)));
     }
 
-    /** The new terms of an order; what is missing stays as it is. */
+    /** Parses the new terms of an order. Absent fields stay unchanged. */
     static AmendRequest terms(final FieldMap fields) throws IncorrectTagValue {
         return new AmendRequest(amount(fields, Price.FIELD), amount(fields, OrderQty.FIELD), trigger(fields));
     }
@@ -146,9 +146,9 @@ record OrderReader(InstrumentDirectory instruments) {
             throw new IncorrectTagValue(Tags.TRIGGER_DIRECTION, direction, "must be U or D");
         }
         for (final OrderType type : OrderTypes.ALL) {
-            if (text.equals(String.valueOf(Words.type(type)))
+            if (text.equals(String.valueOf(FixValues.type(type)))
                     && Term.TRAILING_DISTANCE.isOf(type) == isTrailing
-                    && (!OrderTypes.isConditional(type) || direction.charAt(0) == Words.direction(type, side))) {
+                    && (!OrderTypes.isConditional(type) || direction.charAt(0) == FixValues.direction(type, side))) {
                 return type;
             }
         }
@@ -161,7 +161,7 @@ record OrderReader(InstrumentDirectory instruments) {
     private static TimeInForce timeInForce(final FieldMap fields, final OrderType type) throws IncorrectTagValue {
         final String text =
                 fields.getOptionalString(quickfix.field.TimeInForce.FIELD).orElse("1");
-        final TimeInForce said =
+        final TimeInForce requested =
                 switch (text) {
                     case "0" -> TimeInForce.DAY;
                     case "1" -> TimeInForce.GTC;
@@ -171,7 +171,7 @@ record OrderReader(InstrumentDirectory instruments) {
                     default ->
                         throw new IncorrectTagValue(quickfix.field.TimeInForce.FIELD, text, "must be 0, 1, 3, 4 or 6");
                 };
-        return OrderTerms.timeInForce(type, said);
+        return OrderTerms.timeInForce(type, requested);
     }
 
     private static long expireTime(final FieldMap fields, final TimeInForce timeInForce)
@@ -237,7 +237,7 @@ record OrderReader(InstrumentDirectory instruments) {
                 return value;
             }
         } catch (final NumberFormatException | ArithmeticException ex) {
-            // Told below.
+            // Rejected below.
         }
         throw new IncorrectTagValue(field, text, "must be above 0, with at most 8 decimals");
     }

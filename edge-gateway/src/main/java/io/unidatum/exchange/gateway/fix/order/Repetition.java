@@ -1,11 +1,11 @@
 package io.unidatum.exchange.gateway.fix.order;
 
-import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.fix.message.FixValues;
 import quickfix.Message;
 import quickfix.field.PossDupFlag;
 import quickfix.field.PossResend;
 
-/** What a message's header says about earlier attempts. */
+/** The retransmission flags in a message header. */
 enum Repetition {
     NONE,
     /** PossDupFlag: the gateway requested the message again, because it has not stored a response. */
@@ -14,9 +14,9 @@ enum Repetition {
     POSSIBLE_RESEND;
 
     static Repetition of(final Message message) {
-        if (Words.isYes(message.getHeader(), PossDupFlag.FIELD)) {
+        if (FixValues.isYes(message.getHeader(), PossDupFlag.FIELD)) {
             return POSSIBLE_DUPLICATE;
         }
-        return Words.isYes(message.getHeader(), PossResend.FIELD) ? POSSIBLE_RESEND : NONE;
+        return FixValues.isYes(message.getHeader(), PossResend.FIELD) ? POSSIBLE_RESEND : NONE;
     }
 }

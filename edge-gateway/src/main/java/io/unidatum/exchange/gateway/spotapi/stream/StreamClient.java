@@ -12,7 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A client that listens to streams, and says which. On the event loop. */
+/** Manages the stream subscriptions of one client. Confined to the event loop. */
 final class StreamClient implements Topic.Listener {
     private static final int UNKNOWN_PROPERTY = 0;
     private static final int INVALID_REQUEST = 2;
@@ -23,7 +23,7 @@ final class StreamClient implements Topic.Listener {
     private final Set<String> names = new LinkedHashSet<>();
     private ClientSocket socket;
     private boolean isCombined;
-    private boolean hasSpoken;
+    private boolean hasSentMessage;
 
     StreamClient(final Streams streams, final boolean isCombined) {
         this.streams = streams;
@@ -38,9 +38,9 @@ final class StreamClient implements Topic.Listener {
         return socket;
     }
 
-    /** Whether nothing is known of it yet: it has named no stream and said nothing. */
+    /** Whether the client has neither named a stream nor sent a message. */
     boolean isSilent() {
-        return !hasSpoken && names.isEmpty();
+        return !hasSentMessage && names.isEmpty();
     }
 
     @Override
@@ -54,7 +54,7 @@ final class StreamClient implements Topic.Listener {
         names.clear();
     }
 
-    /** Subscribes to what the address names. */
+    /** Subscribes to the streams named in the URL. */
     void subscribe(final List<String> wanted) {
         final String problem = problemOf(wanted);
         if (problem != null) {
@@ -65,7 +65,7 @@ final class StreamClient implements Topic.Listener {
     }
 
     void onText(final String text) {
-        hasSpoken = true;
+        hasSentMessage = true;
         final ObjectNode json;
         try {
             json = Json.parseObject(text.getBytes(StandardCharsets.UTF_8));
@@ -84,7 +84,7 @@ final class StreamClient implements Topic.Listener {
                 if (problem != null) {
                     refuse(id, INVALID_REQUEST, problem);
                 } else {
-                    answer(id, null);
+                    respond(id, null);
                     add(wanted);
                 }
             }
@@ -93,9 +93,9 @@ final class StreamClient implements Topic.Listener {
                         .map(TopicFactory::normal)
                         .filter(names::remove)
                         .forEach(name -> streams.remove(name, this));
-                answer(id, null);
+                respond(id, null);
             }
-            case "LIST_SUBSCRIPTIONS" -> answer(id, Json.array(names, TextNode::valueOf));
+            case "LIST_SUBSCRIPTIONS" -> respond(id, Json.array(names, TextNode::valueOf));
             case "SET_PROPERTY", "GET_PROPERTY" -> property(id, parameters, json.path("params"));
             default ->
                 refuse(
@@ -110,18 +110,18 @@ final class StreamClient implements Topic.Listener {
         if (parameters.isEmpty() || !parameters.get(0).equals("combined")) {
             refuse(id, UNKNOWN_PROPERTY, "Unknown property");
         } else if (parameters.size() == 1) {
-            answer(id, Json.array().booleanNode(isCombined));
+            respond(id, Json.array().booleanNode(isCombined));
         } else if (!values.get(1).isBoolean()) {
             refuse(id, 1, "Invalid value type: expected Boolean");
         } else {
             isCombined = values.get(1).booleanValue();
-            answer(id, null);
+            respond(id, null);
         }
     }
 
     /**
-     * Returns null if any of the streams can be had, or else the reason why not; the caller then changes nothing. A
-     * program that wants one stream more than there are gets the others.
+     * Returns the reason for rejecting a subscription, or null if it is acceptable. Unknown streams are ignored as long
+     * as one requested stream exists.
      */
     private String problemOf(final List<String> wanted) {
         if (!wanted.isEmpty() && wanted.stream().noneMatch(streams::has)) {
@@ -142,7 +142,7 @@ final class StreamClient implements Topic.Listener {
         }
     }
 
-    private void answer(final JsonNode id, final JsonNode result) {
+    private void respond(final JsonNode id, final JsonNode result) {
         final ObjectNode json = Json.object();
         json.set("result", result);
         json.set("id", id);

@@ -18,7 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Spending limits of API keys. What is reserved follows from the open orders, and a period from the calendar. */
+/** Models API key spending limits. Reservations are derived from open orders, and periods from the calendar. */
 final class ModelSpending {
     /** One key's limit in one asset. */
     static final class Limit {
@@ -29,8 +29,8 @@ final class ModelSpending {
         BigInteger spent = BigInteger.ZERO;
         long resetTime;
 
-        /** What readers know to be reserved; null if they have yet to hear of a change. */
-        BigInteger told;
+        /** The reserved amount in the last event; null forces a new event. */
+        BigInteger reported;
     }
 
     final Map<Long, Map<Integer, Limit>> limits = new TreeMap<>();
@@ -44,7 +44,7 @@ final class ModelSpending {
         this.writer = writer;
     }
 
-    /** Histories make keys only as they should be made. */
+    /** Creates a key without validation, because histories send only valid SetApiKey commands. */
     void onSetApiKey(final ModelCommand command) {
         final SetApiKeyDecoder d = command.read(new SetApiKeyDecoder());
         accountOfKey.put(d.apiKeyId(), command.account);
@@ -132,7 +132,7 @@ final class ModelSpending {
             final Limit limit = limits.get(key).get(asset);
             limit.spent = spent(limit).add(more).min(Exact.of(Long.MAX_VALUE));
             limit.resetTime = end(limit.period);
-            limit.told = null;
+            limit.reported = null;
         }
     }
 
@@ -142,19 +142,19 @@ final class ModelSpending {
                 .reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    /** Ends a command. */
+    /** Writes an event for each changed limit at the end of a command. */
     void announce() {
         limits.values().forEach(own -> own.values().forEach(this::announce));
     }
 
     private void announce(final Limit limit) {
-        if (!reserved(limit).equals(limit.told)) {
-            limit.told = reserved(limit);
+        if (!reserved(limit).equals(limit.reported)) {
+            limit.reported = reserved(limit);
             writer.addVersion4(writer.next(new SpendingChangedEncoder())
                     .apiKeyId(limit.key)
                     .amount(limit.amount)
                     .spent(limit.spent.longValueExact())
-                    .reserved(limit.told.longValueExact())
+                    .reserved(limit.reported.longValueExact())
                     .resetTime(limit.resetTime)
                     .assetId(limit.asset)
                     .period(limit.period));

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** Draws what goes wrong. Each fault heals by itself. */
+/** Injects random faults, each of which ends on its own. */
 final class Faults {
     private static final long LOW_BYTES = 40L * 1024 * 1024;
 
-    /** The steps of an election at which one may be broken off. */
+    /** The prefixes of the states in which an election may be interrupted. */
     private static final List<String> STEPS = List.of(
             "CANDIDATE_BALLOT",
             "FOLLOWER_BALLOT",
@@ -39,12 +39,12 @@ final class Faults {
         nodes = cluster.nodes;
     }
 
-    /** Has one to three things go wrong in a cluster that is sound, and returns when their causes are gone. */
+    /** Injects one to three faults into a healthy cluster, and returns when they have ended. */
     void strike(final boolean areOnlyElections) {
         if (areOnlyElections) {
             passIsolationOn();
         } else if (random.nextInt(20) == 0 && cluster.damaged.isEmpty()) {
-            // Alone: a node that has forgotten its votes is all that a cluster can bear.
+            // Inject nothing else: a node that has lost its votes uses up the cluster's fault tolerance.
             final SimulatedNode node = anyNode();
             cluster.wipe(node, lasting("loses its data", node, 2_000));
         } else {
@@ -61,10 +61,10 @@ final class Faults {
             case 0 -> kill(node, 5_000);
             case 1 -> nodes.forEach(each -> kill(each, 2_000));
             case 2 -> node.stop(lasting("is stopped", node, 3_000));
-            case 3 -> node.pause(lasting("stands still", node, 15_000));
+            case 3 -> node.pause(lasting("is paused", node, 15_000));
             case 4 -> isolate(node, 6_000);
             case 5 -> cutOneLink(node);
-            case 6 -> spoilNetwork();
+            case 6 -> degradeNetwork();
             case 7 -> stepClock(node);
             case 8 -> fillDisks(random.nextBoolean() ? nodes : List.of(node));
             case 9 ->
@@ -74,15 +74,15 @@ final class Faults {
         }
     }
 
-    private void kill(final SimulatedNode node, final int mostMs) {
+    private void kill(final SimulatedNode node, final int maxMs) {
         node.kill();
-        node.start(lasting("is killed", node, mostMs));
+        node.start(lasting("is killed", node, maxMs));
     }
 
-    /** Clients still reach it, so that a leader's log gets a tail that nobody else has. */
-    private void isolate(final SimulatedNode node, final int mostMs) {
+    /** Partitions a node from its peers but not from clients, so that a leader's log grows an unreplicated tail. */
+    private void isolate(final SimulatedNode node, final int maxMs) {
         final int ways = random.nextInt(4);
-        final long durationNs = lasting(ways == 0 ? "is deaf" : ways == 1 ? "is mute" : "is cut off", node, mostMs);
+        final long durationNs = lasting(ways == 0 ? "is deaf" : ways == 1 ? "is mute" : "is cut off", node, maxMs);
         for (final SimulatedNode other : nodes) {
             world.network.cut(node.machine, other.machine, ways == 0 ? 0 : durationNs);
             world.network.cut(other.machine, node.machine, ways == 1 ? 0 : durationNs);
@@ -98,7 +98,7 @@ final class Faults {
         world.network.cut(other, node.machine, durationNs);
     }
 
-    private void spoilNetwork() {
+    private void degradeNetwork() {
         world.network.loss = random.nextInt(30) / 100.0;
         world.network.jitterNs = upTo(300);
         final String what = "loses " + world.network.loss + " and delays by " + world.network.jitterNs + " ns";
@@ -126,7 +126,7 @@ final class Faults {
         }
     }
 
-    /** Takes the leader away, and then again and again the first node that comes to some step of the election. */
+    /** Disables the leader, and then repeatedly disables the first node to reach a random election state. */
     private void breakOffElections() {
         takeAway(cluster.leader());
         for (int more = random.nextInt(6); more >= 0; more--) {
@@ -140,7 +140,7 @@ final class Faults {
         }
     }
 
-    /** One node at a time is cut off: the leader, and then each that is about to take its place. */
+    /** Isolates one node at a time: first the leader, then each node that is about to succeed it. */
     private void passIsolationOn() {
         passIsolationOn(random.ints(2 + random.nextInt(5), 0, LEADERS_STEPS.size())
                 .mapToObj(LEADERS_STEPS::get)
@@ -166,7 +166,7 @@ final class Faults {
     private void takeAway(final SimulatedNode node) {
         switch (random.nextInt(4)) {
             case 0 -> kill(node, 2_000);
-            case 1 -> node.pause(lasting("stands still", node, 3_000));
+            case 1 -> node.pause(lasting("is paused", node, 3_000));
             default -> isolate(node, 4_000);
         }
     }
@@ -184,21 +184,21 @@ final class Faults {
         return random.nextBoolean() ? cluster.leader() : nodes.get(random.nextInt(nodes.size()));
     }
 
-    private long lasting(final String what, final SimulatedNode node, final int mostMs) {
-        return lasting(node + " " + what, mostMs);
+    private long lasting(final String what, final SimulatedNode node, final int maxMs) {
+        return lasting(node + " " + what, maxMs);
     }
 
-    /** Draws how long a fault lasts. */
-    private long lasting(final String what, final int mostMs) {
-        final long durationNs = TimeUnit.MILLISECONDS.toNanos(10) + upTo(mostMs);
+    /** Picks a random duration for a fault and logs the fault. */
+    private long lasting(final String what, final int maxMs) {
+        final long durationNs = TimeUnit.MILLISECONDS.toNanos(10) + upTo(maxMs);
         healedNs = Math.max(healedNs, world.scheduler.nowNs() + durationNs);
         cluster.onFault(what + " for " + TimeUnit.NANOSECONDS.toMillis(durationNs) + " ms");
         return durationNs;
     }
 
-    /** Short times come more often than long ones. */
-    private long upTo(final int mostMs) {
+    /** Returns a random duration in ns, biased towards short ones. */
+    private long upTo(final int maxMs) {
         final double share = random.nextDouble();
-        return (long) (share * share * TimeUnit.MILLISECONDS.toNanos(mostMs));
+        return (long) (share * share * TimeUnit.MILLISECONDS.toNanos(maxMs));
     }
 }

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One run. Each day the client trades while something goes wrong; then the cluster must be sound again by itself, and
- * the rest of the day is skipped. The first days of a seed are the same however many follow.
+ * One run of the years drill. On each simulated day, the client trades while faults are injected. The cluster must then
+ * recover on its own, and the rest of the day is skipped. A seed produces the same initial days regardless of the
+ * length of the run.
  */
 public final class Years {
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
@@ -19,7 +20,7 @@ public final class Years {
     /**
      * Runs a seed; to be called through the {@link Simulator}.
      *
-     * @param areOnlyElections whether the only faults are elections that are broken off, several in a row.
+     * @param areOnlyElections whether the only faults are interrupted elections, several in a row.
      * @return the outcome of {@link SimulatedCluster#run}.
      */
     public static Map<String, Object> run(
@@ -37,11 +38,11 @@ public final class Years {
         final Faults faults = new Faults(cluster);
         for (int day = 1; day <= days; day++) {
             cluster.count("days");
-            cluster.awaitSound();
+            cluster.awaitHealthy();
             cluster.isTrading = true;
             cluster.sleep(cluster.random.nextInt(1_000));
             faults.strike(areOnlyElections);
-            cluster.awaitSound();
+            cluster.awaitHealthy();
             // A node that lost its data has a complete copy again.
             cluster.damaged.clear();
             if (day == days || day % DAYS_BETWEEN_COMPARISONS == 0) {

@@ -5,15 +5,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The mixed flow in books of more and more orders at wider and wider prices: what happens near the touch should cost
- * the same whatever rests behind it.
+ * Runs the mixed flow on books of increasing depth and price range. The cost of operations near the touch should not
+ * depend on the rest of the book.
  */
 final class Scaling {
-    /** A size of the book. */
-    record Size(int resting, int asleep, int scale) {
+    record Size(int resting, int dormant, int scale) {
         @Override
         public String toString() {
-            return String.format("%,d orders, prices %,d apart", resting + asleep, scale);
+            return String.format("%,d orders, prices %,d apart", resting + dormant, scale);
         }
     }
 
@@ -27,11 +26,11 @@ final class Scaling {
 
     private Scaling() {}
 
-    /** Median CPU time a message, in nanoseconds, by size. The sizes take turns, too. */
+    /** Returns the median CPU time per message in ns for each size. The runs of the sizes are interleaved. */
     static List<Double> run(final int messages, final int turns, final int warmUps, final long seed) {
         final List<Flow> flows = new ArrayList<>();
         for (final Size size : SIZES) {
-            flows.add(Flows.mixed(messages, size.resting, size.asleep, size.scale, seed));
+            flows.add(Flows.mixed(messages, size.resting, size.dormant, size.scale, seed));
         }
         final Supplier<BookEngine> ours = PooledEngine::new;
         final Contest contest = new Contest(List.of(ours), 1, 0);

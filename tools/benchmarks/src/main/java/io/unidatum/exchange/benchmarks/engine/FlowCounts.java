@@ -2,10 +2,10 @@ package io.unidatum.exchange.benchmarks.engine;
 
 import java.util.Locale;
 
-/** What a flow was made of, and whether it was what the figures are for. */
+/** Counts a flow's commands by type, and verifies that the mix is the intended one. */
 final class FlowCounts {
-    private static final double MOST_REJECTS = 0.01;
-    private static final double FEWEST_TRADES = 0.05;
+    private static final double MAX_REJECT_RATIO = 0.01;
+    private static final double MIN_TRADE_RATIO = 0.05;
     private static final double TOLERANCE = 0.001;
 
     long newOrders;
@@ -44,17 +44,20 @@ final class FlowCounts {
         return newOrders + cancels + amends + crossing;
     }
 
-    /** Fails unless it is 45 % new, 40 % cancel, 10 % amend, 5 % crossing, under 1 % rejects, 5 % trades or more. */
+    /**
+     * Throws unless the mix is 45 % new, 40 % cancel, 10 % amend and 5 % crossing, with under 1 % rejects and at least
+     * 5 % trades.
+     */
     void check() {
         final double total = commands();
         final boolean right = Math.abs(newOrders / total - 0.45) < TOLERANCE
                 && Math.abs(cancels / total - 0.40) < TOLERANCE
                 && Math.abs(amends / total - 0.10) < TOLERANCE
                 && Math.abs(crossing / total - 0.05) < TOLERANCE
-                && rejects / total < MOST_REJECTS
-                && trades / total >= FEWEST_TRADES;
+                && rejects / total < MAX_REJECT_RATIO
+                && trades / total >= MIN_TRADE_RATIO;
         if (!right) {
-            throw new IllegalStateException("not the flow that is to be measured: " + this);
+            throw new IllegalStateException("unexpected command mix: " + this);
         }
     }
 

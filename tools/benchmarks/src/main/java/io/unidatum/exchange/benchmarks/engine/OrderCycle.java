@@ -10,16 +10,16 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The flow of the state machine's benchmark for an exchange that runs elsewhere. It begins and ends with empty books
- * and names all orders by the clients' own ids, so it can be played over and over. Whoever plays it gives each command
- * a fresh request id and a time until which it is valid.
+ * The engine benchmark's flow, pre-encoded for a remote exchange. It starts and ends with empty books and refers to
+ * orders only by client order id, so it can be repeated. The sender must set a new request id and expiry time on each
+ * command.
  */
 public final class OrderCycle {
     private static final int FRAME_ALIGNMENT = 32;
     private static final int FRAME_HEADER = 32;
     private static final long VALID_NS = 100_000_000;
-    /** Books are filled before and emptied after; both together take fewer commands than this. */
-    private static final int AROUND = 4 * Shape.SMALL.restingOrders();
+    /** An upper bound on the commands that fill the books before the flow and empty them after it. */
+    private static final int MAX_FILL_AND_DRAIN = 4 * Shape.SMALL.restingOrders();
 
     private final List<OpeningCommand> opening = new ArrayList<>();
     private final UnsafeBuffer buffer;
@@ -28,9 +28,9 @@ public final class OrderCycle {
     private int size;
 
     /**
-     * Generates the flow.
+     * Generates the cycle.
      *
-     * @param commands of it, beside those that fill and empty the books.
+     * @param commands the number of commands, excluding those that fill and empty the books.
      */
     public OrderCycle(final int commands, final long seed) {
         final CommandEncoders encoders = new CommandEncoders(seed);
@@ -42,10 +42,10 @@ public final class OrderCycle {
         twin.open(Shape.SMALL, encoders);
         final Flow flow = new Flow(Shape.SMALL, twin, encoders, seed, VALID_NS);
         flow.nameByClient();
-        final CommandLog log = new CommandLog(Math.max(commands, AROUND));
-        offsets = new int[commands + AROUND + 1];
+        final CommandLog log = new CommandLog(Math.max(commands, MAX_FILL_AND_DRAIN));
+        offsets = new int[commands + MAX_FILL_AND_DRAIN + 1];
         buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(log.buffer().capacity()));
-        flow.fill(log, AROUND);
+        flow.fill(log, MAX_FILL_AND_DRAIN);
         append(log);
         final long before = twin.generatorRing.position();
         flow.next(log, commands);
@@ -53,12 +53,12 @@ public final class OrderCycle {
         final long bytes = (twin.generatorRing.position() - before) / commands;
         frameLength = BitUtil.align((int) bytes - FRAME_ALIGNMENT / 2, FRAME_ALIGNMENT) - FRAME_HEADER;
         flow.target(0, 1);
-        flow.drain(log, AROUND);
+        flow.drain(log, MAX_FILL_AND_DRAIN);
         append(log);
         log.free();
     }
 
-    /** What opens the exchange, in this order. */
+    /** Returns the set-up commands in execution order, with the given public keys inserted. */
     public List<OpeningCommand> opening(final byte[] operatorKey, final byte[] gatewayKey) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         for (final OpeningCommand command : opening) {
@@ -81,7 +81,7 @@ public final class OrderCycle {
         return size;
     }
 
-    /** The commands, one directly behind the other, from their SBE headers on. Senders write request ids into them. */
+    /** Returns the contiguous commands, including their SBE headers. Senders write request ids into this buffer. */
     public UnsafeBuffer buffer() {
         return buffer;
     }
@@ -91,7 +91,7 @@ public final class OrderCycle {
         return offsets[index];
     }
 
-    /** The bytes that a command takes in the exchange's journal, as one frame without its header. */
+    /** Returns the average journal frame length per command in bytes, excluding the frame header. */
     public int frameLength() {
         return frameLength;
     }
@@ -108,9 +108,9 @@ public final class OrderCycle {
     }
 
     /**
-     * A command that opens the exchange.
+     * A command that sets up the exchange.
      *
-     * @param isOperators whether the operator sends it, not the gateway.
+     * @param isFromOperator true if the operator sends it, false if the gateway does.
      */
-    public record OpeningCommand(boolean isOperators, byte[] bytes) {}
+    public record OpeningCommand(boolean isFromOperator, byte[] bytes) {}
 }

@@ -9,12 +9,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Two state machines that get the same commands: the generator's, whose events say what there is to cancel and to
- * amend, and the measured one. They must agree in everything that they write.
+ * Two state machines that receive the same commands and must produce the same journal. One is measured; the generator
+ * reads the other's events to find orders to cancel and amend.
  */
 final class Twin {
     static final long START_NS = 1_800_000_000_000_000_000L;
-    /** In which positions are kept, and all that the machine can do is switched on. */
+    /** The encoding version under test, which enables position tracking. */
     private static final int ENCODING_VERSION = 2;
 
     static final int QUOTE = 1;
@@ -27,7 +27,7 @@ final class Twin {
     private static final long SUPPLY = 1L << 62;
     private static final int INSTRUMENTS_PER_ACCOUNT = 2;
     private static final int BUFFER_LENGTH = 512;
-    private static final int NOBODY = -1;
+    private static final int NO_ACCOUNT = -1;
 
     final RecordingRing generatorRing = new RecordingRing();
     final RecordingRing measuredRing = new RecordingRing();
@@ -41,12 +41,12 @@ final class Twin {
         this((key, command, length) -> {});
     }
 
-    /** Also tells somebody of the commands that open the exchange. */
+    /** Creates the state machines with a listener for the set-up commands. */
     Twin(final Opening opening) {
         this.opening = opening;
     }
 
-    /** Opens the exchange and its accounts. */
+    /** Sets up the exchange and its accounts. */
     Twin open(final Shape shape, final CommandEncoders encoders) {
         operate(encoders.genesis(clear(), validUntil()));
         operate(encoders.gateway(clear(), validUntil()));
@@ -75,24 +75,24 @@ final class Twin {
     private void tradeOnce(final Shape shape, final int traded, final CommandEncoders encoders) {
         final int[] waiting = new int[shape.instruments()];
         final int[] first = new int[shape.instruments()];
-        Arrays.fill(waiting, NOBODY);
-        Arrays.fill(first, NOBODY);
+        Arrays.fill(waiting, NO_ACCOUNT);
+        Arrays.fill(first, NO_ACCOUNT);
         for (int i = 0; i < shape.accounts(); i++) {
             for (int which = 0; which < traded; which++) {
                 final int instrument = instrumentOf(shape, i, which);
-                if (first[instrument] == NOBODY) {
+                if (first[instrument] == NO_ACCOUNT) {
                     first[instrument] = i;
                 }
-                if (waiting[instrument] == NOBODY || waiting[instrument] == i) {
+                if (waiting[instrument] == NO_ACCOUNT || waiting[instrument] == i) {
                     waiting[instrument] = i;
                 } else {
                     trade(shape, instrument, waiting[instrument], i, encoders);
-                    waiting[instrument] = NOBODY;
+                    waiting[instrument] = NO_ACCOUNT;
                 }
             }
         }
         for (int instrument = 0; instrument < waiting.length; instrument++) {
-            if (waiting[instrument] != NOBODY && waiting[instrument] != first[instrument]) {
+            if (waiting[instrument] != NO_ACCOUNT && waiting[instrument] != first[instrument]) {
                 trade(shape, instrument, waiting[instrument], first[instrument], encoders);
             }
         }
@@ -129,12 +129,12 @@ final class Twin {
         return now;
     }
 
-    /** Both have written the same. */
+    /** Throws unless both state machines have written the same journal. */
     void checkAgreement() {
         if (generator.chainHash() != measured.chainHash()
                 || generator.journalPosition() != measured.journalPosition()
                 || generator.openOrderCount() != measured.openOrderCount()) {
-            throw new IllegalStateException("the same commands gave another journal");
+            throw new IllegalStateException("the same commands produced different journals");
         }
     }
 
@@ -156,14 +156,14 @@ final class Twin {
         opening.onCommand(key, buffer, length);
         generator.onCommand(now, key, buffer, 0, length);
         measured.onCommand(now, key, buffer, 0, length);
-        if (Answers.isReject(generator)) {
-            throw new IllegalStateException("the exchange could not be opened: " + Answers.reason(generator));
+        if (Responses.isReject(generator)) {
+            throw new IllegalStateException("the exchange could not be opened: " + Responses.reason(generator));
         }
     }
 
-    /** Takes the commands that open the exchange. */
+    /** Receives the commands that set up the exchange. */
     interface Opening {
-        /** The command lies at the buffer's beginning and is valid during the call only. */
+        /** The command starts at offset 0 and is valid only during the call. */
         void onCommand(PrincipalKey key, DirectBuffer buffer, int length);
     }
 }

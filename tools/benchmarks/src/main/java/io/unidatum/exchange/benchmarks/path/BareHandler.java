@@ -21,8 +21,8 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The least that could stand where the gateway does: takes a request, sends one command to the echo cluster and answers
- * with as many bytes as the exchange does. Ends when its standard input does.
+ * A minimal substitute for the gateway. For each request it sends one command to the echo cluster and returns a
+ * response of the same size as the exchange's. Exits when its standard input closes.
  */
 public final class BareHandler {
     static final String PORT = "BENCH_HTTP_PORT";
@@ -30,10 +30,10 @@ public final class BareHandler {
     static final String CLUSTER_PORT = "BENCH_CLUSTER_PORT";
     static final int CREATED = 201;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(8);
-    private static final int ANSWER_LENGTH = 440;
+    private static final int RESPONSE_LENGTH = 440;
 
     private final MakerOrders orders = new MakerOrders();
-    private final Buffer body = Buffer.buffer("{\"answer\":\"" + "x".repeat(ANSWER_LENGTH - 13) + "\"}");
+    private final Buffer body = Buffer.buffer("{\"answer\":\"" + "x".repeat(RESPONSE_LENGTH - 13) + "\"}");
     private final ClusterClient client;
 
     private BareHandler(final ClusterClient client) {
@@ -66,7 +66,7 @@ public final class BareHandler {
         System.exit(0);
     }
 
-    /** On the one event loop. */
+    /** Runs on the single event loop thread. */
     private void handle(final HttpServerRequest request) {
         request.body().onSuccess(ignored -> {
             final HttpServerResponse response = request.response().putHeader("content-type", "application/json");

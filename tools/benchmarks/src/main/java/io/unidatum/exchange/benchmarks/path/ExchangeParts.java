@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The parts that only the whole exchange can do. */
+/** The benchmark parts that need the whole exchange and cannot run against the bare handler. */
 final class ExchangeParts {
     private static final long FIRST_ACCOUNT = 1_051;
-    private static final int BATCHES_UNDER_WAY = 12;
+    private static final int BATCHES_IN_FLIGHT = 12;
     private static final int FIX_PAIRS = 32;
 
     private final RunningExchange exchange;
@@ -31,7 +31,7 @@ final class ExchangeParts {
         durationNs = HttpParts.durationNs(settings);
     }
 
-    /** What is sent under API keys goes through code of its own, which has to be compiled as well. */
+    /** Warms up the separate code path of requests that are signed with API keys. */
     void warmUp(final List<Part> parts) throws IOException, InterruptedException {
         for (final Part part : parts) {
             if (part == Part.SIGNED_OPEN || part == Part.SPOT_OPEN) {
@@ -53,7 +53,7 @@ final class ExchangeParts {
             case TRADES1 -> trades(part, 1);
             case TRADES100 -> trades(part, 100);
             case TRADES1000 -> trades(part, 1_000);
-            default -> throw new IllegalArgumentException(part + " is none of the exchange alone");
+            default -> throw new IllegalArgumentException(part + " is not an exchange-only part");
         };
     }
 
@@ -81,7 +81,7 @@ final class ExchangeParts {
             final List<Load.Line> lines = new ArrayList<>();
             for (int i = 0; i < settings.count("SESSIONS", 4, 1); i++) {
                 sessions.add(new BinaryLoad(exchange.ports().binary(0), FIRST_ACCOUNT + i));
-                lines.addAll(sessions.get(i).lines(BATCHES_UNDER_WAY, MakerOrders.BATCH));
+                lines.addAll(sessions.get(i).lines(BATCHES_IN_FLIGHT, MakerOrders.BATCH));
             }
             final Load load = Load.start(lines, durationNs);
             final Lags lags = new Lags(exchange);

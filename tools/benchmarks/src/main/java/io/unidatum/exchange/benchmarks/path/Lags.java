@@ -6,9 +6,9 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** How far market data and ledger are behind the journal while orders come in, and how long they take to catch up. */
+/** Measures how far market data and the ledger lag the journal under load, and how long they take to catch up. */
 final class Lags {
-    private static final long LOOK_MS = 200;
+    private static final long POLL_MS = 200;
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
 
     private final RunningExchange exchange;
@@ -19,18 +19,18 @@ final class Lags {
         this.exchange = exchange;
     }
 
-    /** Looks for a time, while the load runs elsewhere. */
+    /** Samples the lags for the given duration while other threads generate load. */
     void watch(final long durationNs) throws InterruptedException {
         final long startNs = System.nanoTime();
         while (System.nanoTime() - startNs < durationNs) {
-            Thread.sleep(LOOK_MS);
+            Thread.sleep(POLL_MS);
             final long written = written();
             ledger = Math.max(ledger, written - sequence(exchange.ledgerHealth()));
             marketData = Math.max(marketData, written - sequence(exchange.marketDataHealth(0)));
         }
     }
 
-    /** Waits until both have what was written, and prints. */
+    /** Waits for the consumers to catch up with the journal, and prints the results. */
     void catchUp(final String figure, final Means means) throws InterruptedException {
         final long written = written();
         final long startNs = System.nanoTime();
@@ -41,7 +41,7 @@ final class Lags {
             if (System.nanoTime() - startNs > TIMEOUT_NS) {
                 throw new IllegalStateException("the ledger does not catch up");
             }
-            Thread.sleep(LOOK_MS);
+            Thread.sleep(POLL_MS);
         }
         final long ledgerMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         final long marketDataMs = TimeUnit.NANOSECONDS.toMillis(marketDataNs);

@@ -38,7 +38,7 @@ public final class RestClient implements AutoCloseable {
     private final String host;
     private final int port;
 
-    /** A client with at most so many connections; nothing is connected yet. */
+    /** Creates a client that opens up to {@code connections} connections on demand. */
     public RestClient(final String host, final int port, final int connections) {
         this.host = host;
         this.port = port;
@@ -51,8 +51,8 @@ public final class RestClient implements AutoCloseable {
                 new PoolOptions().setHttp1MaxSize(connections).setMaxWaitQueueSize(MAX_WAITING));
     }
 
-    /** Sends a request; fails if the exchange cannot be reached or does not answer in 30 s. */
-    public CompletableFuture<RestAnswer> send(final RestRequest request) {
+    /** Sends a request. The future fails if the exchange is unreachable or does not respond within 30 s. */
+    public CompletableFuture<RestResponse> send(final RestRequest request) {
         return client.request(options(request))
                 .compose(open -> exchange(open, request))
                 .toCompletionStage()
@@ -60,11 +60,11 @@ public final class RestClient implements AutoCloseable {
     }
 
     /**
-     * Sends a request and waits.
+     * Sends a request and waits for the response.
      *
-     * @throws UserError if the exchange cannot be reached or does not answer.
+     * @throws UserError if the exchange is unreachable or does not respond.
      */
-    public RestAnswer call(final RestRequest request) {
+    public RestResponse call(final RestRequest request) {
         try {
             return send(request).orTimeout(CALL_TIMEOUT_S, TimeUnit.SECONDS).join();
         } catch (final CompletionException ex) {
@@ -74,14 +74,13 @@ public final class RestClient implements AutoCloseable {
     }
 
     /**
-     * Asks and waits.
+     * Sends a GET request and returns the response body.
      *
-     * @param account that asks; 0 for none.
-     * @return the answer's body.
-     * @throws UserError if the exchange cannot be reached or answers with an error.
+     * @param account the test account, or 0 for an anonymous request.
+     * @throws UserError if the exchange is unreachable or returns an error.
      */
     public JsonNode get(final String path, final long account) {
-        final RestAnswer answer = call(RestRequest.get(path, account));
+        final RestResponse answer = call(RestRequest.get(path, account));
         if (!answer.isOk()) {
             throw new UserError("GET " + path + " was answered " + answer.error());
         }
@@ -123,19 +122,19 @@ public final class RestClient implements AutoCloseable {
         return options;
     }
 
-    /** On the event loop: the body is asked for before it can arrive, later it might be lost. */
-    static Future<RestAnswer> exchange(final HttpClientRequest open, final RestRequest request) {
+    /** Must run on the event loop, so that the body handler is attached before any data arrives and is lost. */
+    static Future<RestResponse> exchange(final HttpClientRequest open, final RestRequest request) {
         final Future<HttpClientResponse> sent =
                 request.body() == null ? open.send() : open.send(request.body().toString());
         return sent.compose(response -> response.body().map(body -> answer(response, body)));
     }
 
-    private static RestAnswer answer(final HttpClientResponse response, final Buffer body) {
+    private static RestResponse answer(final HttpClientResponse response, final Buffer body) {
         final String retryAfter = response.getHeader("Retry-After");
         try {
             final JsonNode json =
                     body.length() == 0 ? JsonNodeFactory.instance.objectNode() : MAPPER.readTree(body.getBytes());
-            return new RestAnswer(
+            return new RestResponse(
                     response.statusCode(), json, retryAfter == null ? 0 : Integer.parseInt(retryAfter.strip()));
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);

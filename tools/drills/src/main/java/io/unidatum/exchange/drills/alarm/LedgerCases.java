@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A ledger that nobody writes, reconciles or backs up. */
+/** Alert cases in which the ledger is not written, reconciled or backed up. */
 final class LedgerCases {
     private static final String END_BLOCKERS = """
             SELECT count(pg_terminate_backend(blocker)) FROM
@@ -40,7 +40,7 @@ final class LedgerCases {
         return AlarmCase.when("kill -9 of PostgreSQL", target -> target.killOnly(POSTGRES), "PostgresDown")
                 .follow(
                         "`postgresProblem` in the adapter's `/health`",
-                        target -> target.awaitSaid(target.exchange()::ledgerHealth, "/postgresProblem", "onnect"))
+                        target -> target.awaitHealthField(target.exchange()::ledgerHealth, "/postgresProblem", "onnect"))
                 .follow("start PostgreSQL", AlarmTestExchange::heal);
     }
 
@@ -52,14 +52,14 @@ final class LedgerCases {
                 .follow("locks of other queries (`pg_stat_activity`)", LedgerCases::endBlockers);
     }
 
-    /** Nobody has an hour: the adapter's clock is set ahead. */
+    /** Advances the adapter's clock instead of waiting for an hour. */
     static AlarmCase noReconciliation() {
         return AlarmCase.when(
                         "reconciliation has been off for more than an hour",
                         target -> {
                             target.clocks().place(target.exchange(), LEDGER);
                             target.restart(LEDGER, Map.of(RECONCILE, "0"));
-                            target.awaitSaid(
+                            target.awaitHealthField(
                                     target.exchange()::ledgerHealth, "/reconciliation/message", "switched off");
                             target.clocks().set(LEDGER, MORE_THAN_AN_HOUR);
                         },
@@ -77,7 +77,7 @@ final class LedgerCases {
                         target -> {
                             final SideProcess backups = SideProcess.backups(target.exchange());
                             target.begin(backups);
-                            target.awaitSaid(backups::health, "/newest", "Z");
+                            target.awaitHealthField(backups::health, "/newest", "Z");
                             backups.watch();
                             target.killOnly(POSTGRES);
                         },
@@ -85,7 +85,7 @@ final class LedgerCases {
                 .follow(
                         "`problem` in the `/health` of `exchange backups`",
                         target ->
-                                target.awaitSaid(SideProcess.backups(target.exchange())::health, "/problem", "pg_dump"))
+                                target.awaitHealthField(SideProcess.backups(target.exchange())::health, "/problem", "pg_dump"))
                 .follow("start PostgreSQL", AlarmTestExchange::healLast)
                 .needs(AlarmTestExchange.Need.BACKUPS);
     }

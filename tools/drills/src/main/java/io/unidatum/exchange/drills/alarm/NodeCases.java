@@ -16,31 +16,31 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
-/** Nodes that are dead, damaged, frozen for moments, wrong about the time, or asked by programs that should not. */
+/** Alert cases for node outages, corruption, brief pauses, clock skew and misbehaving cluster clients. */
 final class NodeCases {
     private static final Duration WRONG_BY = Duration.ofSeconds(10);
-    /** With those of the exchange more than 180, and less than the 200 that there can be. */
+    /** Together with the exchange's own sessions, this is above 180 but below the limit of 200. */
     private static final int MANY_SESSIONS = 184;
 
-    /** Longer than the heartbeat timeout, and shorter than Prometheus waits for an answer. */
+    /** This pause is longer than the heartbeat timeout but shorter than the scrape timeout. */
     private static final Duration MOMENT = Duration.ofMillis(1_400);
 
     private static final Duration RARELY = Duration.ofSeconds(20);
-    /** An election right after a start is nothing unusual. */
+    /** The required node uptime; elections shortly after a start are expected and do not fire the alert. */
     private static final Duration SETTLED = Duration.ofSeconds(605);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private NodeCases() {}
 
-    /** Comes first: nothing else may keep a node from answering Prometheus for ten minutes. */
+    /** This case must run first, because the alert requires ten minutes without a failed node scrape. */
     static AlarmCase needlessElection() {
         return AlarmCase.when(
                         "the leader freezes for " + MOMENT.toMillis() + " ms now and then",
                         NodeCases::freezeForMoments,
                         "ElectionWithoutFault")
                 .follow(
-                        "check it for garbage collection, stolen processor time or a hanging disk",
+                        "check it for garbage collection, CPU steal time or a hanging disk",
                         AlarmTestExchange::heal)
                 .lingers("ElectionWithoutFault");
     }
@@ -65,7 +65,7 @@ final class NodeCases {
                         target -> {
                             standby.set(new StandbyHost(target.exchange()));
                             target.begin(standby.get());
-                            target.awaitSaid(standby.get()::health, "/status", "UP");
+                            target.awaitHealthField(standby.get()::health, "/status", "UP");
                             standby.get().watch();
                             standby.get().heal();
                         },
@@ -80,7 +80,7 @@ final class NodeCases {
                         target -> {
                             witness.set(new WitnessHost(target.exchange()));
                             target.begin(witness.get());
-                            target.awaitSaid(witness.get()::health, "/leases", "UNUSED");
+                            target.awaitHealthField(witness.get()::health, "/leases", "UNUSED");
                             witness.get().watch();
                         },
                         "LeaseAtRisk")
@@ -98,7 +98,7 @@ final class NodeCases {
                         "ServerErrors")
                 .follow(
                         "`reason` in `/health` says which",
-                        target -> target.awaitSaid(target.exchange()::health, "/reason", "no leader"))
+                        target -> target.awaitHealthField(target.exchange()::health, "/reason", "no leader"))
                 .follow("start the nodes that are down", AlarmTestExchange::heal)
                 .lingers("ServerErrors");
     }
@@ -110,7 +110,7 @@ final class NodeCases {
                         "FileDamaged")
                 .follow("start the node that is down", target -> {
                     target.heal();
-                    Await.until("all nodes are up and sound", PATIENCE, () -> IntStream.range(0, NODES.size())
+                    Await.until("all nodes are up and sound", TIMEOUT, () -> IntStream.range(0, NODES.size())
                             .mapToObj(target.exchange()::nodeHealth)
                             .allMatch(node -> node.path("status").asText().equals("UP") && !node.has("damagedFile")));
                 });
@@ -118,11 +118,11 @@ final class NodeCases {
 
     private static void damageWithoutCopies(final AlarmTestExchange target) {
         final RunningExchange exchange = target.exchange();
-        final List<String> followers = exchange.cluster().followers(PATIENCE);
+        final List<String> followers = exchange.cluster().followers(TIMEOUT);
         final String damaged = followers.get(0);
         Await.until(
                 damaged + " has a snapshot",
-                PATIENCE,
+                TIMEOUT,
                 () -> exchange.nodeHealth(NODES.indexOf(damaged))
                                 .path("snapshotsKept")
                                 .asInt()
@@ -155,7 +155,7 @@ final class NodeCases {
                         "a program asks the cluster again and again, and reads no response",
                         target -> target.begin(new DeafSession(target.exchange())),
                         "AnswersDropped")
-                .follow("check that process's processor time and network", AlarmTestExchange::heal)
+                .follow("check that process's CPU time and network", AlarmTestExchange::heal)
                 .lingers("AnswersDropped");
     }
 }

@@ -8,7 +8,7 @@ import com.sun.jdi.connect.IllegalConnectorArgumentsException;
 import java.io.IOException;
 import java.util.Map;
 
-/** A worker thread that stops in a running process. Every call has a deadline, so it takes a debugger to cause this. */
+/** The alert case for a stuck worker thread. Every call has a deadline, so a debugger is used to suspend the thread. */
 final class WorkerCases {
     private static final String LEDGER = "ledger";
     private static final String WORKER = "withdrawal-checks";
@@ -25,13 +25,13 @@ final class WorkerCases {
         return AlarmCase.when("the thread that screens withdrawals is suspended", debugger::suspend, "WorkerStuck")
                 .follow(
                         "`message` in its `/health` names the worker",
-                        target -> target.awaitSaid(target.exchange()::ledgerHealth, "/message", WORKER))
+                        target -> target.awaitHealthField(target.exchange()::ledgerHealth, "/message", WORKER))
                 .follow("restart the process", debugger::restart);
     }
 
     private void suspend(final AlarmTestExchange target) throws IOException, IllegalConnectorArgumentsException {
         target.restart(LEDGER, Map.of(JVM, DEBUGGABLE));
-        target.awaitSaid(target.exchange()::ledgerHealth, "/networks/pausedAssets", "0");
+        target.awaitHealthField(target.exchange()::ledgerHealth, "/networks/pausedAssets", "0");
         final AttachingConnector connector = Bootstrap.virtualMachineManager().attachingConnectors().stream()
                 .filter(each -> each.name().equals("com.sun.jdi.ProcessAttach"))
                 .findFirst()

@@ -17,11 +17,7 @@ import java.nio.file.Path;
 public final class DamagedJournal extends Stop {
     private final Path archive;
 
-    /**
-     * Creates it.
-     *
-     * @param folder the node's.
-     */
+    /** Creates the fault; {@code folder} is the node's data folder. */
     public DamagedJournal(final RunningExchange exchange, final String node, final Path folder) {
         super(exchange, "its journal is damaged", node);
         archive = folder.resolve("archive");
@@ -32,7 +28,7 @@ public final class DamagedJournal extends Stop {
         super.begin();
         try (DirectoryStream<Path> firstSegments = Files.newDirectoryStream(archive, "*-0.rec")) {
             for (final Path segment : firstSegments) {
-                if (changeABitIfJournal(segment)) {
+                if (flipBitIfJournal(segment)) {
                     return;
                 }
             }
@@ -42,7 +38,7 @@ public final class DamagedJournal extends Stop {
         throw new IllegalStateException(archive + " lacks the beginning of the journal");
     }
 
-    private static boolean changeABitIfJournal(final Path segment) throws IOException {
+    private static boolean flipBitIfJournal(final Path segment) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
             final byte[] frame = new byte[DataHeaderFlyweight.HEADER_LENGTH + 1];
             file.readFully(frame);

@@ -7,15 +7,15 @@ import io.unidatum.exchange.drills.judge.Verdict;
 import java.time.Duration;
 
 /**
- * SIGSTOP of a gateway, as if its machine had frozen; SIGCONT when it is healed. The same process must serve everything
- * again by itself: health, orders, private reads and market data.
+ * Suspends a gateway with SIGSTOP and resumes it when healed. Without a restart, it must again serve health checks,
+ * orders, reads and market data.
  */
 public final class GatewayPause implements Fault {
-    /** Nobody else trades for it. */
+    /** An account reserved for this fault's probe orders. */
     private static final long ACCOUNT = 1_098;
 
     private static final int OK = 200;
-    private static final Duration BACK = Duration.ofSeconds(30);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
 
     private final RunningExchange exchange;
     private final int copy;
@@ -50,10 +50,10 @@ public final class GatewayPause implements Fault {
     public void checkHealed(final Verdict verdict) {
         String wrong = null;
         try {
-            Await.until(name + " is healthy", BACK, () -> "healthy"
+            Await.until(name + " is healthy", RECOVERY_TIMEOUT, () -> "healthy"
                     .equals(exchange.health(copy).path("status").asText()));
-            Await.until(name + " takes, shows and cancels an order", BACK, this::serves);
-            Await.until(name + " has fresh market data", BACK, this::hasMarketData);
+            Await.until(name + " takes, shows and cancels an order", RECOVERY_TIMEOUT, this::serves);
+            Await.until(name + " has fresh market data", RECOVERY_TIMEOUT, this::hasMarketData);
         } catch (final RuntimeException ex) {
             wrong = description() + ": " + ex.getMessage();
         }

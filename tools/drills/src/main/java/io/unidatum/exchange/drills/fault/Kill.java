@@ -7,24 +7,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** kill -9 of one process or of several in one moment. They stay dead until it is healed. */
+/** Sends SIGKILL to one or more processes at once, and keeps them down until the fault is healed. */
 public class Kill implements Fault {
     private static final Duration RESTARTED = Duration.ofSeconds(60);
 
-    private final String who;
+    private final String role;
     private final List<String> victims;
     private final Processes processes;
     private final Map<String, Long> pids = new LinkedHashMap<>();
 
-    public Kill(final RunningExchange exchange, final String who, final List<String> victims) {
-        this.who = who;
+    public Kill(final RunningExchange exchange, final String role, final List<String> victims) {
+        this.role = role;
         this.victims = List.copyOf(victims);
         this.processes = exchange.processes();
     }
 
     @Override
     public String description() {
-        return "kill -9 of " + String.join(", ", victims) + " (" + who + ")";
+        return "kill -9 of " + String.join(", ", victims) + " (" + role + ")";
     }
 
     @Override

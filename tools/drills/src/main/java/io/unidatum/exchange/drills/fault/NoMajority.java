@@ -7,23 +7,19 @@ import io.unidatum.exchange.drills.judge.Verdict;
 import java.time.Duration;
 import java.util.List;
 
-/** kill -9 of so many nodes that no majority is left: orders must be refused, with a reason. */
+/** Kills enough nodes to lose the majority. Orders must then be rejected with status 503 and an error code. */
 public final class NoMajority extends Kill {
-    /** Nobody else trades for it. */
+    /** An account reserved for this fault's probe orders. */
     private static final long ACCOUNT = 1_100;
 
     private static final int REFUSED = 503;
-    private static final Duration NOTICED = Duration.ofSeconds(30);
+    private static final Duration DETECTION_TIMEOUT = Duration.ofSeconds(30);
 
     private final RunningExchange exchange;
 
-    /**
-     * Creates it.
-     *
-     * @param victims two or three nodes.
-     */
-    public NoMajority(final RunningExchange exchange, final String who, final List<String> victims) {
-        super(exchange, who, victims);
+    /** Creates the fault for two or three nodes. */
+    public NoMajority(final RunningExchange exchange, final String role, final List<String> victims) {
+        super(exchange, role, victims);
         this.exchange = exchange;
     }
 
@@ -32,7 +28,7 @@ public final class NoMajority extends Kill {
         final String[] last = {"nothing"};
         String wrong = null;
         try {
-            Await.until("an order is refused", NOTICED, () -> {
+            Await.until("an order is refused", DETECTION_TIMEOUT, () -> {
                 final Trader.Answer answer = exchange.trader(ACCOUNT).place(Trader.limit("DEC/USD", "buy", "1", "90"));
                 last[0] = answer.status() + " " + answer.errorCode();
                 return answer.status() == REFUSED && !answer.errorCode().isEmpty();

@@ -8,18 +8,15 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
 /**
- * One node is cut off from the others: both ways, or one way only. Gateways and adapters reach it all the same. A
- * leader that nobody of its own hears must not commit anything.
+ * Partitions one node from the others in one or both directions. Gateways and adapters can still reach it. An isolated
+ * leader must not commit anything.
  */
 public final class Partition implements Fault {
-    /** What is lost. */
+    /** The direction in which packets are dropped. */
     public enum Lost {
-        /** Everything between the node and the others. */
         BOTH_WAYS,
-        /** What the node sends. */
-        WHAT_IT_SENDS,
-        /** What the others send. */
-        WHAT_IT_IS_SENT
+        OUTBOUND,
+        INBOUND
     }
 
     private static final long ARRIVED_NS = TimeUnit.MILLISECONDS.toNanos(300);
@@ -46,18 +43,18 @@ public final class Partition implements Fault {
 
     @Override
     public String description() {
-        final String who = RunningExchange.NODES.get(member) + (isLeader ? " (leader)" : " (follower)");
+        final String role = RunningExchange.NODES.get(member) + (isLeader ? " (leader)" : " (follower)");
         return switch (lost) {
-            case BOTH_WAYS -> who + " is cut off from the others";
-            case WHAT_IT_SENDS -> "what " + who + " sends the others is lost";
-            case WHAT_IT_IS_SENT -> "what the others send " + who + " is lost";
+            case BOTH_WAYS -> role + " is cut off from the others";
+            case OUTBOUND -> "what " + role + " sends the others is lost";
+            case INBOUND -> "what the others send " + role + " is lost";
         };
     }
 
     @Override
     public void begin() {
         eachLostLink(network::cut);
-        // What was confirmed before arrives and is committed yet.
+        // Allow entries acknowledged before the partition to commit.
         LockSupport.parkNanos(ARRIVED_NS);
         committed = commitPosition();
     }
@@ -81,10 +78,10 @@ public final class Partition implements Fault {
 
     private void eachLostLink(final BiConsumer<Integer, Integer> fromTo) {
         for (int other = 0; other < RunningExchange.NODES.size(); other++) {
-            if (other != member && lost != Lost.WHAT_IT_IS_SENT) {
+            if (other != member && lost != Lost.INBOUND) {
                 fromTo.accept(member, other);
             }
-            if (other != member && lost != Lost.WHAT_IT_SENDS) {
+            if (other != member && lost != Lost.OUTBOUND) {
                 fromTo.accept(other, member);
             }
         }

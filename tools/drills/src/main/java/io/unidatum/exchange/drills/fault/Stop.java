@@ -4,13 +4,13 @@ import io.unidatum.exchange.drills.exchange.Processes;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.util.List;
 
-/** SIGTERM to one process, as in a planned restart. It stays down until it is healed. */
+/** Stops a process with SIGTERM, as in a planned restart, and keeps it down until the fault is healed. */
 public class Stop extends Kill {
     private final String description;
 
-    public Stop(final RunningExchange exchange, final String who, final String victim) {
-        super(exchange, who, List.of(victim));
-        description = "SIGTERM of " + victim + " (" + who + ")";
+    public Stop(final RunningExchange exchange, final String role, final String victim) {
+        super(exchange, role, List.of(victim));
+        description = "SIGTERM of " + victim + " (" + role + ")";
     }
 
     @Override

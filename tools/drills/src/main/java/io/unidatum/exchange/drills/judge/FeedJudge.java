@@ -6,41 +6,37 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Whether subscribers of a book were told all of it, also by a gateway that fell silent without closing anything. */
+/** Checks that subscribers received every book update. This also detects a gateway that silently stops sending. */
 final class FeedJudge {
     private final List<FollowedBook> books;
     private final Duration timeout;
 
-    /**
-     * Creates it.
-     *
-     * @param timeout how long an update may be on its way.
-     */
+    /** Creates a check that waits up to {@code timeout} for an update to arrive. */
     FeedJudge(final List<FollowedBook> books, final Duration timeout) {
         this.books = List.copyOf(books);
         this.timeout = timeout;
     }
 
     /**
-     * Waits, while there is a load, until each subscriber is told of something new.
+     * Waits until every subscriber receives a new update. The load must be running.
      *
-     * @throws IllegalStateException if one is not; the message says which.
+     * @throws IllegalStateException on timeout; the message names the subscriber.
      */
     void awaitUpdates(final String after) {
-        books.forEach(FollowedBook::beginAnew);
+        books.forEach(FollowedBook::resetUpdateCount);
         for (final FollowedBook book : books) {
             Await.until(book.subscriber() + " is sent updates after " + after, timeout, () -> book.laterUpdates() > 0);
         }
     }
 
-    /** Judges, once there is no load any more. */
+    /** Checks that every subscriber reaches sequence {@code last} without gaps. The load must have stopped. */
     void judge(final long last, final Verdict verdict) {
         final List<String> wrong = new ArrayList<>();
         for (final FollowedBook book : books) {
             try {
                 Await.until("it comes to " + last, timeout, () -> book.sequence() >= last);
             } catch (final IllegalStateException ex) {
-                wrong.add(book.subscriber() + " was told of the book up to " + book.sequence() + ", it is at " + last);
+                wrong.add(book.subscriber() + " received the book up to " + book.sequence() + ", it is at " + last);
             }
             if (book.laterUpdates() == 0) {
                 wrong.add(book.subscriber() + " was sent no update after the last fault");
@@ -48,7 +44,7 @@ final class FeedJudge {
             wrong.addAll(book.wrong());
         }
         verdict.check(
-                "WebSocket subscribers were told all of a book up to its end at " + last + ", and nothing twice ("
+                "WebSocket subscribers received every book update up to " + last + ", and nothing twice ("
                         + books.stream().map(FollowedBook::toString).collect(Collectors.joining("; ")) + ")",
                 wrong);
     }

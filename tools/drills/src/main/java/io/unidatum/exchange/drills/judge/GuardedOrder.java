@@ -14,13 +14,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One order that is to be cancelled when its client is gone, and that client, who never goes: he answers, and comes
- * back at once when he is cut off. Asked by one thread, else thread safe.
+ * A client with one cancel-on-disconnect order. It keeps its connection alive and reconnects immediately, so the order
+ * should survive. The checks must run on a single thread; the other methods are thread safe.
  */
 final class GuardedOrder implements WebSocket.Listener {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int OK = 200;
-    /** Who does not hear his gateway for so long may be taken for gone. */
+    /** After this long without a pong, the exchange may legitimately treat the client as disconnected. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final RunningExchange exchange;
@@ -31,10 +31,10 @@ final class GuardedOrder implements WebSocket.Listener {
     private WebSocket socket;
     private boolean isConnecting;
     private boolean isAuthenticated;
-    private String lastHeard = "nothing";
+    private String lastMessage = "nothing";
     private String orderId = "";
     private boolean wasCutOff;
-    private long lastHeardNs;
+    private long lastPongNs;
     private int proofs;
 
     GuardedOrder(final RunningExchange exchange, final int copy, final long account, final Duration grace) {
@@ -44,24 +44,24 @@ final class GuardedOrder implements WebSocket.Listener {
         trader = exchange.trader(account, copy);
     }
 
-    /** Keeps the connection, and places the order if there is none. Never throws. */
-    void tend() {
+    /** Maintains the connection and places the order if necessary. Never throws. */
+    void maintain() {
         try {
             if (connection() != null) {
                 place();
             }
         } catch (final RuntimeException ex) {
-            // The gateway is away: next time.
+            // The gateway is unavailable; retry on the next call.
         }
     }
 
     /**
-     * What has become of the order, once the exchange is well.
+     * Checks the order once the exchange is healthy.
      *
-     * @param sessionsEnded whether the cluster may have ended the gateway's session.
-     * @return empty if it is there, or had reason to go.
+     * @param sessionsEnded whether the cluster may have closed the gateway's session.
+     * @return the violation, or empty if the order survived or could legitimately be cancelled.
      */
-    Optional<String> whatIsWrong(final boolean sessionsEnded) {
+    Optional<String> findViolation(final boolean sessionsEnded) {
         final String id;
         final boolean mayBeGone;
         synchronized (this) {
@@ -76,7 +76,7 @@ final class GuardedOrder implements WebSocket.Listener {
             proofs++;
             return Optional.empty();
         }
-        // What may still be cancelled for what has happened proves nothing later: another one takes its place.
+        // Replace the order, so that a late cancel caused by this fault is not blamed on the next one.
         trader.cancel(id);
         synchronized (this) {
             orderId = "";
@@ -87,15 +87,15 @@ final class GuardedOrder implements WebSocket.Listener {
                         + " s of grace: " + answer.status() + " " + answer.body());
     }
 
-    /** Why the client is not back at his gateway; empty if he is. */
-    synchronized Optional<String> whyAway() {
+    /** Describes why the client has not reconnected, or returns empty if it is authenticated. */
+    synchronized Optional<String> disconnectReason() {
         return isAuthenticated
                 ? Optional.empty()
                 : Optional.of(
-                        "the client of account " + trader.account() + " is not back; he heard last: " + lastHeard);
+                        "the client of account " + trader.account() + " is disconnected; last message: " + lastMessage);
     }
 
-    /** How often the order was still there, though any doubt would have cancelled it. */
+    /** Returns the number of checks in which the order had to survive and did. */
     int proofs() {
         return proofs;
     }
@@ -108,7 +108,7 @@ final class GuardedOrder implements WebSocket.Listener {
 
     private synchronized WebSocket connection() {
         if (socket != null) {
-            wasCutOff |= System.nanoTime() - lastHeardNs > SILENCE_NS;
+            wasCutOff |= System.nanoTime() - lastPongNs > SILENCE_NS;
             socket.sendPing(ByteBuffer.allocate(0));
             return isAuthenticated ? socket : null;
         }
@@ -150,7 +150,7 @@ final class GuardedOrder implements WebSocket.Listener {
         socket = opened;
         isAuthenticated = false;
         partial.setLength(0);
-        lastHeardNs = System.nanoTime();
+        lastPongNs = System.nanoTime();
         opened.sendText(
                 "{\"type\":\"auth\",\"account\":\"" + trader.account()
                         + "\",\"cancel_on_disconnect\":true,\"connection_id\":\"" + trader.account()
@@ -171,7 +171,7 @@ final class GuardedOrder implements WebSocket.Listener {
     }
 
     private void take(final String text) {
-        lastHeard = text;
+        lastMessage = text;
         try {
             final JsonNode message = MAPPER.readTree(text);
             final String type = message.path("type").asText();
@@ -188,7 +188,7 @@ final class GuardedOrder implements WebSocket.Listener {
 
     @Override
     public synchronized CompletionStage<?> onPong(final WebSocket from, final ByteBuffer message) {
-        lastHeardNs = System.nanoTime();
+        lastPongNs = System.nanoTime();
         from.request(1);
         return null;
     }

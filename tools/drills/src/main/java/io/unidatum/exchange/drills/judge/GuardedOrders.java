@@ -11,19 +11,19 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Traders who are always there, two at each gateway, each with one order that is to be cancelled when he is gone: at
- * once, or after a minute. So no order may ever be cancelled for it, whatever happens to the exchange, unless his
- * gateway took the connection with it. Used by one thread.
+ * Detects spurious cancel-on-disconnect. Each gateway has two persistent clients with one order each, with grace
+ * periods of zero and one minute. No fault may cancel these orders, except that an order without a grace period may be
+ * cancelled if its connection or its gateway's session was lost. Not thread safe.
  */
 public final class GuardedOrders implements AutoCloseable {
     private static final long FIRST_ACCOUNT = 1_090;
     private static final Duration AT_ONCE = Duration.ZERO;
     private static final Duration LATER = Duration.ofSeconds(60);
-    private static final long TEND_MS = 500;
-    private static final Duration BACK = Duration.ofSeconds(30);
+    private static final long MAINTENANCE_INTERVAL_MS = 500;
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
 
     private final List<GuardedOrder> orders = new ArrayList<>();
-    private final ScheduledExecutorService tending =
+    private final ScheduledExecutorService scheduler =
             Executors.newScheduledThreadPool(2, Daemons.named("guarded-orders"));
     private final List<String> wrong = new ArrayList<>();
 
@@ -34,28 +34,28 @@ public final class GuardedOrders implements AutoCloseable {
             orders.add(new GuardedOrder(exchange, copy, account++, AT_ONCE));
             orders.add(new GuardedOrder(exchange, copy, account++, LATER));
         }
-        orders.forEach(order -> tending.scheduleWithFixedDelay(order::tend, 0, TEND_MS, TimeUnit.MILLISECONDS));
+        orders.forEach(order -> scheduler.scheduleWithFixedDelay(order::maintain, 0, MAINTENANCE_INTERVAL_MS, TimeUnit.MILLISECONDS));
     }
 
     /**
-     * Looks whether all orders are still there, once all is well.
+     * Checks that the orders survived. Call once the exchange is healthy.
      *
      * @param sessionsEnded whether the cluster may have ended the sessions of its gateways.
      */
     public void check(final String after, final boolean sessionsEnded) {
         for (final GuardedOrder order : orders) {
-            order.whatIsWrong(sessionsEnded).ifPresent(text -> wrong.add("after " + after + ": " + text));
+            order.findViolation(sessionsEnded).ifPresent(text -> wrong.add("after " + after + ": " + text));
         }
     }
 
-    /** Looks for the last time, and says what was found. */
+    /** Runs a final check and adds the results to the verdict. */
     public void judge(final Verdict verdict) {
-        // Who stays away loses his order rightly, in the middle of what is judged next.
+        // Wait for all clients to reconnect; otherwise a legitimate cancel could occur during the later checks.
         for (final GuardedOrder order : orders) {
             try {
-                Await.until("back", BACK, () -> order.whyAway().isEmpty());
+                Await.until("back", RECOVERY_TIMEOUT, () -> order.disconnectReason().isEmpty());
             } catch (final IllegalStateException ex) {
-                order.whyAway().ifPresent(wrong::add);
+                order.disconnectReason().ifPresent(wrong::add);
             }
         }
         check("the load", false);
@@ -71,7 +71,7 @@ public final class GuardedOrders implements AutoCloseable {
 
     @Override
     public void close() {
-        tending.shutdownNow();
+        scheduler.shutdownNow();
         orders.forEach(GuardedOrder::close);
     }
 }

@@ -14,20 +14,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Holds reads of a whole account against the journal while it is replayed: each shows the account at its sequence, and
- * that is as late as was promised. A read stands between two commands, never within one.
+ * Checks reads of open orders and balances during journal replay. Each must show the account's state at its sequence,
+ * which must meet the guaranteed minimum and lie on a command boundary.
  */
 final class ReadCheck {
     private final Replay replay;
     private final List<Violation> violations;
-    private final Promises promises;
+    private final ReadGuarantees promises;
     private final List<Operation> atSequence;
     private final Map<Long, OrderState> seenNow = new TreeMap<>();
     private int nextAt;
 
     ReadCheck(
             final List<Operation> operations,
-            final Promises promises,
+            final ReadGuarantees promises,
             final Replay replay,
             final List<Violation> violations) {
         this.replay = replay;
@@ -40,7 +40,7 @@ final class ReadCheck {
                 .toList();
     }
 
-    /** What has these sequences is about to be replayed. */
+    /** Checks the reads that are due before the command with this sequence range is replayed. */
     void before(final long firstSequence, final long lastSequence) {
         while (nextAt < atSequence.size() && atSequence.get(nextAt).answer().sequence() < lastSequence) {
             final Operation read = atSequence.get(nextAt++);
@@ -48,14 +48,14 @@ final class ReadCheck {
                 add(
                         Violation.Kind.WRONG_READ,
                         read,
-                        "it stands within the command of sequences " + firstSequence + " to " + lastSequence);
+                        "it falls within the command of sequences " + firstSequence + " to " + lastSequence);
             } else {
                 compare(read);
             }
         }
     }
 
-    /** Whether the reads' sequences fit their times and promises. */
+    /** Checks that no read is stale or reflects a write that was sent after the read completed. */
     void checkTimes(final SequenceBounds bounds) {
         for (final Operation read : atSequence) {
             final long sequence = read.answer().sequence();
@@ -63,7 +63,7 @@ final class ReadCheck {
                 add(
                         Violation.Kind.FUTURE_READ,
                         read,
-                        "what was sent after its answer has sequence " + bounds.firstAfter(read.completedNs()));
+                        "a write sent after its response has sequence " + bounds.firstAfter(read.completedNs()));
             }
             if (sequence < promises.floor(read)) {
                 add(Violation.Kind.STALE_READ, read, "it was promised to see " + promises.floor(read));
@@ -107,7 +107,7 @@ final class ReadCheck {
         }
     }
 
-    /** Those that are not 0, by asset. */
+    /** Returns the non-zero balances by asset. */
     static Map<String, Balance> balances(final Answer answer) {
         final Map<String, Balance> seen = new TreeMap<>();
         for (final SeenBalance balance : answer.balances()) {

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which life of each gateway it is: what a gateway has shown its clients holds until it dies. Looks at the launcher's
- * list of processes, often enough to see a process gone before it serves again. Thread safe.
+ * Tracks each gateway's incarnation number, because its read guarantees last only until it restarts. The launcher's pid
+ * file must be polled often enough to notice an exit before the new process serves. Thread safe.
  */
 final class GatewayRestarts {
     private final RunningExchange exchange;
     private final int copies;
     private final Map<String, Long> pids = new HashMap<>();
-    private final Map<String, Integer> lives = new HashMap<>();
+    private final Map<String, Integer> incarnations = new HashMap<>();
     private final Set<String> serving = new HashSet<>();
 
     GatewayRestarts(final RunningExchange exchange) {
@@ -24,7 +24,7 @@ final class GatewayRestarts {
         final Map<String, Long> running = exchange.processes().all();
         for (int copy = 0; copy < copies; copy++) {
             pids.put(name(copy), running.getOrDefault(name(copy), 0L));
-            lives.put(name(copy), 1);
+            incarnations.put(name(copy), 1);
             serving.add(name(copy));
         }
     }
@@ -34,38 +34,40 @@ final class GatewayRestarts {
         return copy == 0 ? "gateway" : "gateway-" + copy;
     }
 
-    /** Looks who lives and who serves. One thread. */
-    void look() {
+    /** Detects restarted gateways and those that are serving again. Must not be called concurrently. */
+    void poll() {
         final Map<String, Long> running = exchange.processes().all();
         for (int copy = 0; copy < copies; copy++) {
             final long pid = running.getOrDefault(name(copy), 0L);
             noteProcess(name(copy), pid);
-            if (pid != 0 && !isThere(name(copy)) && serves(exchange.health(copy))) {
+            if (pid != 0 && !isAvailable(name(copy)) && serves(exchange.health(copy))) {
                 noteServing(name(copy));
             }
         }
     }
 
-    /** Leaves the gateways that say that they are about to stop, as a load balancer does. Any one thread. */
-    void lookWhoLeaves() {
+    /**
+     * Takes gateways that are shutting down out of rotation, as a load balancer does. Call from one thread at a time.
+     */
+    void pollStopping() {
         for (int copy = 0; copy < copies; copy++) {
-            if (isThere(name(copy)) && exchange.health(copy).path("stopping").asBoolean()) {
+            if (isAvailable(name(copy)) && exchange.health(copy).path("stopping").asBoolean()) {
                 noteLeaving(name(copy));
             }
         }
     }
 
-    /** The name and life of a gateway, such as {@code gateway-1#2}; the name alone if it is no gateway. */
+    /** Returns a gateway's name and incarnation, such as {@code gateway-1#2}. Other names are returned unchanged. */
     synchronized String label(final String gateway) {
-        return lives.containsKey(gateway) ? gateway + "#" + lives.get(gateway) : gateway;
+        return incarnations.containsKey(gateway) ? gateway + "#" + incarnations.get(gateway) : gateway;
     }
 
-    /** Whether a gateway serves in its present life; false from when its process was seen to be gone. */
-    synchronized boolean isThere(final String gateway) {
-        return serving.contains(gateway) || !lives.containsKey(gateway);
+    /** Returns whether a gateway's current incarnation is known to be serving. */
+    synchronized boolean isAvailable(final String gateway) {
+        return serving.contains(gateway) || !incarnations.containsKey(gateway);
     }
 
-    /** As a load balancer asks: it goes by the answer's status, 503 for what is unhealthy. */
+    /** Mirrors a load balancer's health check, which fails on no response or on the 503 of an unhealthy gateway. */
     private static boolean serves(final JsonNode health) {
         return !health.isMissingNode()
                 && !"unhealthy".equals(health.path("status").asText());
@@ -74,7 +76,7 @@ final class GatewayRestarts {
     private synchronized void noteProcess(final String gateway, final long pid) {
         final long oldPid = pids.put(gateway, pid);
         if (pid != oldPid && oldPid != 0) {
-            lives.merge(gateway, 1, Integer::sum);
+            incarnations.merge(gateway, 1, Integer::sum);
             serving.remove(gateway);
         }
     }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.history.Answer;
 import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.Request;
-import io.unidatum.exchange.drills.history.RestAnswers;
+import io.unidatum.exchange.drills.history.RestResponses;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** REST, many requests in flight on many connections, as test accounts in development mode. */
+/** Sends concurrent REST requests over multiple connections, as test accounts in development mode. */
 final class RestLine implements Line {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    /** Ids are remembered 25 s of the cluster's time, which goes on while there is no leader. */
-    private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(16);
-    /** A gateway answers within 8 s, or never. */
+    /** The retry window. Ids are remembered for 25 s of cluster time, which also passes while there is no leader. */
+    private static final long RETRY_WINDOW_NS = TimeUnit.SECONDS.toNanos(16);
+    /** This exceeds the gateway's own response deadline of 8 s. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
@@ -37,7 +37,7 @@ final class RestLine implements Line {
     private static final int NOT_AVAILABLE = 503;
 
     private final HttpClient http = HttpClient.newBuilder()
-            // Over HTTP/2 a client has 100 requests in flight at most.
+            // HTTP/2 would limit the client to 100 requests in flight.
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(CONNECT_TIMEOUT)
             .build();
@@ -60,8 +60,8 @@ final class RestLine implements Line {
     }
 
     @Override
-    public long askAgainNs() {
-        return ASK_AGAIN_NS;
+    public long retryWindowNs() {
+        return RETRY_WINDOW_NS;
     }
 
     @Override
@@ -79,7 +79,7 @@ final class RestLine implements Line {
 
     @Override
     public void close() {
-        // It closes with the last reference to it.
+        // The HTTP client closes when it is garbage collected.
     }
 
     private HttpRequest httpRequest(final Call call) {
@@ -135,7 +135,7 @@ final class RestLine implements Line {
         return HttpRequest.BodyPublishers.ofString(json.toString());
     }
 
-    /** Tells what is certain from what is not. */
+    /** Classifies an HTTP response as accepted, rejected, refused or in doubt. */
     static Reply reply(final Kind kind, final int status, final byte[] text) {
         final JsonNode body;
         try {
@@ -144,7 +144,7 @@ final class RestLine implements Line {
             return Reply.without(Reply.Result.IN_DOUBT, status + " not JSON");
         }
         if (status == OK || status == CREATED) {
-            return Reply.accepted(RestAnswers.answer(kind, body));
+            return Reply.accepted(RestResponses.answer(kind, body));
         }
         if (kind == Kind.READ_ORDER && status == NOT_FOUND) {
             return Reply.accepted(Answer.orders(0, List.of()));

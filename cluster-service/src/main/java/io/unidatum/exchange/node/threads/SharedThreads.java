@@ -1,0 +1,202 @@
+package io.unidatum.exchange.node.threads;
+
+import io.aeron.Aeron;
+import io.aeron.AeronCounters;
+import io.aeron.Counter;
+import io.aeron.RethrowingErrorHandler;
+import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveCounters;
+import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.cluster.service.ClusterCounters;
+import io.aeron.driver.MediaDriver;
+import io.unidatum.exchange.node.archive.ReadOnlyArchiveProxy;
+import io.unidatum.exchange.node.election.ElectionTrace;
+import io.unidatum.exchange.runtime.duty.DriverLoop;
+import io.unidatum.exchange.runtime.time.ProcessClock;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NoOpLock;
+
+/**
+ * Runs the media driver, archive and consensus module on one thread, and the service on another. An order passes
+ * through a node with two thread switches, and both threads sleep when idle. An archive that syncs to disk gets its own
+ * thread, so that a slow disk does not delay the node's heartbeats and votes.
+ */
+final class SharedThreads implements NodeThreads {
+    private static final long FOLLOWER_REST_NS = TimeUnit.MICROSECONDS.toNanos(500);
+
+    private final NodeErrors errors;
+    private final ElectionTrace electionTrace;
+    private final boolean isArchiveInLoop;
+    private final DriverLoop loop;
+    private String aeronDirectoryName;
+    private AgentInvoker archiveProxy;
+    private volatile boolean isLeader;
+
+    /** A cached copy, because the counter's memory is released when the consensus module closes. */
+    private volatile long commitPosition;
+
+    SharedThreads(final NodeErrors errors, final ElectionTrace electionTrace, final boolean isArchiveInLoop) {
+        this.errors = errors;
+        this.electionTrace = electionTrace;
+        this.isArchiveInLoop = isArchiveInLoop;
+        loop = DriverLoop.start("node", errors.threads("node"));
+    }
+
+    @Override
+    public MediaDriver launch(final MediaDriver.Context context) {
+        final MediaDriver driver = loop.launch(context);
+        aeronDirectoryName = driver.aeronDirectoryName();
+        return driver;
+    }
+
+    @Override
+    public Archive launchArchive(final Archive.Context context) {
+        final Archive archive = launchArchiveAlone(context);
+        loop.call(() -> {
+            final ErrorHandler errorHandler = errors.of("archive-door");
+            archiveProxy = new AgentInvoker(
+                    errorHandler,
+                    null,
+                    new ReadOnlyArchiveProxy(
+                            client("archive-door", errorHandler),
+                            archive.context().controlChannel()));
+            archiveProxy.start();
+            loop.add(archiveProxy::invoke);
+            return archiveProxy;
+        });
+        return archive;
+    }
+
+    private Archive launchArchiveAlone(final Archive.Context context) {
+        if (!isArchiveInLoop) {
+            final IdleStrategy idle = loop.group().newMember();
+            return Archive.launch(context.threadingMode(ArchiveThreadingMode.SHARED)
+                    .idleStrategySupplier(() -> idle)
+                    .threadFactory(errors.threads("archive")));
+        }
+        return loop.call(() -> {
+            final Archive archive = Archive.launch(inLoop(context));
+            loop.add(archive.invoker()::invoke);
+            return archive;
+        });
+    }
+
+    @Override
+    public CompletableFuture<ConsensusModule> launch(final ConsensusModule.Context context) {
+        // The module's launch waits for the service, which must not start until the module's context is concluded.
+        final CompletableFuture<Void> isConcluded = new CompletableFuture<>();
+        context.idleStrategySupplier(() -> {
+            isConcluded.complete(null);
+            return loop.waitInPlace();
+        });
+        final CompletableFuture<ConsensusModule> module = loop.submit(() -> inLoop(context));
+        module.whenComplete((started, failure) -> {
+            if (failure != null) {
+                isConcluded.completeExceptionally(failure);
+            }
+        });
+        DriverLoop.resultOf(isConcluded);
+        return module;
+    }
+
+    @Override
+    public IdleStrategy service() {
+        // A follower's service may sleep longer, because no response depends on it.
+        return loop.group().newMember(() -> isLeader ? 0 : FOLLOWER_REST_NS, () -> commitPosition);
+    }
+
+    @Override
+    public void hurry() {
+        loop.group().hurry();
+    }
+
+    @Override
+    public void close(final AutoCloseable component) {
+        if (component instanceof Archive) {
+            CloseHelper.quietClose(() -> loop.close(archiveProxy));
+        }
+        CloseHelper.quietClose(() -> loop.close(component));
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+    }
+
+    private Archive.Context inLoop(final Archive.Context context) {
+        final Aeron aeron = client("archive", errors.of("archive"));
+        return context.threadingMode(ArchiveThreadingMode.INVOKER)
+                .aeron(aeron)
+                .ownsAeronClient(true)
+                .archiveId(aeron.clientId())
+                .errorCounter(ArchiveCounters.allocate(
+                        aeron,
+                        new ExpandableArrayBuffer(),
+                        AeronCounters.ARCHIVE_ERROR_COUNT_TYPE_ID,
+                        "Archive Errors",
+                        aeron.clientId()));
+    }
+
+    private ConsensusModule inLoop(final ConsensusModule.Context context) {
+        final Aeron aeron = client("consensus-module", errors.of("consensus-module"));
+        final ConsensusModule module = ConsensusModule.launch(context.aeron(aeron)
+                .ownsAeronClient(true)
+                .archiveContext(archiveClient(context.clusterId()))
+                .errorCounter(ClusterCounters.allocate(
+                        aeron,
+                        new ExpandableArrayBuffer(),
+                        "Cluster Errors",
+                        AeronCounters.CLUSTER_CONSENSUS_MODULE_ERROR_COUNT_TYPE_ID,
+                        context.clusterId()))
+                .useAgentInvoker(true));
+        loop.add(() -> {
+            electionTrace.sample(context.electionStateCounter());
+            updateRole(context.clusterNodeRoleCounter());
+            final int work = module.conductorAgentInvoker().invoke();
+            if (work > 0 && !context.commitPositionCounter().isClosed()) {
+                commitPosition = context.commitPositionCounter().get();
+            }
+            return work;
+        });
+        return module;
+    }
+
+    private void updateRole(final Counter role) {
+        final boolean isLeading = !role.isClosed() && role.get() == Cluster.Role.LEADER.code();
+        if (isLeading != isLeader) {
+            isLeader = isLeading;
+        }
+    }
+
+    /** The consensus module's default archive client context, with a different idle strategy. */
+    private AeronArchive.Context archiveClient(final int clusterId) {
+        return new AeronArchive.Context()
+                .controlRequestChannel(AeronArchive.Configuration.localControlChannel())
+                .controlResponseChannel(AeronArchive.Configuration.localControlChannel())
+                .controlRequestStreamId(AeronArchive.Configuration.localControlStreamId())
+                .controlResponseStreamId(clusterId * 100 + 100 + AeronArchive.Configuration.controlResponseStreamId())
+                .idleStrategy(loop.waitInPlace());
+    }
+
+    /** Connects a client that runs the driver's duty cycle while it waits for the driver. */
+    private Aeron client(final String name, final ErrorHandler errorHandler) {
+        return Aeron.connect(new Aeron.Context()
+                .epochClock(ProcessClock.INSTANCE)
+                .aeronDirectoryName(aeronDirectoryName)
+                .clientName(name)
+                .errorHandler(errorHandler)
+                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
+                .useConductorAgentInvoker(true)
+                .awaitingIdleStrategy(loop.waitInPlace())
+                .clientLock(NoOpLock.INSTANCE));
+    }
+}
