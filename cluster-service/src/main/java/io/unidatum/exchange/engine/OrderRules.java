@@ -25,7 +25,7 @@ final class OrderRules {
     }
 
     /** Whether the instrument's status allows triggered orders to execute. */
-    static boolean letsTriggeredIn(final Instrument instrument) {
-        return OrderTypes.letsTriggeredIn(instrument.status);
+    static boolean acceptsTriggeredOrders(final Instrument instrument) {
+        return OrderTypes.acceptsTriggeredOrders(instrument.status);
     }
 }

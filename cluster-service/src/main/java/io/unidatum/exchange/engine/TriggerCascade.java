@@ -114,7 +114,7 @@ final class TriggerCascade {
     private boolean mayRun(final Instrument instrument) {
         return state.knowsVersion9()
                 ? instrument.status == InstrumentStatus.OPEN
-                : OrderRules.letsTriggeredIn(instrument);
+                : OrderRules.acceptsTriggeredOrders(instrument);
     }
 
     private void trigger(final EngineOrder order, final Outcome outcome) {

@@ -30,7 +30,7 @@ import io.unidatum.exchange.node.service.ServiceFacts;
 import io.unidatum.exchange.node.service.SnapshotPause;
 import io.unidatum.exchange.node.threads.NodeErrors;
 import io.unidatum.exchange.node.threads.NodeThreads;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.Watchdog;
@@ -247,7 +247,7 @@ public final class ExchangeNode implements AutoCloseable {
         if (wasStandby) {
             statusServer.serve(
                     TakeOver.PATH,
-                    request -> JsonAnswer.ok(TakeOver.read(ctx.dataDir).orElseThrow()));
+                    request -> JsonResponse.ok(TakeOver.read(ctx.dataDir).orElseThrow()));
             LeaseGrantor.serveRevocation(statusServer, ctx.dataDir);
         }
         threads = NodeThreads.of(ctx.idleStrategy, ctx.fileSyncLevel > 0, errors, electionTrace);

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.node;
 
-import io.unidatum.exchange.runtime.FactMetrics;
+import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -11,7 +11,7 @@ final class NodeMetrics {
 
     static Metrics of(final Supplier<Map<String, Object>> health) {
         final Metrics metrics = new Metrics("node");
-        new FactMetrics(metrics, health)
+        new HealthMetrics(metrics, health)
                 .gauge("exchange_node_up", "1 if the node is up and the cluster has a leader", "status")
                 .gauge("exchange_node_member_id", "The member's number", "memberId")
                 .states(

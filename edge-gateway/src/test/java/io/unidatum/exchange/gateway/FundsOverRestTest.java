@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.RestClient.Answer;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.StatusServer;
@@ -106,7 +106,7 @@ class FundsOverRestTest {
     void shouldSayWhenThereIsNoSuchWithdrawal() {
         serve(
                 "/internal/withdrawals",
-                request -> JsonAnswer.error(404, "UNKNOWN_WITHDRAWAL", "the account has no withdrawal 8"));
+                request -> JsonResponse.error(404, "UNKNOWN_WITHDRAWAL", "the account has no withdrawal 8"));
 
         final Answer answer = rest.get("/api/v1/account/withdrawals/8");
 
@@ -188,7 +188,7 @@ class FundsOverRestTest {
 
     @Test
     void shouldSayThatThereIsNoSuchTradeOnceTheLedgerIsUpToDate() {
-        serve("/internal/settlement/trades", request -> JsonAnswer.error(404, "UNKNOWN_TRADE", "there is no trade 4"));
+        serve("/internal/settlement/trades", request -> JsonResponse.error(404, "UNKNOWN_TRADE", "there is no trade 4"));
         serve("/internal/withdrawals", Map.of("withdrawals", List.of(), "sequence", 1_000_000));
 
         final Answer answer = rest.as(1002).get("/api/v1/settlement/trades/4");
@@ -224,7 +224,7 @@ class FundsOverRestTest {
         final CountDownLatch release = new CountDownLatch(1);
         serve("/internal/deposits", request -> {
             release.await();
-            return JsonAnswer.ok(Map.of());
+            return JsonResponse.ok(Map.of());
         });
         try {
             expectUnavailable(rest, "/api/v1/account/deposits");
@@ -238,7 +238,7 @@ class FundsOverRestTest {
         final AtomicInteger questions = new AtomicInteger();
         serve(
                 "/internal/withdrawals",
-                request -> JsonAnswer.ok(Map.of(
+                request -> JsonResponse.ok(Map.of(
                         "withdrawals",
                         List.of(withdrawal("7")),
                         "sequence",
@@ -249,7 +249,7 @@ class FundsOverRestTest {
                 .isEqualTo(200);
         assertThat(questions.get()).isEqualTo(3);
 
-        serve("/internal/withdrawals", request -> JsonAnswer.error(503, "NOT_YET", "not there yet"));
+        serve("/internal/withdrawals", request -> JsonResponse.error(503, "NOT_YET", "not there yet"));
         final Answer late = rest.get("/api/v1/account/withdrawals?min_sequence=500");
         assertThat(late.status()).isEqualTo(503);
         assertThat(late.code()).isEqualTo("SEQUENCE_NOT_REACHED");
@@ -348,7 +348,7 @@ class FundsOverRestTest {
                 StatusServer.launch("127.0.0.1", port, "ledger-adapter", () -> Map.of("status", "UP"));
         server.serve(
                 "/internal/networks",
-                request -> JsonAnswer.ok(Map.of("networks", List.of(Map.of("network", "decoin", "asset", "DEC")))));
+                request -> JsonResponse.ok(Map.of("networks", List.of(Map.of("network", "decoin", "asset", "DEC")))));
         ENDPOINTS.forEach(
                 path -> server.serve(path, request -> ANSWERS.get(path).answer(request)));
         return server;
@@ -368,7 +368,7 @@ class FundsOverRestTest {
     private void serve(final String path, final Map<String, Object> body) {
         serve(path, request -> {
             asked.set(request);
-            return JsonAnswer.ok(body);
+            return JsonResponse.ok(body);
         });
     }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.RestClient.Answer;
 import io.unidatum.exchange.node.TestCommands;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.testing.Needs;
@@ -29,7 +29,7 @@ class NetworksOverRestTest {
     private static final String LOWER = ADDRESS.toLowerCase(Locale.ROOT);
     private static final String BECH32 = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
     private static final String DECOIN = "DEC4dc74d361ff245706ca27106e0e28e8ef3da2dbd";
-    private static final JsonAnswer NETWORKS = JsonAnswer.ok(Map.of(
+    private static final JsonResponse NETWORKS = JsonResponse.ok(Map.of(
             "networks",
             List.of(
                     Map.of("network", "decoin", "asset", "DEC"),
@@ -139,7 +139,7 @@ class NetworksOverRestTest {
     @Test
     void shouldNeverIgnoreANetworkAndKeepWhatItHasHeard() throws IOException {
         final AtomicBoolean isReady = new AtomicBoolean();
-        final StatusServer late = ledger(request -> isReady.get() ? NETWORKS : JsonAnswer.error(503, "NO", "not yet"));
+        final StatusServer late = ledger(request -> isReady.get() ? NETWORKS : JsonResponse.error(503, "NO", "not yet"));
         try (EdgeGateway other = gateway(late)) {
             final RestClient owner = new RestClient(other.restPort()).as(1005);
             assertRefused(withdraw(owner, "USD", "1", ADDRESS, "arbitrum"), 503, "LEDGER_UNAVAILABLE", "networks");
@@ -246,17 +246,17 @@ class NetworksOverRestTest {
     private static StatusServer ledger(final JsonEndpoint networks) throws IOException {
         return StatusServer.launch("127.0.0.1", 0, "ledger-adapter", () -> Map.of("status", "UP"))
                 .serve("/internal/networks", networks)
-                .serve("/internal/withdrawals", request -> JsonAnswer.ok(Map.of("withdrawals", List.of())))
+                .serve("/internal/withdrawals", request -> JsonResponse.ok(Map.of("withdrawals", List.of())))
                 .serve(
                         "/internal/deposits",
-                        request -> JsonAnswer.ok(Map.of(
+                        request -> JsonResponse.ok(Map.of(
                                 "deposits",
                                 List.of(
                                         deposit("01", "USD", "ethereum", 7, null),
                                         deposit("02", "BTC", "bitcoin", 0, 2)))))
                 .serve(
                         "/internal/deposit-address",
-                        request -> JsonAnswer.ok(
+                        request -> JsonResponse.ok(
                                 Map.of("address", ADDRESS, "network", request.text("network"), "minimum", "1")));
     }
 

@@ -129,7 +129,7 @@ public final class ExchangeCommand implements Runnable {
         COMMANDS.forEach(root::addSubcommand);
         root.addSubcommand(new CommandLine.HelpCommand());
         added().forEach(root::addSubcommand);
-        LaboratoryCommand.addMissing(root);
+        DevOnlyCommand.addMissing(root);
         return configured(root, source);
     }
 

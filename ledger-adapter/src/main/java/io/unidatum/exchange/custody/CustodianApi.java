@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpHandler;
 import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.Hmac;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -49,18 +49,18 @@ final class CustodianApi implements HttpHandler {
     @Override
     public void handle(final HttpExchange exchange) throws IOException {
         final byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
-        final JsonAnswer answer = answer(exchange, new String(body, StandardCharsets.UTF_8));
+        final JsonResponse answer = answer(exchange, new String(body, StandardCharsets.UTF_8));
         final byte[] bytes = MAPPER.writeValueAsBytes(answer.body());
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(answer.status(), bytes.length);
         exchange.getResponseBody().write(bytes);
     }
 
-    private JsonAnswer answer(final HttpExchange exchange, final String body) {
+    private JsonResponse answer(final HttpExchange exchange, final String body) {
         final String uri = exchange.getRequestURI().toString();
         if (!isSigned(exchange, uri, body)) {
             LOGGER.warn("event=custodian_not_authenticated from={}", exchange.getRemoteAddress());
-            return JsonAnswer.error(
+            return JsonResponse.error(
                     401,
                     "NOT_AUTHENTICATED",
                     "the signature is missing, wrong or older than 30 s: see "
@@ -68,20 +68,20 @@ final class CustodianApi implements HttpHandler {
         }
         final CustodianService known = books;
         if (known == null || terms.current().isEmpty()) {
-            return JsonAnswer.error(
+            return JsonResponse.error(
                     503, "UNAVAILABLE", "this ledger adapter is not active: ask the other one, or later");
         }
         try {
             return answer(known, exchange.getRequestMethod(), uri.substring(PATH.length()), body);
         } catch (final IllegalArgumentException | ArithmeticException ex) {
-            return JsonAnswer.error(400, "INVALID_FIELD", String.valueOf(ex.getMessage()));
+            return JsonResponse.error(400, "INVALID_FIELD", String.valueOf(ex.getMessage()));
         } catch (final SQLException | CommandFailedException ex) {
             LOGGER.warn("event=custodian_waits path={} reason={}", uri, ex.toString());
-            return JsonAnswer.error(503, "UNAVAILABLE", "the outcome is unknown: send it again");
+            return JsonResponse.error(503, "UNAVAILABLE", "the outcome is unknown: send it again");
         }
     }
 
-    private static JsonAnswer answer(
+    private static JsonResponse answer(
             final CustodianService books, final String method, final String path, final String body) throws SQLException {
         final boolean isChange = "POST".equals(method);
         if (isChange && DEPOSITS.equals(path)) {
@@ -94,7 +94,7 @@ final class CustodianApi implements HttpHandler {
         if (isChange && path.matches("withdrawals/\\d{1,18}")) {
             return books.end(Long.parseLong(path.substring(WITHDRAWALS.length() + 1)), object(body));
         }
-        return JsonAnswer.error(
+        return JsonResponse.error(
                 404,
                 "NOT_FOUND",
                 "there are POST /custodian/deposits, GET /custodian/withdrawals?after=ID and"

@@ -12,7 +12,7 @@ import io.unidatum.exchange.ledger.held.HeldItems;
 import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.network.keys.Secp256k1;
 import io.unidatum.exchange.protocol.Decimal8;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.nio.charset.StandardCharsets;
@@ -79,19 +79,19 @@ final class CustodianService {
     }
 
     /** Credits a deposit, at most once per id. */
-    JsonAnswer deposit(final JsonNode request) throws SQLException {
+    JsonResponse deposit(final JsonNode request) throws SQLException {
         final String id = text(request, "id", "[ -~]{1,100}");
         final long account = Long.parseLong(text(request, "account", "[1-9]\\d{0,18}"));
         final String asset = text(request, "asset", "[A-Z0-9]{1,16}");
         final long amount = Decimal8.parse(text(request, "amount", "[0-9.]{1,30}"));
         if (creditedHere.contains(asset)) {
-            return JsonAnswer.error(
+            return JsonResponse.error(
                     409, "NOT_YOURS", "the exchange sees deposits of " + asset + " on its network itself");
         }
         final Integer assetId = database.byIndex(connection ->
                 Sql.find(connection, "SELECT asset_id FROM assets WHERE name = ?", row -> row.getInt(1), asset));
         if (assetId == null) {
-            return JsonAnswer.error(404, "UNKNOWN_ASSET", "there is no asset " + asset);
+            return JsonResponse.error(404, "UNKNOWN_ASSET", "there is no asset " + asset);
         }
         final byte[] depositId = Secp256k1.sha256(("custodian\0" + id).getBytes(StandardCharsets.UTF_8));
         final String hex = HexFormat.of().formatHex(depositId);
@@ -107,17 +107,17 @@ final class CustodianService {
                     depositId));
             if (!booked.equals(known)) {
                 return known == null
-                        ? JsonAnswer.error(503, "NOT_YET", "the ledger has not caught up yet: send it again")
-                        : JsonAnswer.error(409, "DUPLICATE_DEPOSIT", "another deposit was credited under this id");
+                        ? JsonResponse.error(503, "NOT_YET", "the ledger has not caught up yet: send it again")
+                        : JsonResponse.error(409, "DUPLICATE_DEPOSIT", "another deposit was credited under this id");
             }
         } else if (!result.accepted()) {
             return refused(result);
         }
-        return JsonAnswer.ok(Map.of("status", "credited", "deposit_id", hex));
+        return JsonResponse.ok(Map.of("status", "credited", "deposit_id", hex));
     }
 
     /** Withdrawals that may be paid now, and that the exchange does not pay itself. */
-    JsonAnswer withdrawals(final long after) throws SQLException {
+    JsonResponse withdrawals(final long after) throws SQLException {
         database.byIndex(connection -> Sql.change(connection, REFUSE_REJECTED));
         final List<Map<String, Object>> open = database.byIndex(connection -> Sql.list(
                 connection,
@@ -136,11 +136,11 @@ final class CustodianService {
                 },
                 paidHere.toArray(String[]::new),
                 after));
-        return JsonAnswer.ok(Map.of("withdrawals", open));
+        return JsonResponse.ok(Map.of("withdrawals", open));
     }
 
     /** Ends a withdrawal as completed or failed, or holds it for the operators. */
-    JsonAnswer end(final long id, final JsonNode request) throws SQLException {
+    JsonResponse end(final long id, final JsonNode request) throws SQLException {
         final String status = text(request, "status", "completed|failed|held");
         final boolean isCompleted = "completed".equals(status);
         final boolean isHeld = "held".equals(status);
@@ -155,16 +155,16 @@ final class CustodianService {
                 row -> new Withdrawal(row.getLong(1), row.getString(2), row.getInt(3), row.getLong(4)),
                 id));
         if (withdrawal == null) {
-            return JsonAnswer.error(404, "UNKNOWN_WITHDRAWAL", "there is no withdrawal " + id);
+            return JsonResponse.error(404, "UNKNOWN_WITHDRAWAL", "there is no withdrawal " + id);
         }
         if (paidHere.contains(withdrawal.asset())) {
-            return JsonAnswer.error(
+            return JsonResponse.error(
                     409, "NOT_YOURS", "the exchange pays withdrawals of " + withdrawal.asset() + " itself");
         }
         if (withdrawal.state() != 1) {
             return !isHeld && isCompleted == (withdrawal.state() == COMPLETED)
-                    ? JsonAnswer.ok(Map.of("status", status))
-                    : JsonAnswer.error(409, "ENDED_OTHERWISE", "withdrawal " + id + " has a different outcome");
+                    ? JsonResponse.ok(Map.of("status", status))
+                    : JsonResponse.error(409, "ENDED_OTHERWISE", "withdrawal " + id + " has a different outcome");
         }
         if (isHeld) {
             return hold(
@@ -178,25 +178,25 @@ final class CustodianService {
                 : AdapterCommands.failWithdrawal(withdrawal.account(), id, reason);
         final CommandResult result = execute(command, RequestId.derived(status, String.valueOf(id)));
         if (result.rejectReason() == RejectReason.UNKNOWN_WITHDRAWAL) {
-            return JsonAnswer.error(503, "NOT_YET", "the ledger has not caught up yet: send it again");
+            return JsonResponse.error(503, "NOT_YET", "the ledger has not caught up yet: send it again");
         }
-        return result.accepted() ? JsonAnswer.ok(Map.of("status", status)) : refused(result);
+        return result.accepted() ? JsonResponse.ok(Map.of("status", status)) : refused(result);
     }
 
-    private JsonAnswer hold(final HeldItem item, final String reason) throws SQLException {
+    private JsonResponse hold(final HeldItem item, final String reason) throws SQLException {
         database.change(connection -> {
             HeldItems.reopen(connection, item);
             HeldItems.hold(connection, item, reason, "the custodian has not paid it");
         });
-        return JsonAnswer.ok(Map.of("status", "held"));
+        return JsonResponse.ok(Map.of("status", "held"));
     }
 
     private CommandResult execute(final AdapterCommand command, final RequestId id) {
         return gateway.execute(command, id, timeoutNs);
     }
 
-    private static JsonAnswer refused(final CommandResult result) {
-        return JsonAnswer.error(422, result.rejectReason().name(), "the exchange refuses this");
+    private static JsonResponse refused(final CommandResult result) {
+        return JsonResponse.error(422, result.rejectReason().name(), "the exchange refuses this");
     }
 
     private static String text(final JsonNode request, final String field, final String form) {

@@ -6,7 +6,7 @@ import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.network.NetworkSettings;
-import io.unidatum.exchange.runtime.FactMetrics;
+import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.Watchdog;
@@ -169,7 +169,7 @@ public final class Custody implements LedgerCompanion {
         pausePolling.measure(metrics);
         counting.measure(metrics);
         watchdogs.values().forEach(watchdog -> watchdog.measure(metrics));
-        final FactMetrics facts = new FactMetrics(metrics, this::health);
+        final HealthMetrics facts = new HealthMetrics(metrics, this::health);
         facts.gauge("exchange_withdrawals_paused", "Assets whose withdrawals a shortfall has paused", "pausedAssets");
         for (final NetworkWatch watch : watches) {
             final String name = watch.name();

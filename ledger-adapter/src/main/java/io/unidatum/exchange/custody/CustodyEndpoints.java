@@ -4,7 +4,7 @@ import io.unidatum.exchange.custody.FundsQueries.WithdrawalFilter;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.protocol.ReservedAccounts;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
@@ -31,10 +31,10 @@ final class CustodyEndpoints {
     private static final Pattern ASSET = Pattern.compile("[A-Z0-9]{1,16}");
     private static final Pattern NETWORK = Pattern.compile("[a-z0-9-]{1,32}");
     private static final Set<String> STATUSES = Set.of("pending", "sent", "completed", "failed");
-    private static final JsonAnswer NOT_READY =
-            JsonAnswer.error(503, "UNAVAILABLE", "the ledger's database is not available yet: try again");
-    private static final JsonAnswer STANDING_BY =
-            JsonAnswer.error(503, "UNAVAILABLE", "this ledger adapter is not active: ask the other one");
+    private static final JsonResponse NOT_READY =
+            JsonResponse.error(503, "UNAVAILABLE", "the ledger's database is not available yet: try again");
+    private static final JsonResponse STANDING_BY =
+            JsonResponse.error(503, "UNAVAILABLE", "this ledger adapter is not active: ask the other one");
 
     private final List<DepositRoute> routes;
     private final CommittedSequence committed;
@@ -63,9 +63,9 @@ final class CustodyEndpoints {
         server.serve("/internal/withdrawals", this::withdrawals);
     }
 
-    private JsonAnswer networks(final JsonRequest request) {
+    private JsonResponse networks(final JsonRequest request) {
         return request.path().isEmpty()
-                ? JsonAnswer.ok(Map.of(
+                ? JsonResponse.ok(Map.of(
                         "networks",
                         routes.stream().map(CustodyEndpoints::described).toList()))
                 : nothing();
@@ -79,7 +79,7 @@ final class CustodyEndpoints {
         return facts;
     }
 
-    private JsonAnswer depositAddress(final JsonRequest request) throws SQLException, IOException {
+    private JsonResponse depositAddress(final JsonRequest request) throws SQLException, IOException {
         if (!request.path().isEmpty()) {
             return nothing();
         }
@@ -93,9 +93,9 @@ final class CustodyEndpoints {
                 .toList();
         if (found.size() != 1) {
             return found.isEmpty()
-                    ? JsonAnswer.error(
+                    ? JsonResponse.error(
                             404, "DEPOSITS_DISABLED", asset + " has no deposit address" + on(network) + " here")
-                    : JsonAnswer.error(
+                    : JsonResponse.error(
                             400,
                             "MISSING_FIELD",
                             asset + " arrives on several networks, so give one of them: network="
@@ -118,10 +118,10 @@ final class CustodyEndpoints {
             throw ex.getCause();
         }
         if (response.get("address") == null) {
-            return JsonAnswer.error(404, "UNKNOWN_ACCOUNT", "there is no account " + account);
+            return JsonResponse.error(404, "UNKNOWN_ACCOUNT", "there is no account " + account);
         }
         response.putAll(described(found.get(0)));
-        return JsonAnswer.ok(response);
+        return JsonResponse.ok(response);
     }
 
     /** Returns the deposit address, or null if the account does not exist. */
@@ -141,7 +141,7 @@ final class CustodyEndpoints {
         return network == null ? "" : " on " + network;
     }
 
-    private JsonAnswer deposits(final JsonRequest request) throws SQLException, InterruptedException {
+    private JsonResponse deposits(final JsonRequest request) throws SQLException, InterruptedException {
         if (!request.path().isEmpty()) {
             return nothing();
         }
@@ -153,7 +153,7 @@ final class CustodyEndpoints {
         if (known == null) {
             return NOT_READY;
         }
-        final JsonAnswer refusal = refusal(minSequence);
+        final JsonResponse refusal = refusal(minSequence);
         if (refusal != null) {
             return refusal;
         }
@@ -164,10 +164,10 @@ final class CustodyEndpoints {
         if (found.size() == limit) {
             response.put("next_before", found.get(limit - 1).get("deposit_id"));
         }
-        return JsonAnswer.ok(response);
+        return JsonResponse.ok(response);
     }
 
-    private JsonAnswer withdrawals(final JsonRequest request) throws SQLException, InterruptedException {
+    private JsonResponse withdrawals(final JsonRequest request) throws SQLException, InterruptedException {
         final boolean one = !request.path().isEmpty();
         final long id = one ? id(request.path()) : 0;
         final long account = request.required("account", 1, Long.MAX_VALUE);
@@ -183,7 +183,7 @@ final class CustodyEndpoints {
         if (known == null) {
             return NOT_READY;
         }
-        final JsonAnswer refusal = refusal(minSequence);
+        final JsonResponse refusal = refusal(minSequence);
         if (refusal != null) {
             return refusal;
         }
@@ -193,9 +193,9 @@ final class CustodyEndpoints {
         return known.transact(connection -> {
             final List<Map<String, Object>> found = FundsQueries.withdrawals(connection, filter, routes);
             if (one && found.isEmpty()) {
-                return JsonAnswer.error(404, "UNKNOWN_WITHDRAWAL", "account " + account + " has no withdrawal " + id);
+                return JsonResponse.error(404, "UNKNOWN_WITHDRAWAL", "account " + account + " has no withdrawal " + id);
             }
-            return JsonAnswer.ok(Map.of("withdrawals", found, "sequence", FundsQueries.sequence(connection)));
+            return JsonResponse.ok(Map.of("withdrawals", found, "sequence", FundsQueries.sequence(connection)));
         });
     }
 
@@ -224,7 +224,7 @@ final class CustodyEndpoints {
      * Waits until the ledger has committed a sequence. Returns null on success, or else an error response. A standby
      * adapter is not notified of commits, so it fails immediately.
      */
-    private JsonAnswer refusal(final long minSequence) throws SQLException, InterruptedException {
+    private JsonResponse refusal(final long minSequence) throws SQLException, InterruptedException {
         if (terms.current().isEmpty()) {
             return STANDING_BY;
         }
@@ -233,11 +233,11 @@ final class CustodyEndpoints {
         }
         return committed.await(minSequence, readWaitMs)
                 ? null
-                : JsonAnswer.error(
+                : JsonResponse.error(
                         503, "NOT_YET", "the ledger has not reached event " + minSequence + " yet: try again");
     }
 
-    private static JsonAnswer nothing() {
-        return JsonAnswer.error(404, "NOT_FOUND", "there is no such path");
+    private static JsonResponse nothing() {
+        return JsonResponse.error(404, "NOT_FOUND", "there is no such path");
     }
 }

@@ -31,9 +31,9 @@ final class NetworkAddresses {
 
     private final String name;
     private final Addresses own;
-    private final Troubles troubles;
+    private final NetworkAlerts troubles;
 
-    NetworkAddresses(final NetworkSettings settings, final Troubles troubles) {
+    NetworkAddresses(final NetworkSettings settings, final NetworkAlerts troubles) {
         name = settings.name();
         own = new Addresses(settings);
         this.troubles = troubles;
@@ -44,7 +44,7 @@ final class NetworkAddresses {
     }
 
     /** Returns an existing account's deposit address, after recording it so that the scanner finds its deposits. */
-    String handOut(final Connection connection, final int account) throws SQLException {
+    String issueAddress(final Connection connection, final int account) throws SQLException {
         final String address = own.deposit(account);
         if (Sql.change(connection, RECORD, name, address, (long) account) == 0) {
             repair(connection, address, account);
@@ -62,7 +62,7 @@ final class NetworkAddresses {
                 (long) Integer.MAX_VALUE,
                 name);
         for (final long account : accounts) {
-            handOut(connection, Math.toIntExact(account));
+            issueAddress(connection, Math.toIntExact(account));
         }
         return accounts.size();
     }
@@ -76,7 +76,7 @@ final class NetworkAddresses {
         final List<Long> accounts =
                 Sql.list(connection, NEXT, row -> row.getLong(1), Math.max(after + 1, ReservedAccounts.FIRST_CUSTOMER));
         for (final long account : accounts) {
-            handOut(connection, Math.toIntExact(account));
+            issueAddress(connection, Math.toIntExact(account));
         }
         return accounts.isEmpty() ? 0 : accounts.get(accounts.size() - 1);
     }

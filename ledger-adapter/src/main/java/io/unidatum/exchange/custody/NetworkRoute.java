@@ -60,6 +60,6 @@ record NetworkRoute(NetworkSettings settings, NetworkAsset listed, NetworkAddres
 
     @Override
     public String address(final Connection connection, final int account) throws SQLException {
-        return addresses.handOut(connection, account);
+        return addresses.issueAddress(connection, account);
     }
 }

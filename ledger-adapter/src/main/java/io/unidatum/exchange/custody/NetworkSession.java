@@ -17,7 +17,7 @@ record NetworkSession(
         Nodes nodes,
         NetworkAddresses addresses,
         Database database,
-        Troubles troubles,
+        NetworkAlerts troubles,
         CustodyContext context) {
     String name() {
         return settings.name();

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.client.CommandFailedException;
-import io.unidatum.exchange.custody.Troubles.Alert;
+import io.unidatum.exchange.custody.NetworkAlerts.Alert;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.fence.Database;
@@ -45,7 +45,7 @@ final class NetworkWatch implements Agent {
     private final CommittedSequence committed;
     private final Nodes nodes;
     private final ConfirmedBalances balances;
-    private final Troubles troubles;
+    private final NetworkAlerts troubles;
     private final NetworkAddresses addresses;
     private final VaultClient vault;
     private final ExecutorService executor;
@@ -74,7 +74,7 @@ final class NetworkWatch implements Agent {
         this.committed = committed;
         nodes = new Nodes(settings);
         balances = new ConfirmedBalances(settings, nodes);
-        troubles = new Troubles(settings.name());
+        troubles = new NetworkAlerts(settings.name());
         addresses = new NetworkAddresses(settings, troubles);
         vault = settings.payoutKey() != null ? new VaultClient(context.vaultUrl, context.vaultSecret) : null;
         executor = ClusterCommands.threads(roleName());

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.ledger;
 
-import io.unidatum.exchange.runtime.FactMetrics;
+import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -11,7 +11,7 @@ final class LedgerMetrics {
 
     static Metrics of(final String component, final Supplier<Map<String, Object>> health) {
         final Metrics metrics = new Metrics(component);
-        new FactMetrics(metrics, health)
+        new HealthMetrics(metrics, health)
                 .gauge("exchange_ledger_token", "Fencing token of the adapter's current term", "token")
                 .gauge("exchange_ledger_up", "1 if the adapter and all its parts are healthy", "status")
                 .states(

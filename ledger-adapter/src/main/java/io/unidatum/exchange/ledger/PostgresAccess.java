@@ -4,7 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.runtime.postgres.PostgresOptions;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
-import io.unidatum.exchange.runtime.postgres.WatchedSockets;
+import io.unidatum.exchange.runtime.postgres.KeepAliveSocketFactory;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
@@ -52,7 +52,7 @@ final class PostgresAccess {
         // The name is unique to this process, so that another adapter can find and terminate its connections.
         properties.setProperty("ApplicationName", context.holder);
         properties.setProperty("tcpKeepAlive", "true");
-        properties.setProperty("socketFactory", WatchedSockets.class.getName());
+        properties.setProperty("socketFactory", KeepAliveSocketFactory.class.getName());
         properties.setProperty("connectTimeout", Integer.toString(CONNECT_TIMEOUT_S));
         properties.setProperty("loginTimeout", Integer.toString(CONNECT_TIMEOUT_S));
         properties.setProperty("socketTimeout", Integer.toString(callTimeoutS));

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.settlement;
 
-import io.unidatum.exchange.runtime.FactMetrics;
+import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -10,7 +10,7 @@ final class SettlementMetrics {
     private SettlementMetrics() {}
 
     static void register(final Metrics metrics, final Supplier<Map<String, Object>> health) {
-        new FactMetrics(metrics, health)
+        new HealthMetrics(metrics, health)
                 .gauge("exchange_settlement_up", "1 if settlement works without a problem", "status")
                 .states(
                         "exchange_settlement_state",

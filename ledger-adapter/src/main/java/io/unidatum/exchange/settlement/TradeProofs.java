@@ -2,7 +2,7 @@ package io.unidatum.exchange.settlement;
 
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.protocol.Decimal8;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -41,16 +41,16 @@ final class TradeProofs implements JsonEndpoint {
     }
 
     @Override
-    public JsonAnswer answer(final JsonRequest request) throws SQLException {
+    public JsonResponse answer(final JsonRequest request) throws SQLException {
         final long tradeId = id(request.path());
         final DataSource source = dataSource.get();
         if (source == null) {
-            return JsonAnswer.error(UNAVAILABLE, "LEDGER_UNAVAILABLE", "PostgreSQL is not available yet: try again");
+            return JsonResponse.error(UNAVAILABLE, "LEDGER_UNAVAILABLE", "PostgreSQL is not available yet: try again");
         }
         return new Database(source)
                 .transact(connection -> prove(connection, tradeId))
-                .map(JsonAnswer::ok)
-                .orElseGet(() -> JsonAnswer.error(
+                .map(JsonResponse::ok)
+                .orElseGet(() -> JsonResponse.error(
                         NOT_FOUND,
                         "UNKNOWN_TRADE",
                         "there is no trade " + tradeId + " of DEC in the ledger: check the id; trades without "

@@ -107,7 +107,7 @@ abstract class NetworkHarness {
 
     final String address(final long account) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
-            return new NetworkAddresses(settings, new Troubles("test")).handOut(connection, Math.toIntExact(account));
+            return new NetworkAddresses(settings, new NetworkAlerts("test")).issueAddress(connection, Math.toIntExact(account));
         }
     }
 

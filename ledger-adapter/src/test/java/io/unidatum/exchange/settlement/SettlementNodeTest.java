@@ -63,7 +63,7 @@ class SettlementNodeTest {
     void shouldGrowItsWindowsWhileTheNodeIsSlow() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();
-        harness.node().faults().answerDelayMs(150);
+        harness.node().faults().responseDelayMs(150);
         final long before = harness.number("SELECT count(*) FROM settlement_batches WHERE transfers > 0");
         final long startNs = System.nanoTime();
         int trades = 0;

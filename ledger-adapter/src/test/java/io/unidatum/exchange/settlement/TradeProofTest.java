@@ -3,7 +3,7 @@ package io.unidatum.exchange.settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonRequest;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -112,7 +112,7 @@ class TradeProofTest {
     }
 
     private static TradeProof proof(final TradeProofs proofs, final long tradeId) throws Exception {
-        final JsonAnswer answer = proofs.answer(new JsonRequest(String.valueOf(tradeId), Map.of()));
+        final JsonResponse answer = proofs.answer(new JsonRequest(String.valueOf(tradeId), Map.of()));
         assertThat(answer.status()).isEqualTo(200);
         return (TradeProof) answer.body();
     }

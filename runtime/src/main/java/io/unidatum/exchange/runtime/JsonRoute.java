@@ -37,18 +37,18 @@ final class JsonRoute implements HttpHandler {
     public void handle(final HttpExchange exchange) throws IOException {
         final String method = secret == null ? "GET" : "POST";
         if (!method.equals(exchange.getRequestMethod())) {
-            send(exchange, JsonAnswer.error(405, "METHOD_NOT_ALLOWED", "only " + method + " is served here"));
+            send(exchange, JsonResponse.error(405, "METHOD_NOT_ALLOWED", "only " + method + " is served here"));
             return;
         }
         if (secret != null && !StatusServer.hasSecret(exchange, secret)) {
             LOGGER.warn("event=not_authenticated path={} from={}", path, exchange.getRemoteAddress());
-            send(exchange, JsonAnswer.error(401, "UNAUTHENTICATED", "the secret is missing or wrong"));
+            send(exchange, JsonResponse.error(401, "UNAUTHENTICATED", "the secret is missing or wrong"));
             return;
         }
         try {
             executor.execute(() -> serve(exchange));
         } catch (final RejectedExecutionException ex) {
-            send(exchange, JsonAnswer.error(503, "BUSY", "too many requests are waiting: try again"));
+            send(exchange, JsonResponse.error(503, "BUSY", "too many requests are waiting: try again"));
         }
     }
 
@@ -60,17 +60,17 @@ final class JsonRoute implements HttpHandler {
         }
     }
 
-    private JsonAnswer answer(final URI uri, final InputStream body) {
+    private JsonResponse answer(final URI uri, final InputStream body) {
         try {
             return below(uri) ? endpoint.answer(request(uri, body)) : notFound();
         } catch (final IllegalArgumentException ex) {
-            return JsonAnswer.error(400, "INVALID_PARAMETER", String.valueOf(ex.getMessage()));
+            return JsonResponse.error(400, "INVALID_PARAMETER", String.valueOf(ex.getMessage()));
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
-            return JsonAnswer.error(503, "CLOSING", "this process is closing");
+            return JsonResponse.error(503, "CLOSING", "this process is closing");
         } catch (final Exception ex) {
             LOGGER.warn("event=request_failed path={}", uri.getPath(), ex);
-            return JsonAnswer.error(503, "UNAVAILABLE", "the request failed: see the log");
+            return JsonResponse.error(503, "UNAVAILABLE", "the request failed: see the log");
         }
     }
 
@@ -92,15 +92,15 @@ final class JsonRoute implements HttpHandler {
         return new JsonRequest(rest.isEmpty() ? rest : rest.substring(1), Map.copyOf(query), body);
     }
 
-    private static JsonAnswer notFound() {
-        return JsonAnswer.error(404, "NOT_FOUND", "there is no such path");
+    private static JsonResponse notFound() {
+        return JsonResponse.error(404, "NOT_FOUND", "there is no such path");
     }
 
     private static String decode(final String text) {
         return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 
-    private static void send(final HttpExchange exchange, final JsonAnswer answer) throws IOException {
+    private static void send(final HttpExchange exchange, final JsonResponse answer) throws IOException {
         final byte[] body = MAPPER.writeValueAsBytes(answer.body());
         StatusServer.send(exchange, answer.status(), "application/json", body);
     }

@@ -83,7 +83,7 @@ class MetricsTest {
                 "status", "UP", "postgres", "DOWN", "lag", 12L, "live", true, "decoin", Map.of("difference", "-5")));
         facts.put("state", "STOPPED");
         final AtomicLong now = new AtomicLong();
-        new FactMetrics(metrics, () -> Map.copyOf(facts), now::get)
+        new HealthMetrics(metrics, () -> Map.copyOf(facts), now::get)
                 .gauge("t_up", "Up", "status")
                 .gauge("t_postgres_up", "Up", "postgres")
                 .gauge("t_lag", "Lag", "lag")

@@ -53,8 +53,8 @@ class StatusServerTest {
             server.serve(
                     "/internal/things",
                     request -> request.path().equals("9")
-                            ? JsonAnswer.error(404, "UNKNOWN_THING", "there is no thing 9")
-                            : JsonAnswer.ok(Map.of("thing", request.path(), "n", request.number("n", 5, 1, 10))));
+                            ? JsonResponse.error(404, "UNKNOWN_THING", "there is no thing 9")
+                            : JsonResponse.ok(Map.of("thing", request.path(), "n", request.number("n", 5, 1, 10))));
 
             assertThat(get(server, "/internal/things/7?n=3&x=%2F").body())
                     .contains("\"thing\":\"7\"")
@@ -80,7 +80,7 @@ class StatusServerTest {
         try (StatusServer server = StatusServer.launch("127.0.0.1", 0, "test", () -> Map.of("status", "UP"))) {
             server.serve("/internal/slow", request -> {
                 release.await();
-                return JsonAnswer.ok(Map.of());
+                return JsonResponse.ok(Map.of());
             });
             final var slow = HttpClient.newHttpClient()
                     .sendAsync(request(server, "/internal/slow"), HttpResponse.BodyHandlers.ofString());

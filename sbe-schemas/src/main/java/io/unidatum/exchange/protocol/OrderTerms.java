@@ -82,14 +82,14 @@ public final class OrderTerms {
     }
 
     /** Whether the time in force is immediate (IOC or FOK), so that the order never rests. */
-    public static boolean isAtOnce(final TimeInForce timeInForce) {
+    public static boolean isImmediate(final TimeInForce timeInForce) {
         return timeInForce == TimeInForce.IOC || timeInForce == TimeInForce.FOK;
     }
 
     /** Whether the combination of type, time in force and flags is supported. */
     public static boolean isSupported(
             final OrderType type, final TimeInForce timeInForce, final boolean postOnly, final boolean byAmount) {
-        final boolean atOnce = isAtOnce(timeInForce);
+        final boolean atOnce = isImmediate(timeInForce);
         final boolean fits =
                 switch (type) {
                     case MARKET -> atOnce && (timeInForce == TimeInForce.IOC || !byAmount) && !postOnly;
@@ -122,7 +122,7 @@ public final class OrderTerms {
             final long lotSize) {
         return display == 0
                 || Term.DISPLAY_QUANTITY.isOf(type)
-                        && !isAtOnce(timeInForce)
+                        && !isImmediate(timeInForce)
                         && display > 0
                         && display % lotSize == 0
                         && display < quantity

@@ -51,7 +51,7 @@ public final class OrderTypes {
     }
 
     /** Whether triggered orders may enter a market with this status. If not, they remain pending. */
-    public static boolean letsTriggeredIn(final InstrumentStatus status) {
+    public static boolean acceptsTriggeredOrders(final InstrumentStatus status) {
         return status == InstrumentStatus.OPEN || status == InstrumentStatus.POST_ONLY;
     }
 }

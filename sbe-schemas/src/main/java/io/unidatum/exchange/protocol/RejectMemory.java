@@ -41,7 +41,7 @@ public final class RejectMemory {
      * @param reason the reject reason; NONE if the command was executed.
      * @return false for permanent rejects and for ORDER_ENTRY_SUSPENDED, which lasts longer.
      */
-    public static boolean passesSoon(final RejectReason reason) {
+    public static boolean isTransient(final RejectReason reason) {
         return switch (reason) {
             case EXPIRED_COMMAND, VALID_UNTIL_TOO_FAR, RATE_LIMITED, OVERLOADED, NOT_INITIALISED -> true;
             default -> false;

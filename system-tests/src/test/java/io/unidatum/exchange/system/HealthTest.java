@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.RedisQuestion;
+import io.unidatum.exchange.drills.exchange.RedisCommands;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
 import io.unidatum.exchange.drills.fault.Kill;
@@ -118,7 +118,7 @@ class HealthTest {
 
     private boolean isRedisThere() {
         try {
-            return "PONG".equals(RedisQuestion.ask(exchange, "PING"));
+            return "PONG".equals(RedisCommands.ask(exchange, "PING"));
         } catch (final IOException ex) {
             return false;
         }

@@ -2,7 +2,7 @@ package io.unidatum.exchange.vault;
 
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.DurableFiles;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
@@ -87,14 +87,14 @@ public final class StandbyVault implements AutoCloseable {
         return copy.toFile().lastModified() >= time.minus(HEARTBEAT_TIMEOUT).toEpochMilli();
     }
 
-    private JsonAnswer receive(final JsonRequest request) throws IOException {
+    private JsonResponse receive(final JsonRequest request) throws IOException {
         return store(
                 request.required("offset", 0, Long.MAX_VALUE), request.body().readAllBytes());
     }
 
-    private synchronized JsonAnswer store(final long offset, final byte[] bytes) throws IOException {
+    private synchronized JsonResponse store(final long offset, final byte[] bytes) throws IOException {
         if (released.isDone()) {
-            return JsonAnswer.error(409, "TAKEN_OVER", "the other site has taken over");
+            return JsonResponse.error(409, "TAKEN_OVER", "the other site has taken over");
         }
         if (offset == 0) {
             DurableFiles.replace(copy, bytes);
@@ -103,9 +103,9 @@ public final class StandbyVault implements AutoCloseable {
             Files.setLastModifiedTime(copy, FileTime.from(Instant.now()));
             DurableFiles.flush(copy);
         } else {
-            return JsonAnswer.error(409, "GAP", "the copy does not end where this part begins");
+            return JsonResponse.error(409, "GAP", "the copy does not end where this part begins");
         }
-        return JsonAnswer.ok(Map.of());
+        return JsonResponse.ok(Map.of());
     }
 
     private synchronized void release(final Instant firstSiteEnd) {

@@ -4,7 +4,7 @@ import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.network.ethereum.PaymentOutcome;
 import io.unidatum.exchange.runtime.Daemons;
-import io.unidatum.exchange.runtime.FactMetrics;
+import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
@@ -84,7 +84,7 @@ public final class VaultServer implements AutoCloseable {
             vault.close();
             throw ex;
         }
-        new FactMetrics(vault.metrics, vault::health)
+        new HealthMetrics(vault.metrics, vault::health)
                 .gauge("exchange_vault_up", "1 if the vault signs", "status")
                 .gauge("exchange_vault_sequence", "Last event of the journal that it knows", "sequence")
                 .gauge("exchange_vault_signed", "Payments that it remembers", "signed");

@@ -45,8 +45,8 @@ public final class AccountView {
     private int feeTier;
     private long maxOpenOrders;
     private long maxOrdersPerSecond;
-    private long forgottenOrderId;
-    private long forgottenSequence;
+    private long maxMissingOrderId;
+    private long maxMissingSequence;
     private long fundsSequence;
 
     AccountView(final long account) {
@@ -200,13 +200,13 @@ public final class AccountView {
      * Returns an upper bound on the ids of closed orders that the view lacks, because they predate its state image or
      * were evicted. Returns 0 if the view has all of the account's orders.
      */
-    public long forgottenOrderId() {
-        return forgottenOrderId;
+    public long maxMissingOrderId() {
+        return maxMissingOrderId;
     }
 
     /** An upper bound on the global sequence of any event of the closed orders that the view lacks. */
-    public long forgottenSequence() {
-        return forgottenSequence;
+    public long maxMissingSequence() {
+        return maxMissingSequence;
     }
 
     /** The fills that the view keeps, newest first; unmodifiable. */
@@ -347,8 +347,8 @@ public final class AccountView {
     }
 
     void forgotten(final long orderId, final long sequence) {
-        forgottenOrderId = Math.max(forgottenOrderId, orderId);
-        forgottenSequence = Math.max(forgottenSequence, sequence);
+        maxMissingOrderId = Math.max(maxMissingOrderId, orderId);
+        maxMissingSequence = Math.max(maxMissingSequence, sequence);
     }
 
     void fill(final FillView fill, final int maxFills) {

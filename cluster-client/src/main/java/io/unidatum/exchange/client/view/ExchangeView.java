@@ -229,7 +229,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
      * Backfills the history of an order that was loaded from a state image. Has no effect if the order was evicted or
      * has already been backfilled.
      */
-    public void restore(final OrderPast past) {
+    public void restore(final OrderBackfill past) {
         final OrderView order = state.orders.get(past.orderId());
         if (order != null) {
             order.restore(past, state.imageSequence, state.maxFillsPerOrder);

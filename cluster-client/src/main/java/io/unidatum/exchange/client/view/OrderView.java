@@ -194,7 +194,7 @@ public final class OrderView {
     }
 
     /** Whether the order's last event activated it from the pending state. */
-    public boolean hasJustWoken() {
+    public boolean wasJustActivated() {
         return wokenSequence != 0 && wokenSequence == lastSequence;
     }
 
@@ -294,7 +294,7 @@ public final class OrderView {
         this.status = filled == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
     }
 
-    void restore(final OrderPast past, final long imageSequence, final int maxFills) {
+    void restore(final OrderBackfill past, final long imageSequence, final int maxFills) {
         if (lastSequence == imageSequence && past.lastSequence() <= imageSequence) {
             touched(past.updatedTime(), past.lastSequence());
         }

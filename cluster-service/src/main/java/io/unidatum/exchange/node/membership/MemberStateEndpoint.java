@@ -1,7 +1,7 @@
 package io.unidatum.exchange.node.membership;
 
 import io.aeron.cluster.RecordingLog;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.JsonRequest;
 import java.nio.file.Files;
@@ -34,11 +34,11 @@ public final class MemberStateEndpoint implements JsonEndpoint {
     }
 
     @Override
-    public JsonAnswer answer(final JsonRequest request) {
+    public JsonResponse answer(final JsonRequest request) {
         if (!isHistoryReliable.getAsBoolean()) {
-            return JsonAnswer.error(503, "UNAVAILABLE", "this node's files are damaged or have not been checked yet");
+            return JsonResponse.error(503, "UNAVAILABLE", "this node's files are damaged or have not been checked yet");
         }
-        return JsonAnswer.ok(
+        return JsonResponse.ok(
                 MemberState.of(memberId, health.get(), entries(clusterDir)).toMap());
     }
 

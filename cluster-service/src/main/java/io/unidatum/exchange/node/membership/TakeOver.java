@@ -50,7 +50,7 @@ public record TakeOver(long term, long logPosition, long sequence, long timeNs, 
     }
 
     /** Fetches the record from the first member that knows the final sequence. */
-    public static Optional<TakeOver> askForComplete(final JsonClient client, final List<MemberEndpoints> members) {
+    public static Optional<TakeOver> fetchComplete(final JsonClient client, final List<MemberEndpoints> members) {
         return members.stream()
                 .flatMap(member -> ask(client, member).stream())
                 .filter(takeOver -> takeOver.sequence != UNKNOWN)

@@ -14,8 +14,8 @@ import io.unidatum.exchange.node.membership.PeerStates;
 import io.unidatum.exchange.node.membership.TakeOver;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Daemons;
-import io.unidatum.exchange.runtime.FactMetrics;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.HealthMetrics;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
@@ -178,7 +178,7 @@ public final class Standby implements AutoCloseable {
         follow();
         files = new FileCheck(archive, ctx.archiveDir(), ctx.housekeeping.scrubPauseNs);
         repeat("files", FILE_CHECK_ROUND, this::checkFiles);
-        new FactMetrics(metrics, this::health)
+        new HealthMetrics(metrics, this::health)
                 .gauge("exchange_standby_lag_ms", "How long ago the copy of the log last lacked nothing", "lagMs")
                 .gauge("exchange_standby_postgres_lag_ms", "The same of what the replica was given", "postgresLagMs")
                 .gauge(
@@ -186,7 +186,7 @@ public final class Standby implements AutoCloseable {
                         "How many of log copy, snapshot copy and file check fail",
                         "failing");
         server = StatusServer.launch(own.host(), own.statusPort(), "standby", this::health, metrics)
-                .command(STOP, options.secret, request -> JsonAnswer.ok(copyEnd()))
+                .command(STOP, options.secret, request -> JsonResponse.ok(copyEnd()))
                 .command(RELEASE, options.secret, this::release);
         leases.serveAt(server, options.secret);
     }
@@ -285,7 +285,7 @@ public final class Standby implements AutoCloseable {
         }
     }
 
-    private synchronized JsonAnswer release(final JsonRequest request) throws IOException {
+    private synchronized JsonResponse release(final JsonRequest request) throws IOException {
         final TakeOver planned = new ObjectMapper().readValue(request.body(), TakeOver.class);
         stopFollowing();
         if (Files.exists(ctx.dataDir.resolve(TakeOver.STANDBY_FILE))) {
@@ -294,6 +294,6 @@ public final class Standby implements AutoCloseable {
             LOGGER.info("released: term={} logPosition={}", planned.term(), planned.logPosition());
             released.completeOnTimeout(null, RESPONSE_DELAY_MS, TimeUnit.MILLISECONDS);
         }
-        return JsonAnswer.ok(Map.of());
+        return JsonResponse.ok(Map.of());
     }
 }

@@ -176,7 +176,7 @@ public class AccountFeed implements ExchangeViewListener {
                 dispatchAccepted();
             }
             case OrderAmendedDecoder.TEMPLATE_ID ->
-                dispatch(own, order.hasJustWoken() ? Kind.TRIGGERED : Kind.REPLACED, order, null);
+                dispatch(own, order.wasJustActivated() ? Kind.TRIGGERED : Kind.REPLACED, order, null);
             case OrderReducedDecoder.TEMPLATE_ID -> dispatch(own, Kind.RESTATED, order, null);
             case OrderTriggeredDecoder.TEMPLATE_ID -> dispatch(own, Kind.TRIGGERED, order, null);
             case TradeDecoder.TEMPLATE_ID -> {

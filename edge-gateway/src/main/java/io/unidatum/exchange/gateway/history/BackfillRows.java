@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.history;
 
 import io.unidatum.exchange.client.view.FillView;
-import io.unidatum.exchange.client.view.OrderPast;
+import io.unidatum.exchange.client.view.OrderBackfill;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,7 +23,7 @@ final class BackfillRows {
 
     private BackfillRows() {}
 
-    static List<OrderPast> read(final Connection connection, final List<Long> orderIds) throws SQLException {
+    static List<OrderBackfill> read(final Connection connection, final List<Long> orderIds) throws SQLException {
         final Array ids = connection.createArrayOf("bigint", orderIds.toArray());
         final Map<Long, List<FillView>> fills = new HashMap<>();
         new Query(connection, FILLS).with(ids).each(rows -> {
@@ -33,7 +33,7 @@ final class BackfillRows {
         });
         return new Query(connection, ORDERS)
                 .with(ids)
-                .list(rows -> new OrderPast(
+                .list(rows -> new OrderBackfill(
                         rows.getLong("order_id"),
                         rows.getLong("last_sequence"),
                         OrderRows.epochNs(rows, "updated_at"),

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.history;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import io.unidatum.exchange.client.view.OrderPast;
+import io.unidatum.exchange.client.view.OrderBackfill;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.market.FeedMessage;
@@ -148,7 +148,7 @@ public final class History implements AutoCloseable {
     /**
      * Returns the fills and timestamps that a state image omits for open orders, once the ledger has reached the image.
      */
-    public CompletableFuture<List<OrderPast>> pasts(final List<Long> orderIds, final Need need) {
+    public CompletableFuture<List<OrderBackfill>> pasts(final List<Long> orderIds, final Need need) {
         return query(need, connection -> BackfillRows.read(connection, orderIds));
     }
 

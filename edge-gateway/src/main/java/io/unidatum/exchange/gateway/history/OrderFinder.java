@@ -143,7 +143,7 @@ public final class OrderFinder {
     }
 
     private History.Need need(final ReadModel.Orders known) {
-        return new History.Need(known.forgottenSequence(), wait);
+        return new History.Need(known.maxMissingSequence(), wait);
     }
 
     private CompletableFuture<OrderRecord> withAllFills(final OrderRecord order) {

@@ -77,7 +77,7 @@ final class LegacyOrderChecks {
         this.isTrailing = OrderTerms.Term.TRAILING_DISTANCE.isOf(order.type());
         this.trigger = isTrailing ? trailingTrigger() : order.terms().stopPrice();
 
-        this.atOnce = OrderTerms.isAtOnce(order.timeInForce());
+        this.atOnce = OrderTerms.isImmediate(order.timeInForce());
         this.isByAmount = order.terms().quoteAmount() != 0;
         this.now = now;
         this.replaced = replaced;

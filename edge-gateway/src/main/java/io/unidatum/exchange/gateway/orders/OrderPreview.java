@@ -42,7 +42,7 @@ final class OrderPreview {
         this.account = ReadModel.requireAccount(view, accountId);
         this.instrument = view.instrument(order.instrument().instrumentId());
         this.isConditional = OrderTypes.isConditional(order.type());
-        this.mayRest = OrderTypes.hasLimitPrice(order.type()) && !OrderTerms.isAtOnce(order.timeInForce());
+        this.mayRest = OrderTypes.hasLimitPrice(order.type()) && !OrderTerms.isImmediate(order.timeInForce());
         this.waits = isConditional && !isTriggered();
     }
 
@@ -94,7 +94,7 @@ final class OrderPreview {
     private boolean isTriggered() {
         final boolean isLetIn = hasLastingStops()
                 ? instrument.status() == InstrumentStatus.OPEN
-                : OrderTypes.letsTriggeredIn(instrument.status());
+                : OrderTypes.acceptsTriggeredOrders(instrument.status());
         return isLetIn && hasReached(order, verdict.stopPrice(), instrument.lastPrice());
     }
 

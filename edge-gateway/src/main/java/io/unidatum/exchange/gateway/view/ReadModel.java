@@ -39,13 +39,13 @@ public final class ReadModel {
      * The result of an order query.
      *
      * @param orders in the requested sort order, with one extra if there is a further page.
-     * @param forgottenSequence 0 if the result is complete. Otherwise closed orders may have been evicted, and the
+     * @param maxMissingSequence 0 if the result is complete. Otherwise closed orders may have been evicted, and the
      *     ledger has them once it reaches this sequence.
      */
-    public record Orders(List<OrderRecord> orders, long forgottenSequence, long sequence) {
+    public record Orders(List<OrderRecord> orders, long maxMissingSequence, long sequence) {
         /** Whether no order is missing. */
         public boolean isComplete() {
-            return forgottenSequence == 0;
+            return maxMissingSequence == 0;
         }
     }
 
@@ -139,12 +139,12 @@ public final class ReadModel {
             final AccountView owner = view.account(account);
             final boolean mayBeForgotten = order == null
                     && owner != null
-                    && owner.forgottenOrderId() > 0
-                    && orderId <= owner.forgottenOrderId();
+                    && owner.maxMissingOrderId() > 0
+                    && orderId <= owner.maxMissingOrderId();
             final OrderRecord found = record(view, order, account);
             return new Orders(
                     found == null ? List.of() : List.of(found),
-                    mayBeForgotten ? owner.forgottenSequence() : 0,
+                    mayBeForgotten ? owner.maxMissingSequence() : 0,
                     view.sequence());
         });
     }
@@ -208,16 +208,16 @@ public final class ReadModel {
             // The result is complete if all evicted ids are below the requested range, or below a full newest-first
             // page.
             final boolean isComplete = !filter.wantsClosed()
-                    || account.forgottenOrderId() < Math.max(1, filter.span().fromId())
+                    || account.maxMissingOrderId() < Math.max(1, filter.span().fromId())
                     || !filter.span().oldestFirst()
                             && found.size() > filter.limit()
-                            && found.get(filter.limit() - 1).orderId() > account.forgottenOrderId();
+                            && found.get(filter.limit() - 1).orderId() > account.maxMissingOrderId();
             return new Orders(
                     found.stream()
                             .limit(filter.limit() + 1L)
                             .map(order -> record(view, order, filter.account()))
                             .toList(),
-                    isComplete ? 0 : account.forgottenSequence(),
+                    isComplete ? 0 : account.maxMissingSequence(),
                     view.sequence());
         });
     }

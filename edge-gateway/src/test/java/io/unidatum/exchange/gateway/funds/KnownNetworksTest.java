@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.gateway.view.AssetNetworks;
 import io.unidatum.exchange.gateway.view.AssetNetworks.Target;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -25,7 +25,7 @@ class KnownNetworksTest {
         try (StatusServer ledger = StatusServer.launch("127.0.0.1", 0, "ledger", () -> Map.of("status", "UP"))) {
             ledger.serve("/internal/networks", request -> {
                 release.await();
-                return JsonAnswer.ok(
+                return JsonResponse.ok(
                         Map.of("networks", List.of(Map.of("asset", "ETH", "network", "main", "chain", "eip155:1"))));
             });
             final KnownNetworks networks = KnownNetworks.follow(

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.admin;
 
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
             RetentionActions.Space.class,
             ShowCommand.class
         })
-public final class AdminCommand implements Runnable, LooksAtRunning {
+public final class AdminCommand implements Runnable, UsesRunningSettings {
     @Spec
     private CommandSpec spec;
 

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.admin;
 
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settlement.PreviousLedger;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
             "Exit code 0: settlement has resumed; 1: something is left for you to do, and the last lines say what.",
             "Afterwards 'exchange reconcile' proves that state machine, ledger and chain agree."
         })
-final class AdoptCommand extends ClusterCommand implements LooksAtRunning {
+final class AdoptCommand extends ClusterCommand implements UsesRunningSettings {
     @Mixin
     private OperatorSettings operator;
 

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settlement.AdoptionOrder;
-import io.unidatum.exchange.cli.settlement.AdoptionOrder.LostPayment;
+import io.unidatum.exchange.cli.settlement.AdoptionRequest;
+import io.unidatum.exchange.cli.settlement.AdoptionRequest.LostPayment;
 import io.unidatum.exchange.cli.settlement.LostNetworkPayments;
 import io.unidatum.exchange.cli.settlement.LastIds;
 import io.unidatum.exchange.cli.settlement.PreviousLedger;
@@ -23,7 +23,7 @@ final class AdoptionRun {
 
     private final OperatorClient client;
     private final DataSource database;
-    private final AdoptionOrder order;
+    private final AdoptionRequest order;
     private final PreviousLedger old;
     private final boolean hasDecoin;
     private final PrintWriter out;
@@ -36,7 +36,7 @@ final class AdoptionRun {
             final PrintWriter out) {
         this.client = client;
         this.database = database;
-        order = new AdoptionOrder(database);
+        order = new AdoptionRequest(database);
         this.old = old;
         this.hasDecoin = hasDecoin;
         this.out = out;
@@ -69,13 +69,13 @@ final class AdoptionRun {
         }
         final boolean areIdsRaised = raiseIds(old.lastIds().max(order.lastIds()));
         // Debit the accounts before settlement resumes, or it would detect a shortfall.
-        final boolean isTakenOff = debitDecoinPayments();
+        final boolean isDebited = debitDecoinPayments();
         final String stopReason = order.give(true, client.balances(0).sequence());
         if (stopReason != null) {
             throw new UserError("settlement stays stopped: " + stopReason);
         }
         out.println("Settlement has resumed.");
-        return isTakenOff && areIdsRaised && areNetworksDone;
+        return isDebited && areIdsRaised && areNetworksDone;
     }
 
     /** Raises the id counters, because restored nodes have no record of ids assigned after the backup. */
@@ -105,9 +105,9 @@ final class AdoptionRun {
                         + " was. Find out, and take it off: exchange admin adjust ACCOUNT DEC --reason '" + reason
                         + "' -- -" + Decimal8.format(payment.total()));
                 isDone = false;
-            } else if (order.isTakenOff(account, reason)
+            } else if (order.isDebited(account, reason)
                     || debit(account, order.asset(), "DEC", payment.total(), reason)) {
-                order.tookOff(payment, account);
+                order.markDebited(payment, account);
             } else {
                 isDone = false;
             }
@@ -123,9 +123,9 @@ final class AdoptionRun {
             if (dryRun) {
                 out.println("Account " + each.account() + " still has " + Decimal8.format(each.amount()) + " "
                         + each.asset() + " of " + each.reason());
-            } else if (order.isTakenOff(each.account(), each.reason())
+            } else if (order.isDebited(each.account(), each.reason())
                     || debit(each.account(), each.assetId(), each.asset(), each.amount(), each.reason())) {
-                payments.tookOff(each);
+                payments.markDebited(each);
             } else {
                 isDone = false;
             }

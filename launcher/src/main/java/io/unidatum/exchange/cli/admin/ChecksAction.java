@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.admin;
 
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "Example: exchange admin checks withdrawal 17 --accept --reason \"spoke to him\"",
             "Example: exchange admin checks customer ann@example.com --refuse"
         })
-final class ChecksAction extends AdminAction implements LooksAtRunning {
+final class ChecksAction extends AdminAction implements UsesRunningSettings {
     @Mixin
     private PostgresSettings postgres;
 

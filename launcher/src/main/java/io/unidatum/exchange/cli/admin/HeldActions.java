@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {"", "Example: exchange admin held release 7 --reason \"compared with the explorer\""},
         subcommands = {HeldActions.Listing.class, HeldActions.Release.class, HeldActions.Reject.class})
-final class HeldActions implements Runnable, LooksAtRunning {
+final class HeldActions implements Runnable, UsesRunningSettings {
     @Spec
     private CommandSpec spec;
 
@@ -35,7 +35,7 @@ final class HeldActions implements Runnable, LooksAtRunning {
         throw new ParameterException(spec.commandLine(), "give an action, such as 'exchange admin held list'");
     }
 
-    abstract static class HeldAction extends AdminAction implements LooksAtRunning {
+    abstract static class HeldAction extends AdminAction implements UsesRunningSettings {
         @Mixin
         private PostgresSettings postgres;
 

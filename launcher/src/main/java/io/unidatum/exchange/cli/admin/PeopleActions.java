@@ -5,7 +5,7 @@ import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.accounts.SupportRequests.Customer;
 import io.unidatum.exchange.accounts.SupportRequests.Kind;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.client.view.AccountView;
 import java.sql.SQLException;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
             PeopleActions.Approve.class,
             PeopleActions.Reject.class
         })
-final class PeopleActions implements Runnable, LooksAtRunning {
+final class PeopleActions implements Runnable, UsesRunningSettings {
     @Spec
     private CommandSpec spec;
 

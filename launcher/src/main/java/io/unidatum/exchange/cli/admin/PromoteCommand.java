@@ -8,7 +8,7 @@ import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.FirstSiteSettings;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
@@ -55,7 +55,7 @@ import picocli.CommandLine.Option;
             "Exit code 0: done; 1: something is left for you to do, and the last lines say what.",
             "'exchange manual second-site' has the whole procedure."
         })
-public final class PromoteCommand extends ClusterCommand implements LooksAtRunning {
+public final class PromoteCommand extends ClusterCommand implements UsesRunningSettings {
     /** Exceeds the number of ids that the first site could have assigned without replicating them. */
     private static final long ID_GAP = 1_000_000_000;
 
@@ -122,7 +122,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             if (!onlyLists) {
                 return promote(first) ? 0 : 1;
             }
-            final TakeOver takeOver = TakeOver.askForComplete(new JsonClient(Duration.ofSeconds(2)), cluster.members())
+            final TakeOver takeOver = TakeOver.fetchComplete(new JsonClient(Duration.ofSeconds(2)), cluster.members())
                     .orElseThrow(() -> new UserError("no node of CLUSTER_HOSTS says that it has taken over"));
             return printLostRecords(first.join(), takeOver) ? 0 : 1;
         } catch (final IOException ex) {

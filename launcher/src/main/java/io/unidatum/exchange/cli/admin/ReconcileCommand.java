@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.admin;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             "Exit code 0: everything agrees; 1: there are differences; 2: it could not finish."
         },
         footer = {"", "'exchange manual reconciliation' explains each difference."})
-public final class ReconcileCommand extends ClusterCommand implements LooksAtRunning {
+public final class ReconcileCommand extends ClusterCommand implements UsesRunningSettings {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);
     private static final int UNFINISHED = 2;
 

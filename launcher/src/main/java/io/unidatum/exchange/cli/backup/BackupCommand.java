@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.backup;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.node.backup.BackupException;
 import io.unidatum.exchange.node.backup.BackupManifest;
 import io.unidatum.exchange.node.backup.BackupRestore;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
             "'exchange restore' restores nodes from it."
         },
         footer = {"", "Example: exchange backup --to /backups --every 3600 --keep 48"})
-public final class BackupCommand extends ClusterCommand implements LooksAtRunning {
+public final class BackupCommand extends ClusterCommand implements UsesRunningSettings {
     private static final long STOP_S = 30;
 
     @Option(names = "--to", paramLabel = "FOLDER", description = "Folder for the backups; default: DATA_DIR/backups")

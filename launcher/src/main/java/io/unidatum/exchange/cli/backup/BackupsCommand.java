@@ -7,7 +7,7 @@ import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
-import io.unidatum.exchange.runtime.FactMetrics;
+import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
@@ -62,7 +62,7 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
                 () -> running.get().isStopped());
         running.set(new Backups(() -> take(nodes, folder), backup.interval(), newest(folder), Clock.systemUTC()));
         final Metrics metrics = new Metrics("backups");
-        new FactMetrics(metrics, running.get()::facts)
+        new HealthMetrics(metrics, running.get()::facts)
                 .gauge("exchange_backup_age_seconds", "Age of the newest complete backup", "ageSeconds")
                 .counter("exchange_backup_failures_total", "Backups that could not be taken", "failures");
         final StatusServer status =

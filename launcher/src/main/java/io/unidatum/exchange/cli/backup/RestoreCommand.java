@@ -4,7 +4,7 @@ import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.node.backup.BackupException;
 import io.unidatum.exchange.node.backup.BackupRestore;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "Exit code of the comparison: 0 if nothing is lost, 1 if something is."
         },
         footer = {"", "'exchange manual backup#restore' has the whole procedure."})
-public final class RestoreCommand extends DataCommand implements LooksAtRunning {
+public final class RestoreCommand extends DataCommand implements UsesRunningSettings {
     @Mixin
     private ClusterSettings cluster;
 

@@ -91,7 +91,7 @@ public final class Serving {
     }
 
     private static void enforceLease(final SiteLease lease) {
-        Metrics.addToProcess(lease::describeIn);
+        Metrics.addToProcess(lease::registerMetrics);
         LOG.info("state=waiting-for-lease");
         try {
             lease.await();

@@ -90,7 +90,7 @@ public final class VaultCommand extends ClusterCommand implements ProcessCommand
             throws IOException {
         final JsonClient client = new JsonClient(Duration.ofSeconds(1));
         final StandbyVault standby = new StandbyVault(
-                ctx, () -> TakeOver.askForComplete(client, ctx.members).map(TakeOver::firstSiteEnd));
+                ctx, () -> TakeOver.fetchComplete(client, ctx.members).map(TakeOver::firstSiteEnd));
         return new StandbyHandover(serving, standby, standby.released(), then);
     }
 

@@ -5,11 +5,11 @@ import io.unidatum.exchange.cli.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.running.PortCheck;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.CopySettings;
+import io.unidatum.exchange.cli.settings.InstanceCountSettings;
 import io.unidatum.exchange.cli.settings.DeskSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.ProcessCommand;
@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
             "Example: exchange desk --invite ana --roles owner,treasury",
             "prints a link, valid for an hour, with which Ana chooses her password. It also replaces a lost one."
         })
-public final class DeskCommand extends ClusterCommand implements LooksAtRunning, ProcessCommand {
+public final class DeskCommand extends ClusterCommand implements UsesRunningSettings, ProcessCommand {
     private static final String ALL_ROLES = "support,markets,treasury,owner";
 
     @Mixin
@@ -54,7 +54,7 @@ public final class DeskCommand extends ClusterCommand implements LooksAtRunning,
     private GatewayStatusSettings gatewayStatus;
 
     @Mixin
-    private CopySettings copies;
+    private InstanceCountSettings copies;
 
     @Mixin
     private PublicTlsSettings tls;
@@ -100,7 +100,7 @@ public final class DeskCommand extends ClusterCommand implements LooksAtRunning,
         final TlsFiles files = tls.files(data);
         if (gateway.ctx.testAccounts && desk.port == new DeskSettings().port) {
             // The vault started by 'run' has the same default port. The link printed below shows the actual port.
-            desk.port = PortCheck.orAnother(desk.host, desk.port);
+            desk.port = PortCheck.portOrEphemeral(desk.host, desk.port);
         }
         final Brand branding = brand.get();
         branding.logoFile = branding.logoFile == null ? null : data.resolve(branding.logoFile);

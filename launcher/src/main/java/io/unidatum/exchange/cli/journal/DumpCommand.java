@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.journal;
 
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
             "After the events of each frame comes a line with its last sequence, its position and the hash "
                     + "over everything so far."
         })
-final class DumpCommand implements Callable<Integer>, LooksAtRunning {
+final class DumpCommand implements Callable<Integer>, UsesRunningSettings {
     private static final int BUFFER_SIZE = 1 << 16;
 
     @Mixin

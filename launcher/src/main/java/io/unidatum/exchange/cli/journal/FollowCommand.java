@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.journal;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
             "Prints each new event as a line of JSON: orders, fills, cancels and everything else.",
             "Runs until Ctrl-C, and switches to another node if its own is lost."
         })
-final class FollowCommand implements Callable<Integer>, LooksAtRunning {
+final class FollowCommand implements Callable<Integer>, UsesRunningSettings {
     @Mixin
     private NetworkSettings network;
 

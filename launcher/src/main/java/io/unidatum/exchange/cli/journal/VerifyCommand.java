@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.journal;
 
 import io.unidatum.exchange.cli.base.BaseCommand;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
 import java.io.PrintWriter;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
                     + "hash in it.",
             "Two nodes have the same journal up to a sequence if --until prints the same hash for both."
         })
-final class VerifyCommand extends BaseCommand implements LooksAtRunning {
+final class VerifyCommand extends BaseCommand implements UsesRunningSettings {
     @Mixin
     private MemberJournal journal;
 

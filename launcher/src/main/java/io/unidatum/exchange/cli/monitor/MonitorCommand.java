@@ -2,10 +2,10 @@ package io.unidatum.exchange.cli.monitor;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
-import io.unidatum.exchange.cli.settings.CopySettings;
+import io.unidatum.exchange.cli.settings.InstanceCountSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import java.io.PrintWriter;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
             "Refreshes until Ctrl-C. Works wherever the processes' status ports can be reached."
         },
         footer = {"", "Exit code 1 if at the end a process did not answer, or there was no leader."})
-public final class MonitorCommand extends ClusterCommand implements LooksAtRunning {
+public final class MonitorCommand extends ClusterCommand implements UsesRunningSettings {
     private static final String CLEAR = "\033[H\033[2J";
     private static final String LINE = "%-16s %-9s %-9s %12s %8s %10s %6s%n";
 
@@ -37,7 +37,7 @@ public final class MonitorCommand extends ClusterCommand implements LooksAtRunni
     private GatewayStatusSettings gatewayStatus;
 
     @Mixin
-    private CopySettings copies;
+    private InstanceCountSettings copies;
 
     @Option(
             names = "--gateway",

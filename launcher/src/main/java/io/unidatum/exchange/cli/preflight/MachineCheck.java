@@ -22,12 +22,12 @@ record MachineCheck(Set<Part> parts, Findings findings) {
     private static final long PROGRAM_S = 5;
 
     void address(final String bindHost, final MemberEndpoints member) {
-        if (!PortCheck.isOfThisMachine(bindHost)) {
+        if (!PortCheck.isLocalAddress(bindHost)) {
             findings.fail(ADDRESS, "BIND_HOST=" + bindHost + " is not an address of this machine: correct it");
         } else {
             findings.ok(ADDRESS, bindHost + " is this machine's");
         }
-        if (parts.contains(Part.NODE) && !PortCheck.isOfThisMachine(member.host())) {
+        if (parts.contains(Part.NODE) && !PortCheck.isLocalAddress(member.host())) {
             findings.fail(
                     ADDRESS,
                     "CLUSTER_HOSTS has member " + member.memberId() + " at " + member.host()

@@ -14,7 +14,7 @@ import io.unidatum.exchange.cli.settings.DeskSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.NeedsAllCommands;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
@@ -58,7 +58,7 @@ import picocli.CommandLine.Parameters;
             "Run it as the user that runs the exchange. Exit code 1 if something is wrong; BEWARE is advice."
         })
 public final class PreflightCommand extends ClusterCommand
-        implements LooksAtRunning, NeedsAllCommands, ReportsSettings {
+        implements UsesRunningSettings, NeedsAllCommands, ReportsSettings {
     @Mixin
     private final ComponentSettings<ExchangeNodeContext> node = new ComponentSettings<>(new ExchangeNodeContext());
 

@@ -7,7 +7,7 @@ import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.marketdata.MarketDataContext;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "health",
         description = "Prints the /health of a process on this machine.",
         footer = {"", "Exit code 0 if it is healthy (HTTP 200), else 1."})
-public final class HealthCommand extends DataCommand implements LooksAtRunning {
+public final class HealthCommand extends DataCommand implements UsesRunningSettings {
     private static final Pattern COPY = Pattern.compile("(.*[^-0-9])-([0-9])");
 
     @Mixin

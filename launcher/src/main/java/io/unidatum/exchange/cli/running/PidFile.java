@@ -67,7 +67,7 @@ public final class PidFile {
     }
 
     /** A copy of the listed processes that are alive, by name. */
-    public Map<String, ProcessIdentity> living() {
+    public Map<String, ProcessIdentity> liveProcesses() {
         final Map<String, ProcessIdentity> living = entries();
         living.values().removeIf(identity -> !identity.isAlive());
         return living;

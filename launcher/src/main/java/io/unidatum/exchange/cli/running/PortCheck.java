@@ -59,7 +59,7 @@ public final class PortCheck {
      * Returns whether the host is a local address. A node that PROCESS_WRAPPER runs in a separate network has an
      * address that cannot be bound here.
      */
-    public static boolean isOfThisMachine(final String host) {
+    public static boolean isLocalAddress(final String host) {
         try {
             final InetAddress address = InetAddress.getByName(host);
             return address.isAnyLocalAddress()
@@ -89,7 +89,7 @@ public final class PortCheck {
     }
 
     /** Returns the port if it is free, else another one that is. */
-    public static int orAnother(final String host, final int port) {
+    public static int portOrEphemeral(final String host, final int port) {
         try {
             return bindTcp(new InetSocketAddress(host, port));
         } catch (final IOException taken) {

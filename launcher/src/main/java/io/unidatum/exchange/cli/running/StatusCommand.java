@@ -7,7 +7,7 @@ import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
                     + "ACCOUNTS_STATUS, on any hosts."
         },
         footer = {"", "Exit code 0 if the exchange is healthy, else 1."})
-public final class StatusCommand extends ClusterCommand implements LooksAtRunning {
+public final class StatusCommand extends ClusterCommand implements UsesRunningSettings {
     private static final String LINE = "%-14s %8s  %-9s %s%n";
 
     @Mixin
@@ -64,7 +64,7 @@ public final class StatusCommand extends ClusterCommand implements LooksAtRunnin
         final PrintWriter out = out();
         final DataFolder folder = new DataFolder(data.dataDir());
         final Map<String, ProcessIdentity> living =
-                PidFile.read(folder.pidFile()).living();
+                PidFile.read(folder.pidFile()).liveProcesses();
         if (living.isEmpty()) {
             return elsewhere(out, folder);
         }

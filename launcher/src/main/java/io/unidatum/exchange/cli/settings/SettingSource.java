@@ -138,7 +138,7 @@ public final class SettingSource implements IDefaultValueProvider {
         while (top.parent() != null && top.parent().parent() != null) {
             top = top.parent();
         }
-        return top.userObject() instanceof LooksAtRunning ? nonEmpty(running.get(name)) : Optional.empty();
+        return top.userObject() instanceof UsesRunningSettings ? nonEmpty(running.get(name)) : Optional.empty();
     }
 
     private static Optional<String> nonEmpty(final String value) {

@@ -99,7 +99,7 @@ public final class SettingTable {
     }
 
     private static boolean isObserver(final CommandLine command) {
-        return command.getCommandSpec().userObject() instanceof LooksAtRunning;
+        return command.getCommandSpec().userObject() instanceof UsesRunningSettings;
     }
 
     public List<Entry> entries() {

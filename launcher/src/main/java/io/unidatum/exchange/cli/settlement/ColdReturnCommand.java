@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.settlement;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.DataCommand;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.custody.ColdReturn;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "Example: exchange cold-return bitcoin BTC 2.5 > unsigned.psbt",
             "Example: exchange cold-return bitcoin --send signed.txt"
         })
-public final class ColdReturnCommand extends DataCommand implements LooksAtRunning {
+public final class ColdReturnCommand extends DataCommand implements UsesRunningSettings {
     @Mixin
     private NetworksSettings networks;
 

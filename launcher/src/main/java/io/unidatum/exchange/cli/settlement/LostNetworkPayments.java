@@ -37,7 +37,7 @@ public record LostNetworkPayments(DataSource database) {
         }
     }
 
-    public void tookOff(final Payment payment) throws SQLException {
+    public void markDebited(final Payment payment) throws SQLException {
         try (Connection connection = database.getConnection()) {
             Sql.change(
                     connection,

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.settlement;
 
-import io.unidatum.exchange.cli.settlement.AdoptionOrder.LostPayment;
+import io.unidatum.exchange.cli.settlement.AdoptionRequest.LostPayment;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;

@@ -7,7 +7,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.settlement.TradeProof;
 import picocli.CommandLine.Command;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "Exit code 0: proven (without --verify: printed); 1: something does not match; 2: wrong use;",
             "3: not all of it is on the chain yet; 4: the ledger adapter or the node does not answer."
         })
-public final class ProveSettlementCommand extends BaseCommand implements LooksAtRunning {
+public final class ProveSettlementCommand extends BaseCommand implements UsesRunningSettings {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final String PATH = "/internal/settlement/trades/";
 

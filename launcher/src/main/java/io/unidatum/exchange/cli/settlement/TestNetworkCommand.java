@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.settlement;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.DataCommand;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.custody.NetworkTrial;
 import io.unidatum.exchange.runtime.Finding;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         name = "test-network",
         description = "Tests whether the nodes of NETWORKS_FILE do what the exchange relies on. Only reads.",
         footer = {"", "Exit code 0: the exchange can use them; 1: it cannot. Lines that say BEWARE are advice."})
-public final class TestNetworkCommand extends DataCommand implements LooksAtRunning {
+public final class TestNetworkCommand extends DataCommand implements UsesRunningSettings {
     @Mixin
     private NetworksSettings networks;
 

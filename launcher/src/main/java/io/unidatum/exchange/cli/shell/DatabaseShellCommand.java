@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.shell;
 
 import io.unidatum.exchange.cli.settings.DataCommand;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import sqlline.SqlLine;
         name = "shell-db",
         description = "Opens an SQL shell on the exchange's database: psql if it is installed, else sqlline.",
         footer = {"", "Statements can be piped in: echo 'SELECT count(*) FROM trades;' | exchange shell-db"})
-public final class DatabaseShellCommand extends DataCommand implements LooksAtRunning {
+public final class DatabaseShellCommand extends DataCommand implements UsesRunningSettings {
     @Mixin
     private PostgresSettings postgres;
 

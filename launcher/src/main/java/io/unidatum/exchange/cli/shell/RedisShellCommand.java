@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.shell;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.DataCommand;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.RedisSettings;
 import io.unidatum.exchange.runtime.RedisAddress;
 import java.io.BufferedReader;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
         name = "shell-redis",
         description = "Opens a Redis shell: redis-cli if it is installed, else a simple one with one command a line.",
         footer = {"", "Commands can be piped in: echo 'KEYS md:*' | exchange shell-redis"})
-public final class RedisShellCommand extends DataCommand implements LooksAtRunning {
+public final class RedisShellCommand extends DataCommand implements UsesRunningSettings {
     @Mixin
     private RedisSettings redis;
 

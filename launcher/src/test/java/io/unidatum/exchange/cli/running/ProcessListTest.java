@@ -61,7 +61,7 @@ class ProcessListTest {
                         java.util.Map.entry("run", ProcessIdentity.current()),
                         java.util.Map.entry("gateway", gateway),
                         java.util.Map.entry("gone", new ProcessIdentity(1, "never")));
-        assertThat(read.living()).containsOnlyKeys("run", "gateway");
+        assertThat(read.liveProcesses()).containsOnlyKeys("run", "gateway");
         pids.delete();
         assertThat(file).doesNotExist();
         assertThat(PidFile.read(file).entries()).isEmpty();

@@ -55,7 +55,7 @@ public final class AdapterClient implements CommandGateway, AutoCloseable {
             try {
                 final int length = command.encode(buffer, id, client.clusterTimeNs() + VALID_FOR_NS);
                 final CommandResult result = client.call(buffer, 0, length, Math.min(leftNs, ATTEMPT_NS));
-                if (!RejectMemory.passesSoon(result.rejectReason())) {
+                if (!RejectMemory.isTransient(result.rejectReason())) {
                     return result;
                 }
                 transientReject = result;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.settlement.gate;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.unidatum.exchange.runtime.Daemons;
-import io.unidatum.exchange.runtime.FactMetrics;
+import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.settlement.decoin.GateAccess;
@@ -123,7 +123,7 @@ public final class DecoinGate implements AutoCloseable {
     }
 
     private void measure() {
-        new FactMetrics(metrics, this::health)
+        new HealthMetrics(metrics, this::health)
                 .gauge("exchange_gate_token", "Newest term of a ledger adapter", "token")
                 .gauge("exchange_gate_ids", "Remembered transfers", "ids")
                 .counter("exchange_gate_posts_total", "Transfers that the node answered", "posts")

@@ -5,8 +5,8 @@ import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.Daemons;
-import io.unidatum.exchange.runtime.FactMetrics;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.HealthMetrics;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
@@ -78,7 +78,7 @@ public final class Proofs implements LedgerCompanion {
 
     @Override
     public void measure(final Metrics metrics) {
-        new FactMetrics(metrics, this::health)
+        new HealthMetrics(metrics, this::health)
                 .gauge("exchange_proof_age_seconds", "Age of the newest statement of liabilities", "ageSeconds")
                 .gauge("exchange_proof_duration_seconds", "How long it took to make", "durationSeconds");
     }
@@ -143,20 +143,20 @@ public final class Proofs implements LedgerCompanion {
         }
     }
 
-    private JsonAnswer answer(final JsonRequest request) throws SQLException {
+    private JsonResponse answer(final JsonRequest request) throws SQLException {
         if (context.interval.isZero()) {
-            return JsonAnswer.error(404, "UNKNOWN_STATEMENT", "this exchange publishes no proof of reserves");
+            return JsonResponse.error(404, "UNKNOWN_STATEMENT", "this exchange publishes no proof of reserves");
         }
         final Edition newest = edition;
         if (newest == null || terms.current().isEmpty()) {
-            return JsonAnswer.error(503, "UNAVAILABLE", "the ledger adapter has no signed statement yet");
+            return JsonResponse.error(503, "UNAVAILABLE", "the ledger adapter has no signed statement yet");
         }
         if (request.text("account") != null) {
-            return JsonAnswer.ok(newest.forAccount(request.required("account", 1, Long.MAX_VALUE)));
+            return JsonResponse.ok(newest.forAccount(request.required("account", 1, Long.MAX_VALUE)));
         }
         final long number = request.number("number", newest.number(), 1, Long.MAX_VALUE);
         if (number == newest.number()) {
-            return JsonAnswer.ok(newest.forPublic());
+            return JsonResponse.ok(newest.forPublic());
         }
         final Map<String, Object> stored = new Database(source)
                 .byIndex(connection -> Sql.find(
@@ -165,7 +165,7 @@ public final class Proofs implements LedgerCompanion {
                         row -> Edition.signed(number, row.getString(1), row.getString(2)),
                         number));
         return stored == null
-                ? JsonAnswer.error(404, "UNKNOWN_STATEMENT", "there is no statement with this number")
-                : JsonAnswer.ok(stored);
+                ? JsonResponse.error(404, "UNKNOWN_STATEMENT", "there is no statement with this number")
+                : JsonResponse.ok(stored);
     }
 }

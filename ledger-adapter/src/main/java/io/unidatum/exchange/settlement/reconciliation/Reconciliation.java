@@ -7,7 +7,7 @@ import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.Daemons;
-import io.unidatum.exchange.runtime.FactMetrics;
+import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.Watchdog;
@@ -138,7 +138,7 @@ public final class Reconciliation implements LedgerCompanion {
     @Override
     public void measure(final Metrics metrics) {
         watchdog.measure(metrics);
-        new FactMetrics(metrics, this::health)
+        new HealthMetrics(metrics, this::health)
                 .gauge(
                         "exchange_reconciliation_clean",
                         "1 if the last run compared everything and found no difference",

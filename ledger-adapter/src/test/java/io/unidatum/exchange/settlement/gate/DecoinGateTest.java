@@ -88,7 +88,7 @@ class DecoinGateTest {
     void shouldAcceptANewTermOnlyWhenNothingOfTheOneBeforeIsUnderWay() throws IOException {
         try (DecoinNodeClient old = adapter(SECRET, 1);
                 DecoinNodeClient next = adapter(SECRET, 2)) {
-            node.faults().answerDelayMs(300);
+            node.faults().responseDelayMs(300);
             final Transfer slow = transfer();
             final CompletableFuture<PostOutcome> posted = old.post(slow.unsignedBody(), slow.id());
             await().atMost(DEADLINE).until(() -> Files.readString(file()).contains("P " + slow.id()));

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.runtime.site;
 
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -108,7 +108,7 @@ public final class LeaseGrantor {
                 "grantedAgoMs", grantedAgoMs());
     }
 
-    private synchronized JsonAnswer grant(final LeaseRequest request) throws IOException {
+    private synchronized JsonResponse grant(final LeaseRequest request) throws IOException {
         if (record.state() == State.REVOKED) {
             return revocation(record, request);
         }
@@ -132,7 +132,7 @@ public final class LeaseGrantor {
         final Map<String, Object> lease = new HashMap<>(identity);
         lease.put("site", request.site());
         lease.put("epoch", epoch);
-        return JsonAnswer.ok(lease);
+        return JsonResponse.ok(lease);
     }
 
     private boolean mayEnrol(final LeaseRequest request) {
@@ -147,13 +147,13 @@ public final class LeaseGrantor {
                 || record.state() == State.UNUSED && enrolment.completesNewExchange(request);
     }
 
-    private synchronized JsonAnswer enrolByOperator() throws IOException {
+    private synchronized JsonResponse enrolByOperator() throws IOException {
         if (record.state() == State.REVOKED) {
-            return JsonAnswer.error(CONFLICT, REVOKED, TAKEN_OVER);
+            return JsonResponse.error(CONFLICT, REVOKED, TAKEN_OVER);
         }
         enrol(LeaseRequest.UNNAMED, LeaseHolder.FIRST_EPOCH);
         enrolment.permitOneSite(clock.nanoTime());
-        return JsonAnswer.ok(Map.of());
+        return JsonResponse.ok(Map.of());
     }
 
     private void enrol(final String site, final long epoch) throws IOException {
@@ -162,30 +162,30 @@ public final class LeaseGrantor {
         LOGGER.info("leases={} site={} epoch={}", record.state(), site, epoch);
     }
 
-    private synchronized JsonAnswer check() throws IOException {
+    private synchronized JsonResponse check() throws IOException {
         if (record.state() != State.REVOKED) {
             record.requireWritable();
         }
-        return JsonAnswer.ok(Map.of());
+        return JsonResponse.ok(Map.of());
     }
 
-    private synchronized JsonAnswer revoke() throws IOException {
+    private synchronized JsonResponse revoke() throws IOException {
         if (record.state() != State.REVOKED) {
             record.revoke();
             LOGGER.info("leases={}", record.state());
         }
-        return JsonAnswer.ok(Map.of("grantedAgoMs", grantedAgoMs()));
+        return JsonResponse.ok(Map.of("grantedAgoMs", grantedAgoMs()));
     }
 
     private long grantedAgoMs() {
         return TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - grantedNs);
     }
 
-    private static JsonAnswer revocation(final GrantorRecord record, final LeaseRequest request) {
+    private static JsonResponse revocation(final GrantorRecord record, final LeaseRequest request) {
         return refusal(REVOKED, TAKEN_OVER, "epoch", record.epochOf(request.site()));
     }
 
-    private static JsonAnswer refusal(final String code, final String message, final String name, final Object value) {
-        return new JsonAnswer(CONFLICT, Map.of("error", Map.of("code", code, "message", message, name, value)));
+    private static JsonResponse refusal(final String code, final String message, final String name, final Object value) {
+        return new JsonResponse(CONFLICT, Map.of("error", Map.of("code", code, "message", message, name, value)));
     }
 }

@@ -89,7 +89,7 @@ public final class SiteLease implements AutoCloseable {
     }
 
     /** Adds the metrics that show a lost grantor while the others still keep the site running. */
-    public void describeIn(final Metrics metrics) {
+    public void registerMetrics(final Metrics metrics) {
         for (final Grantor grantor : grantors) {
             metrics.gauge(
                     "exchange_lease_renewed",

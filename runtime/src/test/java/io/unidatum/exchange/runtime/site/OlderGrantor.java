@@ -1,7 +1,7 @@
 package io.unidatum.exchange.runtime.site;
 
 import io.unidatum.exchange.runtime.DurableFiles;
-import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
@@ -67,21 +67,21 @@ final class OlderGrantor {
                 .asLong());
     }
 
-    private synchronized JsonAnswer grant() throws IOException {
+    private synchronized JsonResponse grant() throws IOException {
         if (state == State.REVOKED) {
-            return JsonAnswer.error(409, "REVOKED", "the other site has taken over");
+            return JsonResponse.error(409, "REVOKED", "the other site has taken over");
         }
         become(State.GRANTING);
         grantedNs = System.nanoTime();
         Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
-        return JsonAnswer.ok(Map.of());
+        return JsonResponse.ok(Map.of());
     }
 
-    private synchronized JsonAnswer revoke() throws IOException {
+    private synchronized JsonResponse revoke() throws IOException {
         final long lastGrantMs = lastGrantMs();
         become(State.REVOKED);
         Files.setLastModifiedTime(file, FileTime.fromMillis(lastGrantMs));
-        return JsonAnswer.ok(Map.of("grantedAgoMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - grantedNs)));
+        return JsonResponse.ok(Map.of("grantedAgoMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - grantedNs)));
     }
 
     private void become(final State next) throws IOException {

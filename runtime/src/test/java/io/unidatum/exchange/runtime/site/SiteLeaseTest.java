@@ -322,7 +322,7 @@ class SiteLeaseTest {
 
     private static String scrape(final SiteLease lease) {
         try (Metrics metrics = new Metrics("node")) {
-            lease.describeIn(metrics);
+            lease.registerMetrics(metrics);
             return metrics.scrape();
         }
     }

@@ -189,7 +189,7 @@ final class Invariants {
     private static void checkNotCrossed(final Instrument instrument, final String context) {
         final PriceLevel bid = instrument.book.best(BookSide.BUY);
         final PriceLevel ask = instrument.book.best(BookSide.SELL);
-        if (bid != null && ask != null && OrderRules.letsTriggeredIn(instrument)) {
+        if (bid != null && ask != null && OrderRules.acceptsTriggeredOrders(instrument)) {
             assertThat(bid.price()).as("%s: book is crossed", context).isLessThan(ask.price());
         }
     }

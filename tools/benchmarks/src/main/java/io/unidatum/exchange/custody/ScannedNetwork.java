@@ -18,7 +18,7 @@ public final class ScannedNetwork {
     /** Creates a scanner that starts after the newest block and watches one account's deposit address. */
     public ScannedNetwork(final NetworkSettings settings, final DataSource dataSource, final int account)
             throws SQLException, NodeException {
-        final Troubles troubles = new Troubles(settings.name());
+        final NetworkAlerts troubles = new NetworkAlerts(settings.name());
         final NetworkAddresses addresses = new NetworkAddresses(settings, troubles);
         final Database database = new Database(dataSource);
         database.transact(connection -> addresses.handOut(connection, account));

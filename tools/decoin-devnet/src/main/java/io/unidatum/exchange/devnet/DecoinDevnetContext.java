@@ -48,7 +48,7 @@ public final class DecoinDevnetContext {
             name = "DECOIN_DEVNET_ANSWER_MS",
             min = 0,
             text = "Median response time of the development DeCoin node; 0 = none. Real nodes need 6 ms")
-    public int typicalAnswerMs;
+    public int medianResponseMs;
 
     @Setting(
             name = "DECOIN_DEVNET_RAISED_STAKE",

@@ -25,7 +25,7 @@ public final class DevnetFaults {
 
     private volatile Fault post = Fault.NONE;
     private volatile Fault reads = Fault.NONE;
-    private volatile long answerDelayMs;
+    private volatile long responseDelayMs;
     private volatile int transfersPerSecond;
     private volatile boolean mining = true;
     private volatile boolean jammed;
@@ -63,8 +63,8 @@ public final class DevnetFaults {
     }
 
     /** Sets how long every request waits before it is served. */
-    public DevnetFaults answerDelayMs(final long delayMs) {
-        answerDelayMs = delayMs;
+    public DevnetFaults responseDelayMs(final long delayMs) {
+        responseDelayMs = delayMs;
         return this;
     }
 
@@ -108,7 +108,7 @@ public final class DevnetFaults {
     public DevnetFaults clear() {
         return post(Fault.NONE)
                 .reads(Fault.NONE)
-                .answerDelayMs(0)
+                .responseDelayMs(0)
                 .mining(true)
                 .peers(0)
                 .unreadableHistory(null)
@@ -153,8 +153,8 @@ public final class DevnetFaults {
         return reads;
     }
 
-    long answerDelayMs() {
-        return answerDelayMs;
+    long responseDelayMs() {
+        return responseDelayMs;
     }
 
     boolean mining() {

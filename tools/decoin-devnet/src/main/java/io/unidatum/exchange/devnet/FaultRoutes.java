@@ -42,7 +42,7 @@ record FaultRoutes(DevnetFaults faults) {
         switch (name) {
             case "post" -> faults.post(fault(value));
             case "reads" -> faults.reads(fault(value));
-            case "answer_delay_ms" -> faults.answerDelayMs(Math.max(0, Long.parseLong(value)));
+            case "answer_delay_ms" -> faults.responseDelayMs(Math.max(0, Long.parseLong(value)));
             case "transfers_per_second" -> faults.transfersPerSecond(Math.max(0, Integer.parseInt(value)));
             case "mining" -> faults.mining(Boolean.parseBoolean(value));
             case "peers" -> faults.peers(Math.max(0, Integer.parseInt(value)));
@@ -65,7 +65,7 @@ record FaultRoutes(DevnetFaults faults) {
                 .objectNode()
                 .put("post", faults.post().name())
                 .put("reads", faults.reads().name())
-                .put("answer_delay_ms", faults.answerDelayMs())
+                .put("answer_delay_ms", faults.responseDelayMs())
                 .put("transfers_per_second", faults.transfersPerSecond())
                 .put("mining", faults.mining())
                 .put("peers", faults.peers())

@@ -17,9 +17,9 @@ final class NodePace {
 
     NodePace(final DecoinDevnetContext context, final DevnetFaults faults) {
         this.faults = faults;
-        minMs = context.typicalAnswerMs / 2;
-        typicalMs = context.typicalAnswerMs;
-        maxMs = context.typicalAnswerMs * 8 / 3;
+        minMs = context.medianResponseMs / 2;
+        typicalMs = context.medianResponseMs;
+        maxMs = context.medianResponseMs * 8 / 3;
     }
 
     /** Returns the delay to apply before a request is served. */

@@ -62,7 +62,7 @@ record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pa
     /** Delays a request for the node's simulated work, any injected delay, and its latency and rate limit. */
     private void delay(final RoutingContext ctx) {
         final boolean isPost = "POST".equals(ctx.request().method().name());
-        final long delayMs = Math.max(state.busyForMs(), faults.answerDelayMs()) + pace.delayMs(isPost);
+        final long delayMs = Math.max(state.busyForMs(), faults.responseDelayMs()) + pace.delayMs(isPost);
         if (delayMs <= 0) {
             ctx.next();
             return;

@@ -250,7 +250,7 @@ class DecoinDevnetTest {
         node.close();
         final DecoinDevnetContext ctx = new DecoinDevnetContext();
         ctx.transfersPerSecond = 100;
-        ctx.typicalAnswerMs = 3;
+        ctx.medianResponseMs = 3;
         start(ctx);
         final long startNs = System.nanoTime();
         for (int i = 0; i < 20; i++) {

@@ -64,7 +64,7 @@ final class TestExchange implements AutoCloseable {
         ctx.raisedStake = true;
         ctx.blockIntervalMs = 2_000; // As on the real node.
         ctx.transfersPerSecond = nodeRate;
-        ctx.typicalAnswerMs = TYPICAL_MS;
+        ctx.medianResponseMs = TYPICAL_MS;
         node = DecoinDevnet.launch(ctx);
         client = new DecoinNodeClient(URI.create(node.url()), Duration.ofSeconds(30));
         final FrameStore journal = new FrameStore(true);

@@ -11,7 +11,7 @@ import io.unidatum.exchange.cli.rest.TestTraders;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import java.io.PrintWriter;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
                     + "equal the ledger. Cancels what is left open."
         },
         footer = {"", "The exchange must run with ENABLE_TEST_ACCOUNTS=true. Exit code 1 if a check fails."})
-public final class DemoCommand extends BaseCommand implements LooksAtRunning {
+public final class DemoCommand extends BaseCommand implements UsesRunningSettings {
     private static final long FIRST_ACCOUNT = 1061;
     private static final int ACCOUNTS = 20;
     private static final int CONNECTIONS = 64;

@@ -11,7 +11,7 @@ import io.unidatum.exchange.cli.rest.RestRequest;
 import io.unidatum.exchange.cli.rest.TestTraders;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "The exchange must run with ENABLE_TEST_ACCOUNTS=true, and the order book must be empty; orders "
                     + "of test accounts are cancelled first. Exit code 1 if a row differs or a request was refused."
         })
-public final class ReplayCommand extends BaseCommand implements LooksAtRunning {
+public final class ReplayCommand extends BaseCommand implements UsesRunningSettings {
     private static final int FULL_DEPTH = 1_000;
     private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(30);
 

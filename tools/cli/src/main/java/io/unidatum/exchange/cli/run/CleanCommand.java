@@ -28,7 +28,7 @@ public final class CleanCommand extends DataCommand {
             out().println("There is nothing to erase in " + folder.root());
             return 0;
         }
-        final var living = PidFile.read(folder.pidFile()).living();
+        final var living = PidFile.read(folder.pidFile()).liveProcesses();
         if (!living.isEmpty()) {
             throw new UserError("an exchange runs in " + folder.root() + " (" + String.join(", ", living.keySet())
                     + "): stop it first with 'exchange down'");

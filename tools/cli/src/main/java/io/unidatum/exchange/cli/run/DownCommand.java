@@ -6,7 +6,7 @@ import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import io.unidatum.exchange.cli.running.RunningSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
-import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 
 /** {@code exchange down}: stops what {@code run} started. */
 @Command(name = "down", description = "Stops the exchange that 'run' started, or what is left of it. State is kept.")
-public final class DownCommand extends DataCommand implements LooksAtRunning {
+public final class DownCommand extends DataCommand implements UsesRunningSettings {
     private static final int STOP_STEPS = 5;
     private static final long POLL_MS = 50;
 
@@ -27,11 +27,11 @@ public final class DownCommand extends DataCommand implements LooksAtRunning {
         final PrintWriter out = out();
         final DataFolder folder = new DataFolder(data.dataDir());
         final PidFile pids = PidFile.read(folder.pidFile());
-        if (pids.living().isEmpty()) {
+        if (pids.liveProcesses().isEmpty()) {
             out.println("No exchange runs in DATA_DIR=" + folder.root());
             return 0;
         }
-        final ProcessIdentity launcher = pids.living().get(PidFile.LAUNCHER);
+        final ProcessIdentity launcher = pids.liveProcesses().get(PidFile.LAUNCHER);
         if (launcher != null) {
             out.println("Stopping the exchange in " + folder.root());
             out.flush();

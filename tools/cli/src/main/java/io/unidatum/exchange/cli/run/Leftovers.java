@@ -30,7 +30,7 @@ final class Leftovers {
      * @param timeout the grace period of each of the two steps, after which remaining processes are killed.
      */
     void end(final Duration timeout) {
-        final Map<String, ProcessIdentity> living = pids.living();
+        final Map<String, ProcessIdentity> living = pids.liveProcesses();
         living.remove(PidFile.LAUNCHER);
         if (living.isEmpty()) {
             return;

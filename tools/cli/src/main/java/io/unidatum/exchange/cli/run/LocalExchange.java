@@ -82,7 +82,7 @@ final class LocalExchange {
     }
 
     private int port(final String name, final int port) {
-        return given.isGiven(name) ? port : PortCheck.orAnother(options.network.bindHost, port);
+        return given.isGiven(name) ? port : PortCheck.portOrEphemeral(options.network.bindHost, port);
     }
 
     /** The host name or address at which clients on this machine reach everything. */
@@ -226,7 +226,7 @@ final class LocalExchange {
             check.tcp(bound, options.devnet.get().port, "DECOIN_DEVNET_PORT");
         }
         for (final MemberEndpoints member : members) {
-            if (PortCheck.isOfThisMachine(member.host())) {
+            if (PortCheck.isLocalAddress(member.host())) {
                 check.member(member);
             }
         }

@@ -6,7 +6,7 @@ import io.unidatum.exchange.cli.settings.ApiKeySettings;
 import io.unidatum.exchange.cli.settings.CheckSettings;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.CopySettings;
+import io.unidatum.exchange.cli.settings.InstanceCountSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.FirstSiteSettings;
@@ -40,7 +40,7 @@ final class RunOptions {
     RunSettings run;
 
     @Mixin
-    CopySettings copies;
+    InstanceCountSettings copies;
 
     @Mixin
     NetworkSettings network;

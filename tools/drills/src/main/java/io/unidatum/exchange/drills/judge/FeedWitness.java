@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.judge;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.unidatum.exchange.drills.exchange.RedisQuestion;
+import io.unidatum.exchange.drills.exchange.RedisCommands;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.io.IOException;
 import java.net.URI;
@@ -60,7 +60,7 @@ public final class FeedWitness implements AutoCloseable {
      */
     public void judge(final Verdict verdict) throws IOException {
         final long last = new ObjectMapper()
-                .readTree(RedisQuestion.ask(exchange, "GET", "md:book:" + SYMBOL))
+                .readTree(RedisCommands.ask(exchange, "GET", "md:book:" + SYMBOL))
                 .path("sequence")
                 .asLong();
         judge.judge(last, verdict);

@@ -3,7 +3,7 @@ package io.unidatum.exchange.drills.judge;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.RedisQuestion;
+import io.unidatum.exchange.drills.exchange.RedisCommands;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.journal.OrderState;
 import io.unidatum.exchange.drills.journal.Replay;
@@ -38,7 +38,7 @@ record RedisJudge(RunningExchange exchange, Duration timeout) {
             }
         }
         for (final Map.Entry<String, Map<Boolean, TreeMap<Long, long[]>>> book : books.entrySet()) {
-            final JsonNode stored = MAPPER.readTree(RedisQuestion.ask(exchange, "GET", "md:book:" + book.getKey()));
+            final JsonNode stored = MAPPER.readTree(RedisCommands.ask(exchange, "GET", "md:book:" + book.getKey()));
             compare(book.getKey() + " bids", book.getValue().get(true), stored.path("bids"), wrong);
             compare(book.getKey() + " asks", book.getValue().get(false), stored.path("asks"), wrong);
         }
@@ -47,7 +47,7 @@ record RedisJudge(RunningExchange exchange, Duration timeout) {
     }
 
     private long reached() throws IOException {
-        final String text = RedisQuestion.ask(exchange, "HGET", "md:status", "sequence");
+        final String text = RedisCommands.ask(exchange, "HGET", "md:status", "sequence");
         return text.isEmpty() ? 0 : Long.parseLong(text);
     }
 

@@ -9,10 +9,10 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /** A minimal Redis client. Each command opens a new connection, because the server may have been killed. */
-public final class RedisQuestion {
+public final class RedisCommands {
     private static final int TIMEOUT_MS = 5_000;
 
-    private RedisQuestion() {}
+    private RedisCommands() {}
 
     /** Executes a command that returns a single string, such as {@code GET}. A nil reply becomes an empty string. */
     public static String ask(final RunningExchange exchange, final String... words) throws IOException {

@@ -11,13 +11,13 @@ import jdk.net.ExtendedSocketOptions;
  * This ends a call that has no timeout, such as a long migration, when the server's host fails. The JDBC driver
  * instantiates this class by name and enables keep-alive.
  */
-public final class WatchedSockets extends SocketFactory {
+public final class KeepAliveSocketFactory extends SocketFactory {
     private static final int IDLE_S = 10;
     private static final int INTERVAL_S = 5;
     private static final int PROBES = 3;
 
     /** Called reflectively by the JDBC driver. */
-    public WatchedSockets() {}
+    public KeepAliveSocketFactory() {}
 
     @Override
     public Socket createSocket() throws IOException {

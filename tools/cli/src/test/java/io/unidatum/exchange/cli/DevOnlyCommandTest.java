@@ -6,11 +6,11 @@ import io.unidatum.exchange.cli.laboratory.LaboratoryCommands;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Command;
 
-class LaboratoryCommandTest {
+class DevOnlyCommandTest {
     @Test
     void shouldStandInForEachCommandOfTheLaboratory() {
         assertThat(new LaboratoryCommands().commands().stream().map(command -> command.getAnnotation(Command.class)
                         .name()))
-                .containsExactlyElementsOf(LaboratoryCommand.NAMES);
+                .containsExactlyElementsOf(DevOnlyCommand.NAMES);
     }
 }

@@ -16,7 +16,7 @@ import javax.sql.DataSource;
  * An operator's request that the active ledger adapter find and adopt on-chain transfers that are missing from the
  * settlement records. The request and its results pass through PostgreSQL.
  */
-public final class AdoptionOrder {
+public final class AdoptionRequest {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final String GIVE = """
             UPDATE settlement_control SET resume = ?, resume_sequence = ?,
@@ -52,7 +52,7 @@ public final class AdoptionOrder {
     private Timestamp givenAt;
 
     /** Creates the request without connecting to the database. */
-    public AdoptionOrder(final DataSource database) {
+    public AdoptionRequest(final DataSource database) {
         this.database = database;
     }
 
@@ -148,7 +148,7 @@ public final class AdoptionOrder {
      *
      * @throws SQLException on a database error.
      */
-    public boolean isTakenOff(final long account, final String reason) throws SQLException {
+    public boolean isDebited(final long account, final String reason) throws SQLException {
         try (Connection connection = database.getConnection()) {
             return Sql.number(connection, TAKEN_OFF, account, reason) > 0;
         }
@@ -159,7 +159,7 @@ public final class AdoptionOrder {
      *
      * @throws SQLException on a database error.
      */
-    public void tookOff(final LostPayment payment, final long account) throws SQLException {
+    public void markDebited(final LostPayment payment, final long account) throws SQLException {
         try (Connection connection = database.getConnection()) {
             Sql.change(connection, TAKE_OFF, account, payment.transactionId());
         }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.cli.settlement.AdoptionOrder.LostPayment;
+import io.unidatum.exchange.cli.settlement.AdoptionRequest.LostPayment;
 import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** What the command and the ledger adapter tell each other by way of a real PostgreSQL. */
-class AdoptionOrderTest {
+class AdoptionRequestTest {
     private static final String ADDRESS = "DEC00112233445566778899aabbccddeeff00112233";
 
     private static String ledger;
@@ -35,7 +35,7 @@ class AdoptionOrderTest {
 
     @Test
     void shouldHaveItCarriedOutAndTellWhatWasFound() throws Exception {
-        final AdoptionOrder order = new AdoptionOrder(database(ledger));
+        final AdoptionRequest order = new AdoptionRequest(database(ledger));
         assertThat(order.isStopped()).isFalse();
         final CompletableFuture<String> given = CompletableFuture.supplyAsync(() -> {
             try {
@@ -72,8 +72,8 @@ class AdoptionOrderTest {
 
         final LostPayment lost = new LostPayment("dd", 8, ADDRESS, 200_000_000, 1_000);
         assertThat(order.lostPayments()).containsExactly(lost);
-        assertThat(order.isTakenOff(1001, "withdrawal 8, paid by dd")).isFalse();
-        order.tookOff(lost, 1001);
+        assertThat(order.isDebited(1001, "withdrawal 8, paid by dd")).isFalse();
+        order.markDebited(lost, 1001);
         assertThat(order.lostPayments()).isEmpty();
     }
 

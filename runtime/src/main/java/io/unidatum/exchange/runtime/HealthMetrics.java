@@ -8,7 +8,7 @@ import java.util.function.Supplier;
  * Exposes fields of the {@code /health} response as metrics, so that the two always agree. The fields are cached
  * briefly, so that they are fetched once per scrape. Thread safe.
  */
-public final class FactMetrics {
+public final class HealthMetrics {
     private static final long FRESH_NS = 200_000_000L;
 
     private final Metrics metrics;
@@ -22,11 +22,11 @@ public final class FactMetrics {
      *
      * @param facts supplies the {@code /health} fields; must be thread safe and fast.
      */
-    public FactMetrics(final Metrics metrics, final Supplier<Map<String, Object>> facts) {
+    public HealthMetrics(final Metrics metrics, final Supplier<Map<String, Object>> facts) {
         this(metrics, facts, System::nanoTime);
     }
 
-    FactMetrics(final Metrics metrics, final Supplier<Map<String, Object>> facts, final LongSupplier nanoClock) {
+    HealthMetrics(final Metrics metrics, final Supplier<Map<String, Object>> facts, final LongSupplier nanoClock) {
         this.metrics = metrics;
         this.facts = facts;
         this.nanoClock = nanoClock;
@@ -39,13 +39,13 @@ public final class FactMetrics {
      * @param path the field's dotted path, such as {@code decoin.pendingTransfers}.
      * @param labels alternating names and values.
      */
-    public FactMetrics gauge(final String name, final String description, final String path, final String... labels) {
+    public HealthMetrics gauge(final String name, final String description, final String path, final String... labels) {
         metrics.gauge(name, description, () -> number(fact(path)), labels);
         return this;
     }
 
     /** Registers a monotonically increasing field as a counter. The name must end in {@code _total}. */
-    public FactMetrics counter(final String name, final String description, final String path) {
+    public HealthMetrics counter(final String name, final String description, final String path) {
         metrics.counter(name, description, () -> {
             final double value = number(fact(path));
             return Double.isNaN(value) ? 0 : (long) value;
@@ -54,7 +54,7 @@ public final class FactMetrics {
     }
 
     /** Registers one gauge per value of an enumerated field, labelled {@code state}. The current value's gauge is 1. */
-    public FactMetrics states(final String name, final String description, final String path, final String... states) {
+    public HealthMetrics states(final String name, final String description, final String path, final String... states) {
         for (final String state : states) {
             metrics.gauge(name, description, () -> state.equals(String.valueOf(fact(path))) ? 1 : 0, "state", state);
         }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Unmatched;
 @Command(
         hidden = true,
         description = "For development and tests; not part of this distribution, which is for production.")
-final class LaboratoryCommand extends BaseCommand {
+final class DevOnlyCommand extends BaseCommand {
     /** The names of the development commands, in the order in which the help lists them. */
     static final List<String> NAMES = List.of(
             "run", "down", "clean", "demo", "replay", "bench", "drill", "decoin-devnet", "prepare", "train-all");
@@ -22,7 +22,7 @@ final class LaboratoryCommand extends BaseCommand {
     static void addMissing(final CommandLine root) {
         NAMES.stream()
                 .filter(name -> !root.getSubcommands().containsKey(name))
-                .forEach(name -> root.addSubcommand(name, new LaboratoryCommand()));
+                .forEach(name -> root.addSubcommand(name, new DevOnlyCommand()));
     }
 
     @Override

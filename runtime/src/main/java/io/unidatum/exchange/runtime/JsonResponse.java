@@ -3,10 +3,10 @@ package io.unidatum.exchange.runtime;
 import java.util.Map;
 
 /** The response of a {@link JsonEndpoint}. The body is any value that Jackson serialises as a JSON object. */
-public record JsonAnswer(int status, Object body) {
+public record JsonResponse(int status, Object body) {
     /** Creates a response with status 200. */
-    public static JsonAnswer ok(final Object body) {
-        return new JsonAnswer(200, body);
+    public static JsonResponse ok(final Object body) {
+        return new JsonResponse(200, body);
     }
 
     /**
@@ -16,7 +16,7 @@ public record JsonAnswer(int status, Object body) {
      * @param message a human-readable explanation.
      * @return {@code {"error":{"code","message"}}}.
      */
-    public static JsonAnswer error(final int status, final String code, final String message) {
-        return new JsonAnswer(status, Map.of("error", Map.of("code", code, "message", message)));
+    public static JsonResponse error(final int status, final String code, final String message) {
+        return new JsonResponse(status, Map.of("error", Map.of("code", code, "message", message)));
     }
 }

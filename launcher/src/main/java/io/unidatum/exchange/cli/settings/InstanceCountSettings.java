@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.settings;
 import io.unidatum.exchange.runtime.settings.Setting;
 
 /** Settings for the number of instances of each component that {@code run} starts. Read-only after parsing. */
-public final class CopySettings extends SettingGroup {
+public final class InstanceCountSettings extends SettingGroup {
     @Setting(
             name = "GATEWAYS",
             max = 9,
