@@ -12,31 +12,31 @@
 
   <modules>
     <module>tests/harness</module>
-    <module>aeron-patch</module>
+    <module>libraries/aeron-patch</module>
     <module>sbe-schemas</module>
-    <module>runtime</module>
+    <module>libraries/runtime</module>
     <module>order-book</module>
     <module>trader-client</module>
     <module>cluster-service</module>
-    <module>cluster-client</module>
-    <module>api-docs</module>
-    <module>accounts</module>
-    <module>webhooks</module>
+    <module>libraries/cluster-client</module>
+    <module>web/manual</module>
+    <module>apps/accounts</module>
+    <module>apps/webhooks</module>
     <module>edge-gateway</module>
     <module>md-publisher</module>
     <module>tools/decoin-devnet</module>
     <module>tools/ethereum-devnet</module>
-    <module>networks</module>
+    <module>libraries/networks</module>
     <module>tests/support</module>
     <module>tests/cluster</module>
     <module>tests/networks</module>
-    <module>vault</module>
+    <module>apps/vault</module>
     <module>ledger-adapter</module>
-    <module>launcher</module>
+    <module>apps/launcher</module>
     <module>tools/benchmarks</module>
     <module>tools/drills</module>
     <module>tools/cli</module>
-    <module>system-tests</module>
+    <module>tests/system</module>
   </modules>
 
   <profiles>
@@ -954,8 +954,8 @@
               <directory>${project.basedir}</directory>
               <includes>
                 <include>.ci/*</include>
-                <include>aeron-patch/patches</include>
-                <include>aeron-patch/src/test/spin/check</include>
+                <include>libraries/aeron-patch/patches</include>
+                <include>libraries/aeron-patch/src/test/spin/check</include>
                 <include>clients/build</include>
                 <include>deploy/*</include>
                 <include>deploy/**/*.sh</include>
@@ -966,9 +966,9 @@
                 <include>deploy/kubernetes/install</include>
                 <include>deploy/provision/provision</include>
                 <include>deploy/provision/files/*</include>
-                <include>launcher/src/main/distribution/bin/*</include>
-                <include>networks/test-chains</include>
-                <include>tools/clients/run-clients</include>
+                <include>apps/launcher/src/main/distribution/bin/*</include>
+                <include>libraries/networks/test-chains</include>
+                <include>tests/compatibility/run-clients</include>
                 <include>tools/flows-adapter/build.sh</include>
               </includes>
               <excludes>

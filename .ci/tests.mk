@@ -23,7 +23,7 @@ override TEST += $(if $(filter test-slow,$(TIER)),-Dgroups=slow,-Dgroups='!slow'
 override TEST += $(if $(TEST_ORDER),-Dtest.order=random -Dsurefire.runOrder.random.seed=$(TEST_ORDER))
 
 # These modules have a lane each. The remaining ones share the lane 'others'.
-override LONG := edge-gateway system-tests ledger-adapter tests/cluster
+override LONG := edge-gateway tests/system ledger-adapter tests/cluster
 override MARKER := $(if $(filter test-slow,$(TIER)),@Slow,@Test)
 override MODULES := $(sort $(shell grep -rl $(MARKER) */src/test/java */*/src/test/java | sed 's|/src/test/.*||'))
 override OTHERS := $(subst $(space),$(comma),$(filter-out $(LONG),$(MODULES)))
@@ -37,7 +37,7 @@ quick: style quick-engine quick-others
 
 # Two halves that take about the same time.
 quick-engine:
-	@$(TEST) $(QUICK) -pl tests/cluster,system-tests -Dtest.lane=0
+	@$(TEST) $(QUICK) -pl tests/cluster,tests/system -Dtest.lane=0
 
 quick-others:
 	@$(TEST) $(QUICK) -pl edge-gateway,$(OTHERS) -Dtest.lane=1
@@ -56,7 +56,7 @@ shell:
 
 model:
 	@if .ci/tools has spin cc; then \
-	    nice -n 19 aeron-patch/src/test/spin/check >target/model.txt 2>&1 || { cat target/model.txt; exit 1; }; \
+	    nice -n 19 libraries/aeron-patch/src/test/spin/check >target/model.txt 2>&1 || { cat target/model.txt; exit 1; }; \
 	fi
 
 # Two lanes at a time fill two cores, together with the checks above.
@@ -64,7 +64,7 @@ tests:
 	@MAKEFLAGS= $(MAKE) --no-print-directory -f .ci/tests.mk -j2 -k TIER=$(TIER) TEST_ORDER=$(TEST_ORDER) modules
 
 # The longest lanes start first, so that all end at about the same time.
-modules: others edge-gateway system-tests ledger-adapter tests/cluster
+modules: others edge-gateway tests/system ledger-adapter tests/cluster
 
 edge-gateway:
 	@$(TEST) -pl $@ -Dtest.lane=0
@@ -72,7 +72,7 @@ edge-gateway:
 others:
 	@$(TEST) -pl $(OTHERS) -Dtest.lane=1
 
-system-tests:
+tests/system:
 	@$(TEST) -pl $@ -Dtest.lane=2
 
 ledger-adapter:

@@ -5,7 +5,7 @@ ARG BASE=debian:12-slim
 
 # Libraries change rarely, the exchange's own jars with each build: they go into layers of their own.
 FROM ${BASE} AS jars
-COPY launcher/target/exchange/lib /all
+COPY apps/launcher/target/exchange/lib /all
 RUN mkdir /libraries /exchange \
     && cd /all \
     && grep --files-with-matches --fixed-strings META-INF/maven/io.unidatum.exchange/ -- *.jar \
@@ -25,8 +25,8 @@ RUN apt-get update \
         /secrets/vault /secrets/backups /secrets/webhooks \
     && install --directory --owner=exchange --group=999 --mode=2750 /secrets/postgres /secrets/redis
 COPY --from=jars /libraries /opt/exchange/lib
-COPY launcher/target/exchange/bin /opt/exchange/bin
-COPY launcher/target/exchange/sbom.json launcher/target/exchange/NOTICE /opt/exchange/
+COPY apps/launcher/target/exchange/bin /opt/exchange/bin
+COPY apps/launcher/target/exchange/sbom.json apps/launcher/target/exchange/NOTICE /opt/exchange/
 COPY --from=jars /exchange /opt/exchange/lib
 # Runs every process for a moment and keeps the classes that they load in a file that all JVMs share: a process starts
 # in half the time, which counts most when a whole deployment starts on few cores.

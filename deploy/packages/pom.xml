@@ -14,8 +14,8 @@
   <description>The exchange for production hosts: an archive that runs where it is unpacked, and a Debian package</description>
 
   <properties>
-    <distribution>${project.basedir}/../../launcher/target/exchange</distribution>
-    <manual>${project.basedir}/../../api-docs/target/classes/io/unidatum/exchange/docs/site</manual>
+    <distribution>${project.basedir}/../../apps/launcher/target/exchange</distribution>
+    <manual>${project.basedir}/../../web/manual/target/classes/io/unidatum/exchange/docs/site</manual>
     <package.maintainer>Local build &lt;root@localhost&gt;</package.maintainer>
   </properties>
 

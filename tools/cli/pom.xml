@@ -166,7 +166,7 @@
               <outputDirectory>${project.build.directory}/exchange</outputDirectory>
               <resources>
                 <resource>
-                  <directory>${project.basedir}/../../launcher/src/main/distribution</directory>
+                  <directory>${project.basedir}/../../apps/launcher/src/main/distribution</directory>
                 </resource>
               </resources>
             </configuration>

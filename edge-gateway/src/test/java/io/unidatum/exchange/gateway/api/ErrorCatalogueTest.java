@@ -43,7 +43,7 @@ class ErrorCatalogueTest {
                 .readTree(ApiError.class.getResourceAsStream("/io/unidatum/exchange/docs/site/errors.json"))
                 .get("errors")
                 .forEach(ERRORS::add);
-        accounts = java("../accounts", path -> true);
+        accounts = java("../apps/accounts", path -> true);
         sources = accounts
                 // Gateways pass on its refusals.
                 + java("../ledger-adapter", path -> path.contains("/proof/"))

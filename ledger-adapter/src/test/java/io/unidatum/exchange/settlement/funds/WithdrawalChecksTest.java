@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class WithdrawalChecksTest {
     private static final long DEC = 100_000_000;
     private static final long FEE = 1_000;
-    private static final Path PEOPLE = Path.of("../accounts/src/main/resources/db/people");
+    private static final Path PEOPLE = Path.of("../apps/accounts/src/main/resources/db/people");
 
     private FundsHarness harness;
     private ScriptedExchange exchange;

@@ -1,0 +1,56 @@
+package io.unidatum.exchange.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The first program that a page of the manual shows: its source, how to run it, and what it prints.
+ *
+ * @param source of the program.
+ * @param command that compiles and runs it, in the repository's folder.
+ * @param output that the page promises.
+ */
+record FirstProgram(String source, String command, String output) {
+    private static final Pattern SOURCE = Pattern.compile("(?s)\n```java\n(.*?)```\n");
+    private static final Pattern COMMAND = Pattern.compile("\n(java .+ (\\w+\\.java))\n");
+    private static final Pattern OUTPUT = Pattern.compile("(?s)It prints:\n\n```\n(.*?)```\n");
+
+    static FirstProgram of(final String page) throws IOException {
+        final String text = Files.readString(Path.of("../../docs").resolve(page));
+        return new FirstProgram(first(SOURCE, text), first(COMMAND, text), first(OUTPUT, text));
+    }
+
+    /** Does what the page says, in a folder that has the module as the repository's does. */
+    void shouldPrintWhatThePageSays(final Path folder, final String module) throws IOException, InterruptedException {
+        Files.createSymbolicLink(
+                folder.resolve(module), Path.of("../..").resolve(module).toRealPath());
+        Files.writeString(folder.resolve(command.replaceFirst(".* ", "")), source);
+        final Path printed = folder.resolve("printed");
+        final Process process = new ProcessBuilder("sh", "-c", command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(printed.toFile())
+                .start();
+        final boolean hasEnded = process.waitFor(2, TimeUnit.MINUTES);
+        process.destroyForcibly();
+        assertThat(Files.readString(printed)).isEqualTo(output);
+        assertThat(hasEnded).isTrue();
+    }
+
+    FirstProgram with(final String written, final String meant) {
+        assertThat(source).contains(written);
+        return new FirstProgram(source.replace(written, meant), command, output);
+    }
+
+    private static String first(final Pattern pattern, final String text) {
+        final Matcher found = pattern.matcher(text);
+        assertThat(found.find()).as(pattern.pattern()).isTrue();
+        return found.group(1);
+    }
+}

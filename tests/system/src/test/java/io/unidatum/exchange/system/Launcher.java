@@ -1,0 +1,54 @@
+package io.unidatum.exchange.system;
+
+import io.unidatum.exchange.cli.deploy.ClassArchiveCommand;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+/** The launcher of the distribution that the build has made. */
+final class Launcher {
+    private static final Path FILE = Path.of("../../tools/cli/target/exchange/bin/exchange");
+    private static final Path CLASSES = FILE.resolveSibling("../lib/classes-" + System.getProperty("java.version")
+            + (ClassArchiveCommand.KEEPS_PROFILES ? ".aot" : ".jsa"));
+    private static final long TIMEOUT_S = 180;
+
+    private Launcher() {}
+
+    static Path file() {
+        return FILE;
+    }
+
+    /**
+     * Prepares the distribution as {@code make run} does, so that each process starts in half the time, and returns its
+     * launcher.
+     */
+    static Path prepared() {
+        try {
+            final Path log = Files.createTempFile("exchange-prepare", ".log");
+            try {
+                final Process process = new ProcessBuilder(FILE.toString(), "prepare")
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+                final boolean ended = process.waitFor(TIMEOUT_S, TimeUnit.SECONDS);
+                if (!ended) {
+                    process.destroyForcibly().waitFor();
+                }
+                if (!ended || process.exitValue() != 0 || !Files.exists(CLASSES)) {
+                    throw new IllegalStateException("the distribution was not prepared"
+                            + (ended ? ": " : " within " + TIMEOUT_S + " s: ") + Files.readString(log));
+                }
+            } finally {
+                Files.delete(log);
+            }
+            return FILE;
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(ex);
+        }
+    }
+}

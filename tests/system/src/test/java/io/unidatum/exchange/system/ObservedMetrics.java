@@ -1,0 +1,104 @@
+package io.unidatum.exchange.system;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What the rules and the dashboard in {@code deploy/observability} ask the exchange for. */
+final class ObservedMetrics {
+    private static final Path FOLDER = Path.of("../../deploy/observability");
+    private static final Pattern GROUPING = Pattern.compile("\\b(by|without|on|ignoring)\\s*\\([^)]*\\)");
+    private static final Pattern SELECTOR = Pattern.compile("(?<![\\w:.\"])([a-zA-Z_:][\\w:]*)\\s*(\\{[^}]*}|\\()?");
+    private static final Pattern MATCHER = Pattern.compile("(\\w+)=(\"[^\"]*\")");
+    private static final Set<String> WORDS = Set.of("and", "or", "unless", "bool", "offset");
+    /** Prometheus makes these itself. */
+    private static final Set<String> OWN_METRICS = Set.of("up", "ALERTS");
+
+    /** `run` has no backups, second site or webhook sender: the tests of those parts cover these. */
+    private static final Set<String> OF_OTHER_PROCESSES = Set.of(
+            "exchange_backup_age_seconds",
+            "exchange_lease_renewed",
+            "exchange_lease_standbys_missing",
+            "exchange_witness_enrolled",
+            "exchange_standby_lag_ms",
+            "exchange_standby_postgres_lag_ms",
+            "exchange_standby_failing",
+            "exchange_webhooks_up");
+
+    private static final Set<String> OWN_LABELS = Set.of("job", "instance");
+
+    private ObservedMetrics() {}
+
+    /** All expressions, as they are written. */
+    static List<String> expressions() throws IOException {
+        final List<String> expressions = new ArrayList<>();
+        for (final String file : List.of("alerts", "recording")) {
+            rules(file).forEach(rule -> expressions.add(rule.path("expr").asText()));
+        }
+        final JsonNode dashboard = new ObjectMapper()
+                .readTree(FOLDER.resolve("grafana/dashboards/exchange.json").toFile());
+        dashboard.findValues("expr").forEach(expression -> expressions.add(expression.asText()));
+        return expressions;
+    }
+
+    /** The names of the alarms. */
+    static Set<String> alarms() throws IOException {
+        final Set<String> names = new TreeSet<>();
+        rules("alerts").forEach(rule -> names.add(rule.path("alert").asText()));
+        return names;
+    }
+
+    /**
+     * Looks for what is asked for and is not there: metrics, and values of labels.
+     *
+     * @param scraped what all processes answered to {@code /metrics}.
+     * @return what is missing, with the expression that it is in.
+     */
+    static List<String> missingIn(final String scraped) throws IOException {
+        final Set<String> recorded = new TreeSet<>(OWN_METRICS);
+        recorded.addAll(OF_OTHER_PROCESSES);
+        rules("recording").forEach(rule -> recorded.add(rule.path("record").asText()));
+        final List<String> samples = scraped.lines().toList();
+        final List<String> missing = new ArrayList<>();
+        for (final String expression : expressions()) {
+            final Matcher selector =
+                    SELECTOR.matcher(GROUPING.matcher(expression).replaceAll(" "));
+            while (selector.find()) {
+                final String name = selector.group(1);
+                final String labels = selector.group(2) == null ? "" : selector.group(2);
+                if (!labels.startsWith("(") && !WORDS.contains(name) && !recorded.contains(name)) {
+                    final List<String> wanted = MATCHER.matcher(labels)
+                            .results()
+                            .filter(label -> !OWN_LABELS.contains(label.group(1)))
+                            .map(label -> label.group(1) + "=" + label.group(2))
+                            .toList();
+                    if (samples.stream().noneMatch(sample -> isSample(sample, name, wanted))) {
+                        missing.add(selector.group() + " in: " + expression);
+                    }
+                }
+            }
+        }
+        return missing;
+    }
+
+    private static boolean isSample(final String sample, final String name, final List<String> labels) {
+        return sample.startsWith(name + "{") && labels.stream().allMatch(sample::contains);
+    }
+
+    private static List<JsonNode> rules(final String file) throws IOException {
+        final List<JsonNode> rules = new ArrayList<>();
+        final JsonNode groups = new YAMLMapper()
+                .readTree(FOLDER.resolve("prometheus/rules/" + file + ".yml").toFile())
+                .path("groups");
+        groups.forEach(group -> group.path("rules").forEach(rules::add));
+        return rules;
+    }
+}

@@ -1,0 +1,66 @@
+package io.unidatum.exchange.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Production hosts hold the custody seed, so they get no more code than they need. A jar that is new here is a
+ * decision: add it to {@code production-jars.txt}, or keep it out of the launcher's dependencies.
+ */
+class ProductionDistributionTest {
+    private static final Path DISTRIBUTION = Path.of("../../apps/launcher/target/exchange");
+    private static final Path EXPECTED = Path.of("src/test/resources/production-jars.txt");
+
+    @Test
+    void shouldHoldTheseJarsAndNoOthers() throws IOException {
+        assertThat(jars()).containsExactlyInAnyOrderElementsOf(Files.readAllLines(EXPECTED));
+    }
+
+    @Test
+    void shouldNameItsJarsInItsBillOfMaterials() throws IOException {
+        final JsonNode bill =
+                new ObjectMapper().readTree(DISTRIBUTION.resolve("sbom.json").toFile());
+
+        final Stream<String> named = Stream.concat(
+                        Stream.of(bill.at("/metadata/component")),
+                        bill.path("components").valueStream())
+                .map(component -> component.path("name").asText());
+        assertThat(named).containsExactlyInAnyOrderElementsOf(jars());
+    }
+
+    @Test
+    void shouldSayThatAeronIsModified() throws IOException {
+        assertThat(DISTRIBUTION.resolve("NOTICE")).content().contains("modified version of Aeron");
+        assertThat(DISTRIBUTION.resolve("sbom.json"))
+                .content()
+                .containsPattern("Modified copy of io.aeron:aeron-cluster:[0-9.]+ and io.aeron:aeron-archive:[0-9.]+");
+    }
+
+    @Test
+    void shouldSayWhereTheLaboratorysCommandsAre() throws Exception {
+        final Process process = new ProcessBuilder(
+                        DISTRIBUTION.resolve("bin/exchange").toString(), "run", "--rest-port", "9000")
+                .redirectErrorStream(true)
+                .start();
+        final String output = new String(process.getInputStream().readAllBytes());
+
+        assertThat(output).contains("'run' is for development and tests").contains("tools/cli/target/exchange");
+        assertThat(process.waitFor()).isEqualTo(2);
+    }
+
+    /** Names without versions. */
+    private static List<String> jars() throws IOException {
+        try (Stream<Path> files = Files.list(DISTRIBUTION.resolve("lib"))) {
+            return files.map(file -> file.getFileName().toString().replaceFirst("-[0-9].*", ""))
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.unidatum.exchange.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Whoever is woken by an alarm finds it in the runbook, under its name. */
+class RunbookTest {
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([A-Z][A-Za-z]+)`(?: \\*)? \\|");
+
+    @Test
+    void shouldExplainEachAlarmAndNoOther() throws IOException {
+        final String runbook = Files.readString(Path.of("../../docs/runbook.md"));
+
+        final List<String> explained =
+                ROW.matcher(runbook).results().map(row -> row.group(1)).toList();
+
+        assertThat(explained).containsExactlyInAnyOrderElementsOf(ObservedMetrics.alarms());
+    }
+}
