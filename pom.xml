@@ -19,7 +19,9 @@
     <module>trader-client</module>
     <module>cluster-service</module>
     <module>libraries/cluster-client</module>
+    <module>libraries/ledger-schema</module>
     <module>web/manual</module>
+    <module>web/server</module>
     <module>apps/accounts</module>
     <module>apps/webhooks</module>
     <module>edge-gateway</module>
@@ -246,6 +248,16 @@
       <dependency>
         <groupId>io.unidatum.exchange</groupId>
         <artifactId>api-docs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>web-pages</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>ledger-schema</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -18,7 +18,7 @@
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
-      <artifactId>api-docs</artifactId>
+      <artifactId>web-pages</artifactId>
     </dependency>
     <dependency>
       <!-- For the rule that finds an auction's price. -->

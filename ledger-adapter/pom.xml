@@ -18,6 +18,10 @@
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
+      <artifactId>ledger-schema</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
       <artifactId>networks</artifactId>
     </dependency>
     <dependency>

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { text, units } from '../../main/resources/io/unidatum/exchange/gateway/web/decimal.js';
-import { positionOf, withinBalances } from '../../main/resources/io/unidatum/exchange/gateway/web/positions.js';
+import { text, units } from '../../../../trading/decimal.js';
+import { positionOf, withinBalances } from '../../../../trading/positions.js';
 
 const symbol = 'ETH/USD';
 

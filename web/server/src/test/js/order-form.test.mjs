@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { units } from '../../main/resources/io/unidatum/exchange/gateway/web/decimal.js';
-import { doubts } from '../../main/resources/io/unidatum/exchange/gateway/web/doubts.js';
-import { review } from '../../main/resources/io/unidatum/exchange/gateway/web/ticket/review.js';
-import { EMPTY, reduce, rulesOf } from '../../main/resources/io/unidatum/exchange/gateway/web/ticket/state.js';
+import { units } from '../../../../trading/decimal.js';
+import { doubts } from '../../../../trading/doubts.js';
+import { review } from '../../../../trading/ticket/review.js';
+import { EMPTY, reduce, rulesOf } from '../../../../trading/ticket/state.js';
 import { context } from './market.mjs';
 
-/** @typedef {import('../../main/resources/io/unidatum/exchange/gateway/web/ticket/types.js').Action} Action */
-/** @typedef {import('../../main/resources/io/unidatum/exchange/gateway/web/ticket/types.js').State} State */
+/** @typedef {import('../../../../trading/ticket/types.js').Action} Action */
+/** @typedef {import('../../../../trading/ticket/types.js').State} State */
 /** @typedef {State['values']} Values */
 
 /** @type {(values: Partial<Values>) => Action[]} */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { gridPrices } from '../../main/resources/io/unidatum/exchange/gateway/web/chart/ticks.js';
-import { narrow } from '../../main/resources/io/unidatum/exchange/gateway/web/decimal.js';
+import { gridPrices } from '../../../../trading/chart/ticks.js';
+import { narrow } from '../../../../trading/decimal.js';
 
 test('quantities fit a column of the book', () => {
   assert.equal(narrow('4301234566', 0), '4.301B');

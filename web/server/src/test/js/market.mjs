@@ -1,6 +1,6 @@
 // A market and an account for the tests of the page's pure modules.
 
-import { units } from '../../main/resources/io/unidatum/exchange/gateway/web/decimal.js';
+import { units } from '../../../../trading/decimal.js';
 
 export const terms = {
   symbol: 'ETH/USD',
@@ -11,7 +11,7 @@ export const terms = {
   protection_band: '0.1',
 };
 
-/** @type {import('../../main/resources/io/unidatum/exchange/gateway/web/ticket/types.js').Context} */
+/** @type {import('../../../../trading/ticket/types.js').Context} */
 export const context = {
   market: {
     terms,

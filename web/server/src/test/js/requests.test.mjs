@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readFileSync } from 'node:fs';
-import { Api } from '../../main/resources/io/unidatum/exchange/gateway/web/api.js';
-import { explain } from '../../main/resources/io/unidatum/exchange/gateway/web/errors.js';
+import { Api } from '../../../../trading/api.js';
+import { explain } from '../../../../trading/errors.js';
 
 const LOST = 0;
 

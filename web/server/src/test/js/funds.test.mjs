@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { coverageOf } from '../../main/resources/io/unidatum/exchange/gateway/web/proof/coverage.js';
-import { watchWithdrawal } from '../../main/resources/io/unidatum/exchange/gateway/web/withdrawal-lookup.js';
+import { coverageOf } from '../../../../trading/proof/coverage.js';
+import { watchWithdrawal } from '../../../../trading/withdrawal-lookup.js';
 
 const NOW = '2026-01-31T12:00:00Z';
 const TERMS = { asset: 'ETH', amount: '0.2', address: '0xab' };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { units } from '../../main/resources/io/unidatum/exchange/gateway/web/decimal.js';
+import { units } from '../../../../trading/decimal.js';
 import {
   PERSISTENT,
   cancelledWith,
@@ -8,10 +8,10 @@ import {
   leftByStop,
   planClose,
   withoutPersistence,
-} from '../../main/resources/io/unidatum/exchange/gateway/web/exits.js';
+} from '../../../../trading/exits.js';
 import { terms } from './market.mjs';
 
-/** @typedef {import('../../main/resources/io/unidatum/exchange/gateway/web/types.js').Order} Order */
+/** @typedef {import('../../../../trading/types.js').Order} Order */
 
 /** @type {(id: string, fields: Partial<Order>) => Order} */
 const order = (id, fields) => ({
