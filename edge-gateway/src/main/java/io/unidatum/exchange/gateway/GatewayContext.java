@@ -2,14 +2,14 @@ package io.unidatum.exchange.gateway;
 
 import io.unidatum.exchange.client.ComponentContext;
 import io.unidatum.exchange.gateway.api.Origins;
-import io.unidatum.exchange.gateway.binary.BinaryContext;
-import io.unidatum.exchange.gateway.fix.session.FixContext;
-import io.unidatum.exchange.gateway.fix.session.FixPurpose;
+import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 import io.unidatum.exchange.gateway.settings.HttpSettings;
 import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
-import io.unidatum.exchange.gateway.web.Brand;
+import io.unidatum.exchange.web.Brand;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;

@@ -1,19 +1,19 @@
 package io.unidatum.exchange.gateway;
 
 import io.unidatum.exchange.client.ClusterClient;
-import io.unidatum.exchange.gateway.auth.ApiSecrets;
-import io.unidatum.exchange.gateway.auth.Authenticator;
-import io.unidatum.exchange.gateway.auth.KeyCheck;
-import io.unidatum.exchange.gateway.auth.TestAccounts;
-import io.unidatum.exchange.gateway.connection.LogicalConnections;
-import io.unidatum.exchange.gateway.orders.AccountCommands;
-import io.unidatum.exchange.gateway.orders.Admission;
-import io.unidatum.exchange.gateway.orders.CommandSender;
-import io.unidatum.exchange.gateway.orders.OrderEntry;
-import io.unidatum.exchange.gateway.orders.OrderParser;
-import io.unidatum.exchange.gateway.orders.OrderRateLimit;
-import io.unidatum.exchange.gateway.orders.OrderService;
-import io.unidatum.exchange.gateway.orders.RoundTrips;
+import io.unidatum.exchange.gateway.core.auth.ApiSecrets;
+import io.unidatum.exchange.gateway.core.auth.Authenticator;
+import io.unidatum.exchange.gateway.core.auth.KeyCheck;
+import io.unidatum.exchange.gateway.core.auth.TestAccounts;
+import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
+import io.unidatum.exchange.gateway.core.orders.AccountCommands;
+import io.unidatum.exchange.gateway.core.orders.Admission;
+import io.unidatum.exchange.gateway.core.orders.CommandSender;
+import io.unidatum.exchange.gateway.core.orders.OrderEntry;
+import io.unidatum.exchange.gateway.core.orders.OrderParser;
+import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
+import io.unidatum.exchange.gateway.core.orders.OrderService;
+import io.unidatum.exchange.gateway.core.orders.RoundTrips;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 
 /**

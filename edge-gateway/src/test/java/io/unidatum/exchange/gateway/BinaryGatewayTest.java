@@ -10,7 +10,7 @@ import io.unidatum.exchange.client.binary.BinaryClientContext;
 import io.unidatum.exchange.client.binary.BinaryFailure;
 import io.unidatum.exchange.client.binary.BinaryOutcomeListener;
 import io.unidatum.exchange.gateway.BinaryTrader.Result;
-import io.unidatum.exchange.gateway.auth.ApiSecrets;
+import io.unidatum.exchange.gateway.core.auth.ApiSecrets;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.protocol.CommandEncoder;

@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.RetryClient.Response;
 import io.unidatum.exchange.gateway.RetryClient.Status;
 import io.unidatum.exchange.gateway.RetryClient.Trader;
 import io.unidatum.exchange.gateway.RetryClient.Write;
-import io.unidatum.exchange.gateway.orders.OrderEntry;
+import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.sbe.common.ListType;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway;
 
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.gateway.view.ReadModelStatus;
+import io.unidatum.exchange.gateway.core.view.ReadModelStatus;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.marketdata.MarketDataPublisher;
 import io.unidatum.exchange.node.ExchangeTestCluster;

@@ -3,9 +3,9 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.gateway.account.AccountChange;
-import io.unidatum.exchange.gateway.account.Execution;
-import io.unidatum.exchange.gateway.view.Instrument;
+import io.unidatum.exchange.gateway.core.account.AccountChange;
+import io.unidatum.exchange.gateway.core.account.Execution;
+import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.testing.Slow;
 import java.util.EnumSet;

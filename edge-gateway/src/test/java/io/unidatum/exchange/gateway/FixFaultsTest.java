@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.gateway.fix.session.FixPurpose;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.gateway.orders.OrderEntry;
+import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.gateway.auth.ApiSecrets;
+import io.unidatum.exchange.gateway.core.auth.ApiSecrets;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.gateway.RestClient.Answer;
-import io.unidatum.exchange.gateway.auth.ApiSecrets;
+import io.unidatum.exchange.gateway.core.auth.ApiSecrets;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.unidatum.exchange.gateway.auth.ApiSecrets;
+import io.unidatum.exchange.gateway.core.auth.ApiSecrets;
 import io.unidatum.exchange.runtime.Hmac;
 import java.io.IOException;
 import java.net.URI;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.gateway.view.Truth;
+import io.unidatum.exchange.gateway.core.view.Truth;
 import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;
 import java.time.Duration;

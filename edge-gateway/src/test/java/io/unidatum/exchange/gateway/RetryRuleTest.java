@@ -10,7 +10,7 @@ import io.unidatum.exchange.gateway.RetryClient.Status;
 import io.unidatum.exchange.gateway.RetryClient.Trader;
 import io.unidatum.exchange.gateway.RetryClient.Write;
 import io.unidatum.exchange.gateway.RetryExchange.Protocol;
-import io.unidatum.exchange.gateway.fix.session.FixPurpose;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway;
 
 import io.unidatum.exchange.gateway.RestClient.Answer;
-import io.unidatum.exchange.gateway.auth.ApiSecrets;
+import io.unidatum.exchange.gateway.core.auth.ApiSecrets;
 import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;

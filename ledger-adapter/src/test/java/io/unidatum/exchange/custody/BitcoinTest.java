@@ -8,7 +8,7 @@ import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.bitcoin.BitcoinTransfer;
-import io.unidatum.exchange.settlement.reconciliation.GuardedRuns;
+import io.unidatum.exchange.audit.reconciliation.GuardedRuns;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.util.HashMap;

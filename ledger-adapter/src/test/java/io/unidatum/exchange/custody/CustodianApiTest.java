@@ -10,7 +10,7 @@ import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.settlement.funds.ScriptedExchange;
+import io.unidatum.exchange.decoin.funds.ScriptedExchange;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

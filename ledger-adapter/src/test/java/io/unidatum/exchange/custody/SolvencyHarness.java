@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.anvil.AwkwardToken;
 import io.unidatum.exchange.anvil.EthereumDevnet;
-import io.unidatum.exchange.settlement.reconciliation.GuardedRuns;
-import io.unidatum.exchange.settlement.reconciliation.Report;
+import io.unidatum.exchange.audit.reconciliation.GuardedRuns;
+import io.unidatum.exchange.audit.reconciliation.Report;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.gateway.web.DocsPages;
+import io.unidatum.exchange.web.DocsPages;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.system;
 
-import io.unidatum.exchange.cli.deploy.ClassArchiveCommand;
+import io.unidatum.exchange.cli.operator.deploy.ClassArchiveCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

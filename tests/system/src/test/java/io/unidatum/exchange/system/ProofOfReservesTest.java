@@ -12,7 +12,7 @@ import io.unidatum.exchange.drills.exchange.Trader;
 import io.unidatum.exchange.gateway.Browser;
 import io.unidatum.exchange.network.proof.Statement;
 import io.unidatum.exchange.runtime.Ed25519Key;
-import io.unidatum.exchange.settlement.decoin.DecoinAddress;
+import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;

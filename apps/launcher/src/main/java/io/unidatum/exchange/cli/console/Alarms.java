@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.cli.monitor.StatusSample;
+import io.unidatum.exchange.cli.operator.monitor.StatusSample;
 import io.unidatum.exchange.cli.running.Health;
 import java.util.ArrayList;
 import java.util.HashMap;

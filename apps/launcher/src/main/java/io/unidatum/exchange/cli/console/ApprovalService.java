@@ -1,9 +1,9 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.Refusal;
-import io.unidatum.exchange.cli.admin.ActionForm;
-import io.unidatum.exchange.cli.admin.AdminConsole;
-import io.unidatum.exchange.cli.admin.Movement;
+import io.unidatum.exchange.cli.operator.admin.ActionForm;
+import io.unidatum.exchange.cli.operator.admin.AdminConsole;
+import io.unidatum.exchange.cli.operator.admin.Movement;
 import io.unidatum.exchange.cli.base.UserError;
 import java.text.Normalizer;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.cli.monitor.MetricsPage.Sample;
-import io.unidatum.exchange.cli.monitor.StatusSample;
+import io.unidatum.exchange.cli.operator.monitor.MetricsPage.Sample;
+import io.unidatum.exchange.cli.operator.monitor.StatusSample;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

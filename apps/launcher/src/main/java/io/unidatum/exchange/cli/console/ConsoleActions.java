@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.cli.admin.ActionForm;
-import io.unidatum.exchange.cli.admin.AdminConsole;
+import io.unidatum.exchange.cli.operator.admin.ActionForm;
+import io.unidatum.exchange.cli.operator.admin.AdminConsole;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.Refusal;
-import io.unidatum.exchange.cli.admin.AdminConsole;
+import io.unidatum.exchange.cli.operator.admin.AdminConsole;
 import io.unidatum.exchange.cli.base.UserError;
 import java.util.LinkedHashMap;
 import java.util.List;

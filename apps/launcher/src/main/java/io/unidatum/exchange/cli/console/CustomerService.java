@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.Refusal;
 import io.unidatum.exchange.accounts.SupportRequests;
-import io.unidatum.exchange.cli.admin.AdminConsole;
+import io.unidatum.exchange.cli.operator.admin.AdminConsole;
 import io.unidatum.exchange.cli.base.UserError;
 import java.text.Normalizer;
 import java.util.ArrayList;

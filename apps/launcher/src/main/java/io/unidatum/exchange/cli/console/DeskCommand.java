@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.cli.component.Serving;
-import io.unidatum.exchange.cli.monitor.MonitoredProcess;
+import io.unidatum.exchange.cli.process.Serving;
+import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.running.PortCheck;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
@@ -16,7 +16,7 @@ import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
-import io.unidatum.exchange.gateway.web.Brand;
+import io.unidatum.exchange.web.Brand;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.settings.Checks;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.cli.admin.Movement;
+import io.unidatum.exchange.cli.operator.admin.Movement;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.time.Duration;
 import java.time.InstantSource;

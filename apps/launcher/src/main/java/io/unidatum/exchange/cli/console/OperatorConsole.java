@@ -1,10 +1,10 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.cli.admin.AdminConsole;
-import io.unidatum.exchange.cli.monitor.MonitoredProcess;
+import io.unidatum.exchange.cli.operator.admin.AdminConsole;
+import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
-import io.unidatum.exchange.gateway.web.Brand;
+import io.unidatum.exchange.web.Brand;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.nio.file.Path;

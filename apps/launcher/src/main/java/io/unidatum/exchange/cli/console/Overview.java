@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.cli.monitor.MetricsPage.Sample;
-import io.unidatum.exchange.cli.monitor.MonitoredProcess;
-import io.unidatum.exchange.cli.monitor.StatusSample;
+import io.unidatum.exchange.cli.operator.monitor.MetricsPage.Sample;
+import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
+import io.unidatum.exchange.cli.operator.monitor.StatusSample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.accounts.Refusal;
-import io.unidatum.exchange.gateway.status.StatusRecords;
+import io.unidatum.exchange.gateway.ops.status.StatusRecords;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
 import java.sql.Connection;

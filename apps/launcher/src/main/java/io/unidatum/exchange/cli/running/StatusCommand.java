@@ -11,7 +11,7 @@ import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;
-import io.unidatum.exchange.settlement.gate.GateContext;
+import io.unidatum.exchange.decoin.gate.GateContext;
 import io.unidatum.exchange.vault.VaultContext;
 import java.io.PrintWriter;
 import java.util.ArrayList;

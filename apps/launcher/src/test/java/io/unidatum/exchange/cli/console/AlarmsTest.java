@@ -3,9 +3,9 @@ package io.unidatum.exchange.cli.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.unidatum.exchange.cli.monitor.MetricsPage;
-import io.unidatum.exchange.cli.monitor.MonitoredProcess;
-import io.unidatum.exchange.cli.monitor.StatusSample;
+import io.unidatum.exchange.cli.operator.monitor.MetricsPage;
+import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
+import io.unidatum.exchange.cli.operator.monitor.StatusSample;
 import io.unidatum.exchange.cli.running.Health;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,12 +1,12 @@
 package io.unidatum.exchange.cli.console;
 
 import com.sun.net.httpserver.HttpServer;
-import io.unidatum.exchange.cli.monitor.MonitoredProcess;
+import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.GatewayContext;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
-import io.unidatum.exchange.gateway.web.Brand;
+import io.unidatum.exchange.web.Brand;
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
 import io.unidatum.exchange.ledger.TestPostgres;

@@ -4,7 +4,7 @@ import io.unidatum.exchange.benchmarks.BenchmarkPostgres;
 import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
-import io.unidatum.exchange.settlement.CustodyMode;
+import io.unidatum.exchange.decoin.CustodyMode;
 import java.util.Locale;
 
 /** Entry point of the {@code settlement} benchmark, which runs in its own JVM. */

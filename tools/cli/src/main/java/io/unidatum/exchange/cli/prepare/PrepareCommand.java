@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.prepare;
 
 import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.deploy.ClassCache;
+import io.unidatum.exchange.cli.operator.deploy.ClassCache;
 import io.unidatum.exchange.cli.embedded.Distribution;
 import io.unidatum.exchange.cli.embedded.PostgresTemplate;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.prepare;
 
 import io.unidatum.exchange.cli.base.BaseCommand;
-import io.unidatum.exchange.cli.deploy.ClassArchiveCommand;
+import io.unidatum.exchange.cli.operator.deploy.ClassArchiveCommand;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.settings.NeedsAllCommands;
 import io.unidatum.exchange.devnet.DecoinDevnet;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.run;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.anvil.EthereumDevnet;
-import io.unidatum.exchange.cli.admin.StandardExchange;
+import io.unidatum.exchange.cli.operator.admin.StandardExchange;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.devnet.EthereumSettings;
 import io.unidatum.exchange.network.address.Addresses;

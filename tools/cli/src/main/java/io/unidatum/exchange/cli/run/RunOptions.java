@@ -24,10 +24,10 @@ import io.unidatum.exchange.cli.settings.TracingSettings;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
 import io.unidatum.exchange.cli.settings.WebhookSecretSettings;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
-import io.unidatum.exchange.gateway.binary.BinaryContext;
-import io.unidatum.exchange.gateway.fix.session.FixContext;
+import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;
 import io.unidatum.exchange.marketdata.MarketDataContext;
-import io.unidatum.exchange.settlement.gate.GateContext;
+import io.unidatum.exchange.decoin.gate.GateContext;
 import io.unidatum.exchange.vault.VaultContext;
 import picocli.CommandLine.Mixin;
 

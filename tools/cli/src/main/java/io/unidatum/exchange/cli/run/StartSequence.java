@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.cli.admin.Bootstrap;
+import io.unidatum.exchange.cli.operator.admin.Bootstrap;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.embedded.PostgresServer;
 import io.unidatum.exchange.cli.embedded.RedisServer;

@@ -1,8 +1,0 @@
-/**
- * Operator commands that change or inspect a running cluster.
- *
- * <p>{@link io.unidatum.exchange.cli.admin.Requests} builds cluster commands, and
- * {@link io.unidatum.exchange.cli.admin.OperatorClient} sends them with the operator's key.
- * {@link io.unidatum.exchange.cli.admin.Bootstrap} uses both to initialise a new exchange.
- */
-package io.unidatum.exchange.cli.admin;

@@ -1,0 +1,167 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
+import io.unidatum.exchange.cli.settings.OperatorSettings;
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.client.view.AssetView;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.InstrumentView;
+import io.unidatum.exchange.client.view.RetentionView;
+import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.Locale;
+import java.util.concurrent.CompletionException;
+import picocli.CommandLine.Mixin;
+
+/**
+ * Base class of the {@code exchange admin} actions. It provides the settings, the cluster session and result reporting.
+ */
+abstract class AdminAction extends ClusterCommand {
+    @Mixin
+    private OperatorSettings operator;
+
+    /** The shared view of a long-running process, or null to load the state on each use. */
+    private LiveView liveView;
+
+    /** The acting operator, by default the operating system user. */
+    private String by = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name"));
+
+    private String second;
+
+    /** Executes the action, printing its result to {@link #out()}. */
+    abstract void run(OperatorClient client);
+
+    /** Returns whether the action sends cluster commands. Actions that only use PostgreSQL need no operator key. */
+    boolean sendsCommands() {
+        return true;
+    }
+
+    /** Returns the funds that the action moves without a cluster command, or null if there are none. */
+    Movement movement() {
+        return null;
+    }
+
+    @Override
+    public final Integer call() {
+        try (OperatorClient client =
+                sendsCommands() ? OperatorClient.connect(data, operator, cluster, network) : null) {
+            run(client);
+        }
+        out().flush();
+        return 0;
+    }
+
+    /** Makes the action read the given live view instead of loading the state. */
+    final AdminAction withView(final LiveView view) {
+        liveView = view;
+        return this;
+    }
+
+    /** Sets the acting operator and the approver, which may be null. */
+    final AdminAction onBehalfOf(final String person, final String approver) {
+        by = person;
+        second = approver;
+        return this;
+    }
+
+    final String by() {
+        return by;
+    }
+
+    final String second() {
+        return second;
+    }
+
+    /** Describes the action in the imperative, so that a request awaiting approval does not read as completed. */
+    static void propose(final OperatorClient client, final String instruction) {
+        if (client instanceof DryRunClient dryRun) {
+            dryRun.propose(instruction);
+        }
+    }
+
+    /** Ends a dry run. Call this before a change that bypasses the cluster or takes several commands. */
+    final void beforeChange(final OperatorClient client, final String effect) {
+        if (client instanceof DryRunClient) {
+            out().println(effect);
+            throw new DryRunClient.Ended();
+        }
+    }
+
+    /**
+     * Sends a command and waits for its result.
+     *
+     * @throws UserError if it is rejected or no result arrives.
+     */
+    static CommandResult apply(final OperatorClient client, final Request request) {
+        final CommandResult result;
+        try {
+            result = client.send(request).join();
+        } catch (final CompletionException ex) {
+            throw new UserError(String.valueOf(ex.getCause().getMessage()));
+        }
+        if (result.rejectReason() != RejectReason.NONE) {
+            throw new UserError("rejected, " + Rejects.explain(result.rejectReason()));
+        }
+        return result;
+    }
+
+    /** Sends a command, waits for its result, and prints the success message with the journal sequence. */
+    final void applyAndReport(final OperatorClient client, final Request request, final String done) {
+        final CommandResult result;
+        try {
+            result = apply(client, request);
+        } catch (final DryRunClient.Ended ex) {
+            out().println(done);
+            throw ex;
+        }
+        out().println(done + " (sequence " + result.lastSequence() + ")");
+    }
+
+    final ExchangeView view() {
+        return liveView == null ? ViewLoader.load(cluster.members(), network.ownHost()) : liveView.hold();
+    }
+
+    final RetentionView retention() {
+        return ViewLoader.load(cluster.members(), network.ownHost(), new RetentionView());
+    }
+
+    /** Looks up an asset by id or name. */
+    final AssetView asset(final ExchangeView view, final String text) {
+        final AssetView asset = text.matches("[0-9]{1,5}")
+                ? view.asset(Integer.parseInt(text))
+                : view.asset(text.toUpperCase(Locale.ROOT));
+        if (asset == null) {
+            throw new UserError("there is no asset " + text + ": see 'exchange admin show assets'");
+        }
+        return asset;
+    }
+
+    /** Looks up an instrument by id or symbol. */
+    final InstrumentView instrument(final ExchangeView view, final String text) {
+        final InstrumentView instrument = text.matches("[0-9]{1,9}")
+                ? view.instrument(Integer.parseInt(text))
+                : view.instrument(text.toUpperCase(Locale.ROOT).replace('-', '/'));
+        if (instrument == null) {
+            throw new UserError("there is no instrument " + text + ": see 'exchange admin show instruments'");
+        }
+        return instrument;
+    }
+
+    /** Parses a decimal amount, price or quantity into base units. */
+    static long decimal(final String text) {
+        try {
+            return Decimal8.parse(text);
+        } catch (final ArithmeticException | NumberFormatException ex) {
+            throw new UserError(text + " is not a number with at most 8 decimals");
+        }
+    }
+
+    /** Checks that a reason fits the journal's field, and returns it. */
+    static String reason(final String text) {
+        if (!text.matches("[ -~]{0,64}")) {
+            throw new UserError("a reason is at most 64 printable ASCII characters");
+        }
+        return text;
+    }
+}

@@ -1,0 +1,64 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code exchange admin}: the parent command of the operator actions. */
+@Command(
+        name = "admin",
+        description = {
+            "Administers a running exchange with an operator's key (OPERATOR_KEY_FILE).",
+            "Each change is recorded in the journal; the response has its sequence. A reject says why and "
+                    + "exits with 1."
+        },
+        subcommands = {
+            InitAction.class,
+            AccountActions.CreateAccount.class,
+            AccountActions.SubAccount.class,
+            AccountActions.SetAccount.class,
+            AccountActions.ApiKey.class,
+            FundActions.Deposit.class,
+            FundActions.Adjust.class,
+            WithdrawalActions.Rules.class,
+            WithdrawalActions.Listing.class,
+            WithdrawalActions.EndWithdrawal.class,
+            ChecksAction.class,
+            HeldActions.class,
+            PeopleActions.class,
+            MarketActions.CreateAsset.class,
+            MarketActions.CreateInstrument.class,
+            FeeActions.FeeTier.class,
+            FeeActions.VolumeTier.class,
+            FeeActions.MarketFees.class,
+            StatusActions.SetStatus.class,
+            StatusActions.Halt.class,
+            StatusActions.Resume.class,
+            StatusActions.Rules.class,
+            StatusPageActions.Announce.class,
+            StatusPageActions.Retract.class,
+            RiskActions.AccountLimits.class,
+            CancelOrderAction.class,
+            RiskActions.MassCancel.class,
+            RiskActions.KillSwitch.class,
+            ClusterActions.Principal.class,
+            ClusterActions.Snapshot.class,
+            ClusterActions.StateHash.class,
+            ClusterActions.EncodingVersion.class,
+            RetentionActions.Consumers.class,
+            RetentionActions.Consumer.class,
+            RetentionActions.Retention.class,
+            RetentionActions.Space.class,
+            ShowCommand.class
+        })
+public final class AdminCommand implements Runnable, UsesRunningSettings {
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "give an action, such as 'exchange admin show accounts'");
+    }
+}

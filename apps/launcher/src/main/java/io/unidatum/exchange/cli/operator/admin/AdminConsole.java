@@ -1,0 +1,253 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.client.ClusterClientStatus;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.ledger.held.HeldDecisions;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Ed25519Key;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.agrona.CloseHelper;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Runs {@code exchange admin} actions in a long-running process, sharing one cluster session and one live view of the
+ * state. Thread safe.
+ */
+public final class AdminConsole implements AutoCloseable {
+    private static final String ADMIN = "admin";
+
+    /**
+     * Actions that the page does not offer: {@code init} needs the operator's local keys and files, and the page has
+     * its own searches.
+     */
+    private static final Set<String> EXCLUDED_ACTIONS = Set.of("init", "find", "requests", "list");
+
+    private final SettingSource source;
+    private final List<ActionForm> forms;
+    private final ChecksAction checks;
+    private final OperatorClient client;
+    private final LiveView view;
+
+    /** Creates the console, which connects in the background once the cluster is reachable. */
+    public AdminConsole(
+            final SettingSource source,
+            final Ed25519Key key,
+            final List<MemberEndpoints> members,
+            final String ownHost) {
+        this.source = source;
+        forms = readForms();
+        checks = (ChecksAction)
+                parse(words("checks", Map.of()), new StringWriter()).userObject();
+        client = OperatorClient.open(key, members, ownHost);
+        view = new LiveView(members, client.aeronDirectoryName(), ownHost, () -> client.status()
+                .lastSequence());
+        // Release the view before sending, so that other threads are not blocked while the command is in flight.
+        client.beforeSending(view::release);
+    }
+
+    /**
+     * The result of a dry run.
+     *
+     * @param effect the description shown before execution.
+     * @param outcome the same description, phrased as a completed action.
+     * @param movement the funds that it moves, or null.
+     */
+    public record Plan(String command, String effect, String outcome, Movement movement) {}
+
+    /** A form for each action, in the order of the help. */
+    public List<ActionForm> forms() {
+        return forms;
+    }
+
+    private List<ActionForm> readForms() {
+        return commandLine(new AdminCommand()).getSubcommands().get(ADMIN).getSubcommands().values().stream()
+                .flatMap(action -> Stream.concat(Stream.of(action), action.getSubcommands().values().stream()))
+                .distinct()
+                .filter(action ->
+                        action.getCommand() instanceof AdminAction && !EXCLUDED_ACTIONS.contains(action.getCommandName()))
+                .map(action -> ActionForm.of(action.getCommandSpec()))
+                .toList();
+    }
+
+    /**
+     * Performs a dry run of an action.
+     *
+     * @param values the form values by field name; a flag is set with {@code true}.
+     * @throws UserError if the action or its arguments are invalid.
+     */
+    public Plan plan(final String name, final Map<String, String> values) {
+        final List<String> words = words(name, values);
+        final DryRunClient dryRun = new DryRunClient();
+        final StringWriter out = new StringWriter();
+        final CommandSpec spec = parse(words, out);
+        final AdminAction action = ((AdminAction) spec.userObject()).withView(view);
+        try {
+            action.run(dryRun);
+        } catch (final DryRunClient.Ended ex) {
+            final String output = out.toString().strip();
+            final String effect =
+                    output.isEmpty() ? String.join(" ", spec.usageMessage().description()) : output;
+            return new Plan(
+                    toShellCommand(words),
+                    dryRun.proposalOr(effect),
+                    effect,
+                    dryRun.command() == null ? action.movement() : movement(dryRun));
+        } finally {
+            view.release();
+        }
+        final String shown = out.toString().strip();
+        return new Plan(toShellCommand(words), shown, shown, null);
+    }
+
+    private Movement movement(final DryRunClient dryRun) {
+        return Movement.of(dryRun.command(), view.hold());
+    }
+
+    /**
+     * Executes an action.
+     *
+     * @param second the approver, or null.
+     * @return the action's output.
+     * @throws UserError if it was rejected or its outcome is unknown.
+     */
+    public String perform(final String name, final Map<String, String> values, final String by, final String second) {
+        final StringWriter out = new StringWriter();
+        final CommandSpec spec = parse(words(name, values), out);
+        try {
+            ((AdminAction) spec.userObject())
+                    .withView(view)
+                    .onBehalfOf(by, second)
+                    .run(client);
+        } finally {
+            view.release();
+        }
+        return out.toString().strip();
+    }
+
+    /**
+     * Applies a function to the current state of the exchange while holding its lock.
+     *
+     * @throws UserError if the state is unavailable.
+     */
+    public <T> T read(final Function<ExchangeView, T> reader) {
+        try {
+            return reader.apply(view.hold());
+        } finally {
+            view.release();
+        }
+    }
+
+    /** Returns a PostgreSQL data source configured from this process's settings. */
+    public DataSource database() {
+        return checks.database();
+    }
+
+    /** Returns the customers and deposits awaiting a screening decision, and all open withdrawals. */
+    public List<Check> checks() {
+        return checks.checks();
+    }
+
+    /** Returns the items that custody is holding for an operator's decision. */
+    public List<HeldDecisions.Entry> held() {
+        return checks.held();
+    }
+
+    /** The id, in hex, under which a deposit or a payment with this reference is booked. */
+    public static String transactionId(final String reference) {
+        return HexFormat.of().formatHex(Bootstrap.transactionId(reference));
+    }
+
+    /** Returns the status of the cluster session. */
+    public ClusterClientStatus status() {
+        return client.status();
+    }
+
+    private List<String> words(final String name, final Map<String, String> values) {
+        final ActionForm form = forms.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new UserError("there is no action " + name));
+        final List<String> words = new ArrayList<>(List.of((ADMIN + " " + name).split(" ")));
+        final List<String> parameters = new ArrayList<>();
+        for (final ActionForm.Field field : form.fields()) {
+            final String value = values.getOrDefault(field.name(), "").strip();
+            if (value.isEmpty()) {
+                if (field.required()) {
+                    throw new UserError(field.name() + " is missing: " + field.description());
+                }
+            } else if (!field.name().startsWith("--")) {
+                parameters.add(value);
+            } else if (!field.flag()) {
+                words.add(field.name() + "=" + value);
+            } else if (value.equals("true")) {
+                words.add(field.name());
+            }
+        }
+        // End the options, so that a negative amount is not parsed as one.
+        words.add("--");
+        words.addAll(parameters);
+        return words;
+    }
+
+    private CommandSpec parse(final List<String> words, final StringWriter out) {
+        final CommandLine commandLine = commandLine(adminWithOnly(words.get(1)));
+        commandLine.setOut(new PrintWriter(out, true));
+        try {
+            ParseResult action = commandLine.parseArgs(words.toArray(String[]::new));
+            while (action.hasSubcommand()) {
+                action = action.subcommand();
+            }
+            return action.commandSpec();
+        } catch (final ParameterException ex) {
+            throw new UserError(ex.getMessage());
+        }
+    }
+
+    /** Builds only the requested action, because building all of them costs more than executing one. */
+    private static CommandLine adminWithOnly(final String action) {
+        final CommandLine admin = new CommandLine(
+                CommandSpec.wrapWithoutInspection(new AdminCommand()).name(ADMIN));
+        Stream.of(AdminCommand.class.getAnnotation(Command.class).subcommands())
+                .filter(type -> type.getAnnotation(Command.class).name().equals(action))
+                .forEach(admin::addSubcommand);
+        return admin;
+    }
+
+    private CommandLine commandLine(final Object admin) {
+        return new CommandLine(CommandSpec.create().name("exchange"))
+                .addSubcommand(ADMIN, admin)
+                .setDefaultValueProvider(source)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                // Disable @file expansion: user input must not be able to read local files.
+                .setExpandAtFiles(false);
+    }
+
+    private static String toShellCommand(final List<String> words) {
+        final StringBuilder text = new StringBuilder("exchange");
+        for (final String word : words) {
+            text.append(' ')
+                    .append(word.matches("[A-Za-z0-9_=/.:,+-]+") ? word : "'" + word.replace("'", "'\\''") + "'");
+        }
+        return text.toString();
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(view, client);
+    }
+}

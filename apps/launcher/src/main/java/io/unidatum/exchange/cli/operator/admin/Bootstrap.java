@@ -1,0 +1,233 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.OperatorSettings;
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.Hash256;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.runtime.Sha256;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.GenesisEncoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Initialises a new exchange: genesis, encoding version, assets, instruments, principals and, for development, funded
+ * accounts. Every step is idempotent, so an interrupted setup can be run again.
+ */
+public final class Bootstrap {
+    /** Reject reasons that indicate that a step has already been applied. */
+    private static final Set<RejectReason> ALREADY_APPLIED =
+            EnumSet.of(RejectReason.ALREADY_INITIALISED, RejectReason.ALREADY_EXISTS, RejectReason.DUPLICATE_DEPOSIT);
+
+    /** The consumer name under which the journal is retained for the ledger. */
+    private static final String LEDGER = "ledger";
+
+    /** The latest encoding version, with which a new exchange starts. */
+    static final int ENCODING_VERSION = EncodingVersions.LASTING_STOPS;
+
+    /**
+     * The version to which a repeated setup raises an existing exchange. Containers repeat the setup at every start,
+     * and a newer version would make it impossible to roll back an upgrade.
+     */
+    private static final int REPEATED_ENCODING_VERSION = 6;
+
+    /**
+     * The last version that does not require signed commands. It is used while creating development accounts, because
+     * cold JVMs take several seconds to verify hundreds of signatures.
+     */
+    private static final int UNSIGNED_ENCODING_VERSION = 3;
+
+    /**
+     * Maximum commands in flight. Batching avoids timeouts when an existing exchange verifies signatures on cold JVMs.
+     */
+    private static final int BATCH_SIZE = 32;
+
+    private final Ed25519Key operator;
+    private final OperatorSettings settings;
+    private final List<MemberEndpoints> members;
+    private final String egressHost;
+    private Set<String> withdrawable = Set.of("DEC");
+
+    /** Creates a bootstrap from the first operator's key and the settings that hold the exchange's name and fees. */
+    public Bootstrap(
+            final Ed25519Key operator,
+            final OperatorSettings settings,
+            final List<MemberEndpoints> members,
+            final String egressHost) {
+        this.operator = operator;
+        this.settings = settings;
+        this.members = members;
+        this.egressHost = egressHost;
+    }
+
+    /** Sets the assets for which a development exchange enables withdrawals. The default is DEC only. */
+    public Bootstrap withdrawing(final Set<String> assets) {
+        withdrawable = Set.copyOf(assets);
+        return this;
+    }
+
+    /**
+     * Runs the setup.
+     *
+     * @param gateway the public key to grant the gateway role, or null.
+     * @param adapter the public key to grant the adapter role, or null.
+     * @param node the public key to grant the node role, or null.
+     * @param people the public key to grant the accounts role, or null.
+     * @param timeoutNs the maximum time to wait for a connection to the cluster.
+     * @throws UserError if a step is rejected, or the cluster cannot be reached.
+     */
+    public void run(
+            final byte[] gateway,
+            final byte[] adapter,
+            final byte[] node,
+            final byte[] people,
+            final boolean testAccounts,
+            final long timeoutNs) {
+        try (OperatorClient client = OperatorClient.connect(operator, members, egressHost, timeoutNs)) {
+            // The stages run in sequence, because each depends on the previous one.
+            final boolean isNew = apply(client, List.of(genesis()));
+            if (isNew) {
+                apply(
+                        client,
+                        List.of(Requests.setEncodingVersion(
+                                testAccounts ? UNSIGNED_ENCODING_VERSION : ENCODING_VERSION)));
+            } else {
+                // UNSUPPORTED_VERSION means that the exchange already uses a later version.
+                applyBatch(
+                        client,
+                        List.of(Requests.setEncodingVersion(REPEATED_ENCODING_VERSION)),
+                        Set.of(RejectReason.UNSUPPORTED_VERSION));
+            }
+            if (isNew && members.size() == 1) {
+                // By default order entry is suspended when two nodes are short of disk, but there is only one.
+                apply(
+                        client,
+                        List.of(Requests.setRetention(ProtocolLimits.DEFAULT_RETENTION_MARGIN_NS, 1, "one node")));
+            }
+            apply(client, assetsAndRoles(gateway, adapter, node));
+            apply(client, instruments());
+            if (testAccounts) {
+                apply(client, accounts());
+                // Run these only if the funds were just credited, so that an operator's later changes are kept.
+                if (apply(client, funds())) {
+                    apply(client, withdrawals());
+                    apply(client, List.of(Requests.setEncodingVersion(ENCODING_VERSION)));
+                }
+            }
+            if (people != null) {
+                // This comes last, because early encoding versions do not support the accounts role.
+                apply(client, List.of(Requests.setPrincipal(people, Role.ACCOUNTS, true)));
+            }
+        }
+    }
+
+    private Request genesis() {
+        return commands -> {
+            final GenesisEncoder command = commands.genesis();
+            Hash256.put(command.operatorKey(), operator.publicKey());
+            command.clusterName(settings.clusterName)
+                    .makerRate(settings.makerRate)
+                    .takerRate(settings.takerRate);
+        };
+    }
+
+    private static List<Request> assetsAndRoles(final byte[] gateway, final byte[] adapter, final byte[] node) {
+        final List<Request> requests = new ArrayList<>();
+        StandardExchange.assets().forEach((id, name) -> requests.add(Requests.createAsset(id, name)));
+        if (gateway != null) {
+            requests.add(Requests.setPrincipal(gateway, Role.GATEWAY, true));
+        }
+        if (adapter != null) {
+            requests.add(Requests.setPrincipal(adapter, Role.ADAPTER, true));
+            requests.add(Requests.setConsumer(LEDGER, true, "the ledger in PostgreSQL"));
+        }
+        if (node != null) {
+            requests.add(Requests.setPrincipal(node, Role.NODE, true));
+        }
+        return requests;
+    }
+
+    private static List<Request> instruments() {
+        return StandardExchange.instruments().stream()
+                .map(Requests::createInstrument)
+                .toList();
+    }
+
+    private static List<Request> accounts() {
+        final List<Request> requests = new ArrayList<>();
+        StandardExchange.testAccounts().forEach(account -> requests.add(Requests.createAccount(account, 0)));
+        return requests;
+    }
+
+    private static List<Request> funds() {
+        final List<Request> requests = new ArrayList<>();
+        requests.add(deposit(ReservedAccounts.CLEARING, StandardExchange.DEC, StandardExchange.CLEARING_FLOAT));
+        StandardExchange.testAccounts().forEach(account -> StandardExchange.testFunds()
+                .forEach((asset, amount) -> requests.add(deposit(account, asset, amount))));
+        return requests;
+    }
+
+    private List<Request> withdrawals() {
+        return StandardExchange.assets().entrySet().stream()
+                .filter(asset -> withdrawable.contains(asset.getValue()))
+                .map(asset -> WithdrawalRequests.rules(StandardExchange.testWithdrawals(asset.getKey()), "development"))
+                .toList();
+    }
+
+    private static Request deposit(final long account, final int asset, final long amount) {
+        return Requests.deposit(account, asset, amount, depositId("development funds " + account + " " + asset));
+    }
+
+    /** Converts a reference to a 32-byte id. A hex transaction hash is decoded; any other text is hashed. */
+    static byte[] transactionId(final String text) {
+        return text.matches("[0-9a-fA-F]{64}") ? HexFormat.of().parseHex(text) : depositId(text);
+    }
+
+    /** Derives a deposit's id of 32 bytes from a text, so that the same deposit is never credited twice. */
+    static byte[] depositId(final String text) {
+        return Sha256.of(("io.unidatum.exchange deposit\n" + text).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Sends the requests in batches, and returns whether at least one had not been applied before. */
+    private static boolean apply(final OperatorClient client, final List<Request> requests) {
+        boolean isNew = false;
+        for (int first = 0; first < requests.size(); first += BATCH_SIZE) {
+            isNew |= applyBatch(
+                    client, requests.subList(first, Math.min(requests.size(), first + BATCH_SIZE)), ALREADY_APPLIED);
+        }
+        return isNew;
+    }
+
+    private static boolean applyBatch(
+            final OperatorClient client, final List<Request> requests, final Set<RejectReason> alreadyApplied) {
+        boolean isNew = false;
+        final List<CompletableFuture<CommandResult>> results =
+                requests.stream().map(client::send).toList();
+        for (final CompletableFuture<CommandResult> result : results) {
+            final RejectReason reason;
+            try {
+                reason = result.join().rejectReason();
+            } catch (final CompletionException ex) {
+                throw new UserError(
+                        "the exchange cannot be set up: " + ex.getCause().getMessage());
+            }
+            if (reason != RejectReason.NONE && !alreadyApplied.contains(reason)) {
+                throw new UserError("the exchange cannot be set up: " + Rejects.explain(reason));
+            }
+            isNew |= reason == RejectReason.NONE;
+        }
+        return isNew;
+    }
+}

@@ -1,0 +1,40 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "cancel-order",
+        description = "Cancels one open order. Orders that are linked to it end as if its owner had cancelled it.")
+final class CancelOrderAction extends AdminAction {
+    @Parameters(paramLabel = "ORDER", description = "Order number")
+    private long orderId;
+
+    @Override
+    void run(final OperatorClient client) {
+        final ExchangeView view = view();
+        if (view.encodingVersion() < EncodingVersions.LASTING_STOPS) {
+            throw new UserError("this needs encoding version " + EncodingVersions.LASTING_STOPS
+                    + ": see 'exchange admin encoding-version'");
+        }
+        final OrderView order = view.order(orderId);
+        if (order == null || !order.isOpen()) {
+            throw new UserError("there is no open order " + orderId + ": see 'exchange admin show orders'");
+        }
+        final long account = order.account();
+        final long linked = order.specialTerms().linkedOrderId();
+        final String which = orderId + " of account " + account;
+        propose(
+                client,
+                "Cancel order " + which + (linked == 0 ? "" : ". This can also end its linked order " + linked));
+        applyAndReport(
+                client,
+                commands ->
+                        commands.account(account).cancelOrder().orderId(orderId).clientOrderId(""),
+                "Order " + which + " is cancelled");
+    }
+}

@@ -1,0 +1,134 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.accounts.SupportRequests;
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
+import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.ledger.held.HeldDecisions;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code exchange admin checks}: lists or decides the items that await screening by an operator. */
+@Command(
+        name = "checks",
+        description = {
+            "Lists new customers, deposits and open withdrawals with their decisions, or decides on one that waits.",
+            "Needs access to PostgreSQL, but no key."
+        },
+        footer = {
+            "",
+            "Example: exchange admin checks withdrawal 17 --accept --reason \"spoke to him\"",
+            "Example: exchange admin checks customer ann@example.com --refuse"
+        })
+final class ChecksAction extends AdminAction implements UsesRunningSettings {
+    @Mixin
+    private PostgresSettings postgres;
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "WHAT", description = "customer, deposit or withdrawal")
+    private String what;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "WHICH", description = "E-mail address or id")
+    private String which;
+
+    @ArgGroup
+    private Verdict verdict;
+
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            defaultValue = "",
+            description = "Reason shown to the customer")
+    private String reason;
+
+    static final class Verdict {
+        @Option(
+                names = "--accept",
+                required = true,
+                description = "Open the account, credit the deposit, or pay the withdrawal")
+        private boolean accept;
+
+        @Option(
+                names = "--refuse",
+                required = true,
+                description = "Refuse it; a refused withdrawal's money is available again")
+        private boolean refuse;
+    }
+
+    @Override
+    boolean sendsCommands() {
+        return false;
+    }
+
+    /** Accepting a withdrawal releases its payment, so it counts as moving funds. */
+    @Override
+    Movement movement() {
+        if (!what.equals("withdrawal") || !verdict.accept) {
+            return null;
+        }
+        final ExchangeView view = view();
+        // Normalise the id in the same way as CheckRecords.decide.
+        final String id = SupportRequests.keyOf(which);
+        return view.accounts().stream()
+                .flatMap(account -> account.openWithdrawals().stream())
+                .filter(open -> Long.toString(open.withdrawalId()).equals(id))
+                .findFirst()
+                .map(open -> Movement.of(open, view))
+                .orElseThrow(() -> new UserError("there is no open withdrawal " + which));
+    }
+
+    List<Check> checks() {
+        try {
+            return records().list();
+        } catch (final SQLException ex) {
+            throw postgres.unusable(ex);
+        }
+    }
+
+    List<HeldDecisions.Entry> held() {
+        try (Connection connection = database().getConnection()) {
+            return HeldDecisions.list(connection);
+        } catch (final SQLException ex) {
+            throw postgres.unusable(ex);
+        }
+    }
+
+    private CheckRecords records() {
+        return new CheckRecords(database());
+    }
+
+    DataSource database() {
+        return postgres.connections(data, "exchange-checks");
+    }
+
+    @Override
+    void run(final OperatorClient client) {
+        try {
+            if (what == null) {
+                final Table table = new Table(out(), "WHAT -10, WHICH -30, STATE -9, BY -10, ABOUT");
+                checks().forEach(check ->
+                        table.row(check.what(), check.which(), check.state(), check.by(), check.about()));
+            } else if (which == null || verdict == null || !what.matches("customer|deposit|withdrawal")) {
+                throw new UserError("name a customer, a deposit or a withdrawal, and --accept or --refuse: see --help");
+            } else {
+                final String state = verdict.accept ? "accepted" : "refused";
+                final String done = "The " + what + " " + which + " is " + state;
+                propose(client, (verdict.accept ? "Accept the " : "Refuse the ") + what + " " + which);
+                beforeChange(client, done);
+                // The operators' page prefixes the reason with the operator's name, which customers must not see.
+                final String customerReason = reason.startsWith(by() + ": ") ? reason.substring(by().length() + 2) : reason;
+                records().decide(what, which, state, reason(customerReason), by());
+                out().println(done);
+            }
+        } catch (final SQLException ex) {
+            throw postgres.unusable(ex);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.client.journal.JournalHandler;
+import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.DirectBuffer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Actions on the cluster itself. */
+final class ClusterActions {
+    private ClusterActions() {}
+
+    @Command(name = "principal", description = "Gives a public key a role, or takes it away.")
+    static final class Principal extends AdminAction {
+        @Parameters(index = "0", paramLabel = "ROLE", description = "gateway, adapter, operator, node or accounts")
+        private Role role;
+
+        @Parameters(index = "1", paramLabel = "PUBLIC_KEY", description = "64 hex digits, as 'exchange keygen' prints")
+        private String publicKey;
+
+        @Option(names = "--disable", description = "Take the role away")
+        private boolean disable;
+
+        @Override
+        void run(final OperatorClient client) {
+            propose(
+                    client,
+                    (disable ? "Stop accepting" : "Accept") + " the key " + publicKey + " for the role " + role);
+            applyAndReport(
+                    client,
+                    Requests.setPrincipal(
+                            InitAction.publicKey(publicKey),
+                            io.unidatum.exchange.sbe.common.Role.valueOf(role.name()),
+                            !disable),
+                    "The key " + publicKey + " is " + (disable ? "no longer " : "") + "accepted for the role " + role);
+        }
+
+        private enum Role {
+            OPERATOR,
+            GATEWAY,
+            ADAPTER,
+            NODE,
+            ACCOUNTS
+        }
+    }
+
+    @Command(
+            name = "snapshot",
+            description = "Takes a snapshot on all nodes, so that they restart quickly. Trading pauses meanwhile.")
+    static final class Snapshot extends AdminAction {
+        @Override
+        void run(final OperatorClient client) {
+            final SnapshotPauses pauses = SnapshotPauses.before(cluster.members());
+            try {
+                client.requestSnapshot().join();
+            } catch (final CompletionException ex) {
+                throw new UserError("the snapshot was refused: " + ex.getCause().getMessage());
+            }
+            out().println("All nodes are taking a snapshot");
+            out().flush();
+            pauses.print(out());
+        }
+    }
+
+    @Command(
+            name = "state-hash",
+            description =
+                    "Records a hash of the whole state in the journal and prints it. It is the same on all nodes.")
+    static final class StateHash extends AdminAction {
+        @Override
+        void run(final OperatorClient client) {
+            final CommandResult result = apply(client, CommandEncoder::recordStateHash);
+            final AtomicReference<Long> hash = new AtomicReference<>();
+            ViewLoader.replayRange(
+                    cluster.members(),
+                    network.ownHost(),
+                    result.firstSequence() - 1,
+                    result.lastSequence(),
+                    new HashHandler(result.lastSequence(), hash));
+            out().printf("%016x (sequence %d)%n", hash.get(), result.lastSequence());
+        }
+    }
+
+    @Command(
+            name = "encoding-version",
+            description = {
+                "Switches on the features of a new encoding version, after every process has been upgraded.",
+                "All nodes must answer and know the version. There is no way back. New exchanges have version "
+                        + Bootstrap.ENCODING_VERSION + "."
+            })
+    static final class EncodingVersion extends AdminAction {
+        @Parameters(
+                paramLabel = "VERSION",
+                description = "Encoding version: see 'exchange manual upgrade#encoding-versions'")
+        private int version;
+
+        @Override
+        void run(final OperatorClient client) {
+            KnownVersions.require(cluster.members(), version);
+            applyAndReport(
+                    client, Requests.setEncodingVersion(version), "Encoding version " + version + " is switched on");
+        }
+    }
+
+    private record HashHandler(long at, AtomicReference<Long> hash) implements JournalHandler {
+        @Override
+        public void onEvent(
+                final long sequence,
+                final long time,
+                final int templateId,
+                final DirectBuffer buffer,
+                final int offset,
+                final int blockLength,
+                final int version) {
+            if (sequence == at && templateId == StateHashRecordedDecoder.TEMPLATE_ID) {
+                hash.set(new StateHashRecordedDecoder()
+                        .wrap(buffer, offset, blockLength, version)
+                        .stateHash());
+            }
+        }
+
+        @Override
+        public void onFrameEnd(
+                final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+            // Only the event matters.
+        }
+    }
+}

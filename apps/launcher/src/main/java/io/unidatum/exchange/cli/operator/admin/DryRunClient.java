@@ -1,0 +1,60 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.client.CommandResult;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A stand-in for the cluster session that captures an action's first command and then aborts the action. Not thread
+ * safe.
+ */
+final class DryRunClient extends OperatorClient {
+    private DirectBuffer command;
+    private String proposal;
+
+    DryRunClient() {
+        super(null, null);
+    }
+
+    /** Aborts the action just before its first change. It is used for control flow, so it has no stack trace. */
+    static final class Ended extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Ended() {
+            super("a dry run sends nothing", null, false, false);
+        }
+    }
+
+    /** Returns the captured command, or null if the action did not send a state machine command. */
+    DirectBuffer command() {
+        return command;
+    }
+
+    void propose(final String instruction) {
+        proposal = instruction;
+    }
+
+    /** Returns the action's imperative description, or the given text if it supplied none. */
+    String proposalOr(final String outcome) {
+        return proposal == null ? outcome : proposal;
+    }
+
+    @Override
+    CompletableFuture<CommandResult> send(final Request request) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);
+        request.encode(buffer, 0, 0, 0);
+        command = buffer;
+        throw new Ended();
+    }
+
+    @Override
+    CompletableFuture<Void> requestSnapshot() {
+        throw new Ended();
+    }
+
+    @Override
+    public void close() {
+        // There is no session.
+    }
+}

@@ -1,0 +1,73 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.client.view.AssetView;
+import io.unidatum.exchange.protocol.Decimal8;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Actions on balances. */
+final class FundActions {
+    private FundActions() {}
+
+    @Command(
+            name = "deposit",
+            description = "Credits an account. Each deposit id is credited only once: repeating it has no effect.")
+    static final class Deposit extends AdminAction {
+        @Parameters(index = "0", paramLabel = "ACCOUNT", description = "Account to credit")
+        private long account;
+
+        @Parameters(index = "1", paramLabel = "ASSET", description = "Name or number of the asset")
+        private String asset;
+
+        @Parameters(index = "2", paramLabel = "AMOUNT", description = "At most 8 decimals")
+        private String amount;
+
+        @Option(
+                names = "--id",
+                paramLabel = "TEXT",
+                required = true,
+                description = "Unique id of the deposit: a chain transaction (64 hex digits), or any text")
+        private String id;
+
+        @Override
+        void run(final OperatorClient client) {
+            final AssetView target = asset(view(), asset);
+            final long units = decimal(amount);
+            propose(client, "Credit account " + account + " with " + Decimal8.format(units) + " " + target.name());
+            applyAndReport(
+                    client,
+                    Requests.deposit(account, target.assetId(), units, Bootstrap.transactionId(id)),
+                    "Account " + account + " is credited with " + Decimal8.format(units) + " " + target.name());
+        }
+    }
+
+    @Command(name = "adjust", description = "Corrects a balance, up or down.")
+    static final class Adjust extends AdminAction {
+        @Parameters(index = "0", paramLabel = "ACCOUNT", description = "Account number")
+        private long account;
+
+        @Parameters(index = "1", paramLabel = "ASSET", description = "Name or number of the asset")
+        private String asset;
+
+        @Parameters(
+                index = "2",
+                paramLabel = "AMOUNT",
+                description = "Signed, at most 8 decimals; write -- before a negative amount")
+        private String amount;
+
+        @Option(names = "--reason", paramLabel = "TEXT", required = true, description = "Reason for the audit log")
+        private String reason;
+
+        @Override
+        void run(final OperatorClient client) {
+            final AssetView target = asset(view(), asset);
+            final long units = decimal(amount);
+            propose(client, "Adjust account " + account + " by " + Decimal8.format(units) + " " + target.name());
+            applyAndReport(
+                    client,
+                    Requests.adjust(account, target.assetId(), units, reason(reason)),
+                    "Account " + account + " is adjusted by " + Decimal8.format(units) + " " + target.name());
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.protocol.Decimal8;
+
+/**
+ * The definition of an instrument.
+ *
+ * @param tickSize the price increment, in units of 10<sup>-8</sup>.
+ * @param lotSize the quantity increment, in units of 10<sup>-8</sup>; tick times lot is a multiple of 10<sup>8</sup>.
+ * @param maxOrderQuantity the maximum quantity of one order, in units of 10<sup>-8</sup>.
+ * @param protectionBand the maximum distance of a market order's fills from the best price, in parts per million.
+ */
+record InstrumentTerms(
+        long instrumentId,
+        String symbol,
+        int baseAsset,
+        int quoteAsset,
+        long tickSize,
+        long lotSize,
+        long maxOrderQuantity,
+        int protectionBand) {
+
+    static InstrumentTerms of(
+            final long instrumentId,
+            final String symbol,
+            final int baseAsset,
+            final int quoteAsset,
+            final String tickSize,
+            final String lotSize,
+            final String maxOrderQuantity,
+            final int protectionBand) {
+        return new InstrumentTerms(
+                instrumentId,
+                symbol,
+                baseAsset,
+                quoteAsset,
+                Decimal8.parse(tickSize),
+                Decimal8.parse(lotSize),
+                Decimal8.parse(maxOrderQuantity),
+                protectionBand);
+    }
+}

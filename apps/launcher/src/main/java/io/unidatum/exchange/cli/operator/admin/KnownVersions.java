@@ -1,0 +1,48 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Prevents an operator from enabling an encoding version that a node does not support, which would stop that node. */
+final class KnownVersions {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private KnownVersions() {}
+
+    /**
+     * Checks that every node supports the version.
+     *
+     * @throws UserError if a node does not respond or does not support it.
+     */
+    static void require(final List<MemberEndpoints> members, final int version) {
+        for (final MemberEndpoints member : members) {
+            final Health.Answer health = fetchHealth(member);
+            final int known = health.body().path("knownEncodingVersion").asInt(-1);
+            if (health.code() == 0 || known < 0) {
+                throw new UserError("node " + member.memberId() + " (" + member.status() + ") does not say which"
+                        + " encoding versions it knows: start it, on a build that knows version " + version
+                        + ", then try again");
+            }
+            if (known < version) {
+                throw new UserError("node " + member.memberId() + " runs build " + health.text("version")
+                        + ", which knows encoding versions 1 to " + known + ": upgrade it first");
+            }
+        }
+    }
+
+    /** Fetches a node's health, retrying until the timeout because a busy node may be slow to respond. */
+    private static Health.Answer fetchHealth(final MemberEndpoints member) {
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        Health.Answer health = Health.of(member.status());
+        while (health.code() == 0 && System.nanoTime() - deadlineNs < 0) {
+            LockSupport.parkNanos(PARK_NS);
+            health = Health.of(member.status());
+        }
+        return health;
+    }
+}

@@ -1,0 +1,47 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.WithdrawalView;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.order.AdjustBalanceDecoder;
+import io.unidatum.exchange.sbe.order.DepositDecoder;
+import io.unidatum.exchange.sbe.order.EndWithdrawalDecoder;
+import org.agrona.DirectBuffer;
+
+/** The absolute amount of an asset that a command moves, in units of 10<sup>-8</sup>. */
+public record Movement(String asset, long amount) {
+    /** Reads the movement from an encoded command; null if it moves no money. */
+    static Movement of(final DirectBuffer command, final ExchangeView view) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(command, 0);
+        switch (header.templateId()) {
+            case AdjustBalanceDecoder.TEMPLATE_ID -> {
+                final AdjustBalanceDecoder adjustment =
+                        new AdjustBalanceDecoder().wrapAndApplyHeader(command, 0, header);
+                return of(view, adjustment.assetId(), adjustment.amount());
+            }
+            case DepositDecoder.TEMPLATE_ID -> {
+                final DepositDecoder deposit = new DepositDecoder().wrapAndApplyHeader(command, 0, header);
+                return of(view, deposit.assetId(), deposit.amount());
+            }
+            case EndWithdrawalDecoder.TEMPLATE_ID -> {
+                final EndWithdrawalDecoder end = new EndWithdrawalDecoder().wrapAndApplyHeader(command, 0, header);
+                final WithdrawalView withdrawal =
+                        view.account(end.header().account()).withdrawal(end.withdrawalId());
+                return of(withdrawal, view);
+            }
+            default -> {
+                return null;
+            }
+        }
+    }
+
+    /** Returns the total that a withdrawal debits, including its fee. */
+    static Movement of(final WithdrawalView withdrawal, final ExchangeView view) {
+        return of(view, withdrawal.assetId(), withdrawal.amount() + withdrawal.fee());
+    }
+
+    private static Movement of(final ExchangeView view, final int assetId, final long amount) {
+        final long size = amount == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(amount);
+        return new Movement(view.asset(assetId).name(), size);
+    }
+}

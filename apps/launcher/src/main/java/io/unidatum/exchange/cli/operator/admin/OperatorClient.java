@@ -1,0 +1,157 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.ClusterSettings;
+import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.cli.settings.OperatorSettings;
+import io.unidatum.exchange.client.BalancesPage;
+import io.unidatum.exchange.client.ClientDriver;
+import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.client.ClusterClient;
+import io.unidatum.exchange.client.ClusterClientContext;
+import io.unidatum.exchange.client.ClusterClientStatus;
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Ed25519Key;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** A cluster session authenticated with an operator's key. Thread safe. */
+class OperatorClient implements AutoCloseable {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long POLL_MS = 10;
+
+    /** Maximum length of an encoded command in bytes. */
+    static final int MAX_LENGTH = 256;
+
+    private final SecureRandom random = new SecureRandom();
+    private final ClientDriver driver;
+    private final ClusterClient client;
+    private Runnable beforeSending = () -> {};
+
+    OperatorClient(final ClientDriver driver, final ClusterClient client) {
+        this.driver = driver;
+        this.client = client;
+    }
+
+    /**
+     * Opens a session using the given settings.
+     *
+     * @throws UserError if there is no key, or the cluster cannot be reached in time.
+     */
+    static OperatorClient connect(
+            final DataSettings data,
+            final OperatorSettings operator,
+            final ClusterSettings cluster,
+            final NetworkSettings network) {
+        return connect(operator.key(data), cluster.members(), network.ownHost(), TIMEOUT_NS);
+    }
+
+    /**
+     * Opens a session.
+     *
+     * @param timeoutNs how long to wait for the cluster.
+     * @throws UserError if the cluster cannot be reached in time.
+     */
+    static OperatorClient connect(
+            final Ed25519Key key, final List<MemberEndpoints> members, final String egressHost, final long timeoutNs) {
+        final OperatorClient operator = open(key, members, egressHost);
+        try {
+            operator.awaitConnected(timeoutNs);
+        } catch (final RuntimeException ex) {
+            operator.close();
+            throw ex;
+        }
+        return operator;
+    }
+
+    /** Opens a session without blocking. It connects and reconnects in the background. */
+    static OperatorClient open(final Ed25519Key key, final List<MemberEndpoints> members, final String egressHost) {
+        final ClientDriver driver = ClientDriver.launch(new ClientDriverContext());
+        final ClusterClient client;
+        try {
+            final ClusterClientContext ctx = new ClusterClientContext();
+            ctx.members = members;
+            ctx.key = key;
+            ctx.driver = driver;
+            ctx.egressHost = egressHost;
+            ctx.threadName = "operator";
+            client = ClusterClient.launch(ctx);
+        } catch (final RuntimeException ex) {
+            driver.close();
+            throw ex;
+        }
+        return new OperatorClient(driver, client);
+    }
+
+    /** Sets a task that runs on the calling thread after each command is encoded and before it is sent. */
+    final OperatorClient beforeSending(final Runnable task) {
+        beforeSending = task;
+        return this;
+    }
+
+    /** The folder of the media driver that the client uses. */
+    String aeronDirectoryName() {
+        return driver.aeronDirectoryName();
+    }
+
+    ClusterClientStatus status() {
+        return client.status();
+    }
+
+    /** Sends a command. The future completes with the result, whether the command is accepted or rejected. */
+    CompletableFuture<CommandResult> send(final Request request) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);
+        final long validUntil = client.clusterTimeNs() + TIMEOUT_NS;
+        final int length = request.encode(buffer, random.nextLong(), random.nextLong(), validUntil);
+        beforeSending.run();
+        return client.send(buffer, 0, length, TIMEOUT_NS);
+    }
+
+    /**
+     * Requests a page of balances and waits for it.
+     *
+     * @param cursor 0 for the first page, otherwise the cursor returned with the previous page.
+     * @throws IllegalStateException if there is no response.
+     */
+    BalancesPage balances(final long cursor) {
+        try {
+            return client.balances(cursor, TIMEOUT_NS).join();
+        } catch (final CompletionException ex) {
+            throw new IllegalStateException(String.valueOf(ex.getCause().getMessage()), ex.getCause());
+        }
+    }
+
+    /** Requests a snapshot on all members. The future completes when the leader has accepted the request. */
+    CompletableFuture<Void> requestSnapshot() {
+        return client.requestSnapshot(TIMEOUT_NS);
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        driver.close();
+    }
+
+    private void awaitConnected(final long timeoutNs) {
+        final long deadlineNs = System.nanoTime() + timeoutNs;
+        while (!client.status().connected()) {
+            if (System.nanoTime() > deadlineNs) {
+                throw new UserError(
+                        "the cluster does not answer (" + client.status().problem()
+                                + "): is it running, and are CLUSTER_HOSTS and CLUSTER_BASE_PORT right?");
+            }
+            try {
+                Thread.sleep(POLL_MS);
+            } catch (final InterruptedException ex) {
+                Thread.currentThread().interrupt();
+                throw new UserError("interrupted");
+            }
+        }
+    }
+}

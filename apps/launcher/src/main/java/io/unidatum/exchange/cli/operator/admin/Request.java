@@ -1,0 +1,24 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.protocol.CommandEncoder;
+import org.agrona.MutableDirectBuffer;
+
+/** A cluster command that has not yet been given a request id and an expiry time. */
+@FunctionalInterface
+interface Request {
+    /** Encodes the command. The encoder already has the request id and expiry time. */
+    void encode(CommandEncoder commands);
+
+    /** Encodes the command, valid until a cluster time in ns, at the buffer's start; returns its length. */
+    default int encode(
+            final MutableDirectBuffer buffer,
+            final long requestIdHigh,
+            final long requestIdLow,
+            final long validUntil) {
+        final CommandEncoder commands = new CommandEncoder(buffer, 0)
+                .requestId(requestIdHigh, requestIdLow)
+                .validUntil(validUntil);
+        encode(commands);
+        return commands.length();
+    }
+}

@@ -1,0 +1,193 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.LimitsView;
+import io.unidatum.exchange.sbe.common.Side;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Actions that set risk limits, cancel orders in bulk and block accounts. */
+final class RiskActions {
+    private static final String ALL = "all";
+
+    private RiskActions() {}
+
+    @Command(
+            name = "account-limits",
+            description = {
+                "Sets an account's risk limits in one instrument, or in all without limits of their own.",
+                "Options that you leave out keep their value; 0: no limit. Open orders stay."
+            },
+            footer = {
+                "",
+                "Example: exchange admin account-limits 1001 --instrument DEC/USD --max-position 5000",
+                "'exchange admin set-account' limits the number and rate of orders."
+            })
+    static final class AccountLimits extends AdminAction {
+        @Parameters(paramLabel = "ACCOUNT", description = "Account number")
+        private long account;
+
+        @Option(names = "--instrument", paramLabel = "SYMBOL", description = "Only in this instrument")
+        private String symbol;
+
+        @Option(
+                names = "--max-order-quantity",
+                paramLabel = "QUANTITY",
+                description = "Largest quantity of one order, in the base asset")
+        private String maxQuantity;
+
+        @Option(
+                names = "--max-order-notional",
+                paramLabel = "AMOUNT",
+                description = "Largest value of one order, in the quote asset")
+        private String maxNotional;
+
+        @Option(
+                names = "--max-position",
+                paramLabel = "QUANTITY",
+                description = "Largest position, long or short, in the base asset")
+        private String maxPosition;
+
+        @Option(names = "--remove", description = "Remove the instrument's own limits; the account's apply again")
+        private boolean remove;
+
+        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        private String reason;
+
+        @Override
+        void run(final OperatorClient client) {
+            if (remove && symbol == null) {
+                throw new UserError("give the instrument whose limits to remove with --instrument");
+            }
+            final ExchangeView view = view();
+            final AccountView owner = view.account(account);
+            if (owner == null) {
+                throw new UserError("there is no account " + account + ": see 'exchange admin show accounts'");
+            }
+            final int instrumentId =
+                    symbol == null ? 0 : instrument(view, symbol).instrumentId();
+            final LimitsView now = symbol == null ? owner.limits() : owner.limits(instrumentId);
+            final LimitsView limits = remove ? LimitsView.NONE : changed(now);
+            applyAndReport(
+                    client,
+                    commands -> commands.account(account)
+                            .setAccountLimits()
+                            .instrumentId(instrumentId)
+                            .maxOrderQuantity(limits.maxOrderQuantity())
+                            .maxOrderNotional(limits.maxOrderNotional())
+                            .maxPosition(limits.maxPosition())
+                            .reason(reason(reason)),
+                    "The limits of account " + account + (symbol == null ? "" : " in " + symbol) + " are set");
+        }
+
+        private LimitsView changed(final LimitsView now) {
+            return new LimitsView(
+                    maxQuantity == null ? now.maxOrderQuantity() : decimal(maxQuantity),
+                    maxNotional == null ? now.maxOrderNotional() : decimal(maxNotional),
+                    maxPosition == null ? now.maxPosition() : decimal(maxPosition));
+        }
+    }
+
+    @Command(
+            name = "mass-cancel",
+            description = "Cancels open orders of an account, a firm or everybody. They can continue to trade.",
+            footer = {"", "Example: exchange admin mass-cancel all --instrument DEC/USD --side sell"})
+    static final class MassCancel extends AdminAction {
+        @Parameters(paramLabel = "ACCOUNT", description = "Account number, or 'all'")
+        private String account;
+
+        @Option(names = "--instrument", paramLabel = "SYMBOL", description = "Only in this instrument")
+        private String symbol;
+
+        @Option(names = "--side", paramLabel = "SIDE", description = "buy or sell; default: both")
+        private OrderSide side;
+
+        @Option(names = "--firm", description = "Include the account's sub-accounts")
+        private boolean firm;
+
+        @Override
+        void run(final OperatorClient client) {
+            final long number = account.equalsIgnoreCase(ALL) ? 0 : number(account);
+            final int instrumentId =
+                    symbol == null ? 0 : instrument(view(), symbol).instrumentId();
+            final Side sides = side == null ? Side.NULL_VAL : Side.valueOf(side.name());
+            final Request request = firm && number != 0
+                    ? commands -> commands.account(number)
+                            .firmMassCancel()
+                            .instrumentId(instrumentId)
+                            .side(sides)
+                    : commands -> commands.account(number)
+                            .massCancel()
+                            .instrumentId(instrumentId)
+                            .side(sides);
+            final CommandResult result = apply(client, request);
+            final long cancelled = result.firstSequence() == 0 ? 0 : result.lastSequence() - result.firstSequence() + 1;
+            out().println(cancelled + " orders are cancelled"
+                    + (cancelled == 0 ? "" : " (sequence " + result.lastSequence() + ")"));
+            if (!firm && number != 0) {
+                reportSubAccounts(number, instrumentId, sides);
+            }
+        }
+
+        /**
+         * Reports orders that are still open in sub-accounts. This runs after the cancel, so that loading the state can
+         * neither delay nor fail it.
+         */
+        private void reportSubAccounts(final long number, final int instrumentId, final Side sides) {
+            out().flush();
+            try {
+                final long left = Stream.ofNullable(view().account(number))
+                        .flatMap(master -> master.subAccounts().stream())
+                        .flatMap(sub -> sub.openOrders().stream())
+                        .filter(order -> instrumentId == 0 || order.instrumentId() == instrumentId)
+                        .filter(order -> sides == Side.NULL_VAL || order.side() == sides)
+                        .count();
+                if (left != 0) {
+                    out().println(left + " orders of its sub-accounts are still open: add --firm to cancel them");
+                }
+            } catch (final UserError ex) {
+                out().println("Orders of sub-accounts may still be open, and cannot be counted: " + ex.getMessage());
+            }
+        }
+
+        private static long number(final String text) {
+            if (!text.matches("[1-9][0-9]{0,17}")) {
+                throw new UserError(text + " is not an account: write its number, or 'all'");
+            }
+            return Long.parseLong(text);
+        }
+
+        private enum OrderSide {
+            BUY,
+            SELL
+        }
+    }
+
+    @Command(
+            name = "kill-switch",
+            description = {
+                "Blocks an account and its sub-accounts, and cancels all their open orders.",
+                "Unblock it with 'exchange admin set-account ACCOUNT --status active'."
+            })
+    static final class KillSwitch extends AdminAction {
+        @Parameters(paramLabel = "ACCOUNT", description = "Account number")
+        private long account;
+
+        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        private String reason;
+
+        @Override
+        void run(final OperatorClient client) {
+            final CommandResult result = apply(
+                    client, commands -> commands.account(account).killSwitch().reason(reason(reason)));
+            out().println("Account " + account + " is blocked and "
+                    + (result.lastSequence() - result.firstSequence()) + " orders are cancelled (sequence "
+                    + result.lastSequence() + ")");
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
+import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.client.view.AssetView;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.WithdrawalRulesView;
+import io.unidatum.exchange.client.view.WithdrawalView;
+import io.unidatum.exchange.protocol.Decimal8;
+import java.io.PrintWriter;
+import java.time.Instant;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+final class WithdrawalActions {
+    private WithdrawalActions() {}
+
+    /** Mutually exclusive options that enable or disable withdrawals. Without either, the state is unchanged. */
+    static final class Switch {
+        @Option(names = "--enable", required = true, description = "Allow withdrawals of the asset")
+        private boolean enable;
+
+        @Option(names = "--disable", required = true, description = "Stop new withdrawals; open ones continue")
+        private boolean disable;
+    }
+
+    @Command(
+            name = "withdrawal-rules",
+            description = {
+                "Sets the rules for withdrawals of an asset, or shows them without options.",
+                "Options that you leave out keep their value. Open withdrawals keep their fee.",
+                "Addresses have 1 to 64 letters and digits: do not enable coins with longer ones (Cardano), or with a "
+                        + "tag or memo besides (XRP, XLM)."
+            },
+            footer = {
+                "",
+                "Example: exchange admin withdrawal-rules DEC --fee 0.01 --minimum 0.1 --daily-limit 100000 --enable"
+            })
+    static final class Rules extends AdminAction {
+        @Parameters(paramLabel = "ASSET", description = "Name or number of the asset")
+        private String asset;
+
+        @Option(names = "--fee", paramLabel = "AMOUNT", description = "Fee of each withdrawal, in the asset")
+        private String fee;
+
+        @Option(names = "--minimum", paramLabel = "AMOUNT", description = "Smallest amount")
+        private String minimum;
+
+        @Option(
+                names = "--daily-limit",
+                paramLabel = "AMOUNT",
+                description = "Maximum that an account can withdraw per UTC day, without fees; 0: no limit")
+        private String dailyLimit;
+
+        @ArgGroup
+        private Switch state;
+
+        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        private String reason;
+
+        @Override
+        void run(final OperatorClient client) {
+            final ExchangeView view = view();
+            final AssetView target = asset(view, asset);
+            final WithdrawalRulesView known = view.withdrawalRules(target.assetId());
+            final WithdrawalRulesView before =
+                    known == null ? new WithdrawalRulesView(target.assetId(), 0, 0, 0, false) : known;
+            if (fee == null && minimum == null && dailyLimit == null && state == null) {
+                out().println(describe(target, before));
+                return;
+            }
+            final WithdrawalRulesView rules = new WithdrawalRulesView(
+                    target.assetId(),
+                    amount(fee, before.fee()),
+                    amount(minimum, before.minimum()),
+                    amount(dailyLimit, before.dailyLimit()),
+                    state == null ? before.enabled() : state.enable);
+            applyAndReport(client, WithdrawalRequests.rules(rules, reason(reason)), describe(target, rules));
+        }
+
+        private static long amount(final String text, final long absent) {
+            final long value = text == null ? absent : decimal(text);
+            if (value < 0) {
+                throw new UserError(text + " is below 0");
+            }
+            return value;
+        }
+    }
+
+    @Command(
+            name = "withdrawals",
+            description = {
+                "Lists open withdrawals, which are held until they are paid.",
+                "Needs access to the nodes' archive ports, but no key."
+            })
+    static final class Listing extends ClusterCommand {
+        @Parameters(arity = "0..1", paramLabel = "ACCOUNT", description = "Only of this account")
+        private Long account;
+
+        @Override
+        public Integer call() {
+            final PrintWriter out = out();
+            final ExchangeView view = ViewLoader.load(cluster.members(), network.ownHost());
+            if (account != null && view.account(account) == null) {
+                throw new UserError("there is no account " + account);
+            }
+            final Table table =
+                    new Table(out, "WITHDRAWAL -12, ACCOUNT -10, ASSET -6, AMOUNT 20, FEE 14, REQUESTED -27, ADDRESS");
+            for (final AccountView entry : view.accounts()) {
+                if (account == null || entry.account() == account) {
+                    entry.openWithdrawals()
+                            .forEach(withdrawal -> table.row(
+                                    withdrawal.withdrawalId(),
+                                    withdrawal.account(),
+                                    view.asset(withdrawal.assetId()).name(),
+                                    Decimal8.format(withdrawal.amount()),
+                                    Decimal8.format(withdrawal.fee()),
+                                    Instant.ofEpochSecond(0, withdrawal.requestedTime()),
+                                    withdrawal.address()));
+                }
+            }
+            out.println("(sequence " + view.sequence() + ")");
+            out.flush();
+            return 0;
+        }
+    }
+
+    static final class End {
+        @Option(
+                names = "--completed",
+                paramLabel = "TRANSACTION",
+                required = true,
+                description = "It was paid by this transaction: 64 hex digits, or any text")
+        private String transaction;
+
+        @Option(
+                names = "--failed",
+                required = true,
+                description = "It was not paid and never will be; releases amount and fee")
+        private boolean failed;
+    }
+
+    @Command(
+            name = "end-withdrawal",
+            description = {
+                "Ends an open withdrawal by hand, for assets without a chain.",
+                "First make sure that the ledger adapter is not paying it: the exchange does not pay what is "
+                        + "ended here."
+            },
+            footer = {
+                "",
+                "Example: exchange admin end-withdrawal 17 --completed wire-2026-11-22-0001 --network-fee 0",
+                "Example: exchange admin end-withdrawal 18 --failed --reason \"account closed\""
+            })
+    static final class EndWithdrawal extends AdminAction {
+        @Parameters(paramLabel = "ID", description = "See 'exchange admin withdrawals'")
+        private long id;
+
+        @ArgGroup(multiplicity = "1")
+        private End end;
+
+        @Option(
+                names = "--network-fee",
+                paramLabel = "AMOUNT",
+                description = "With --completed: what the payment cost; the rest of the fee goes to the house. "
+                        + "Default: 0")
+        private String networkFee;
+
+        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        private String reason;
+
+        @Override
+        void run(final OperatorClient client) {
+            if (end.failed && networkFee != null) {
+                throw new UserError("a failed withdrawal has no network fee: leave out --network-fee");
+            }
+            final ExchangeView view = view();
+            final WithdrawalView withdrawal = view.accounts().stream()
+                    .flatMap(account -> account.openWithdrawals().stream())
+                    .filter(open -> open.withdrawalId() == id)
+                    .findFirst()
+                    .orElseThrow(() ->
+                            new UserError("there is no open withdrawal " + id + ": see 'exchange admin withdrawals'"));
+            final String what = "Withdrawal " + id + " of " + Decimal8.format(withdrawal.amount()) + " "
+                    + view.asset(withdrawal.assetId()).name() + " of account " + withdrawal.account();
+            propose(client, (end.failed ? "Mark as not paid: " : "Mark as paid: ") + what);
+            if (end.failed) {
+                applyAndReport(
+                        client,
+                        WithdrawalRequests.fail(withdrawal, reason(reason)),
+                        what + " has failed; amount and fee are available again");
+            } else {
+                applyAndReport(
+                        client,
+                        WithdrawalRequests.complete(
+                                withdrawal,
+                                Bootstrap.transactionId(end.transaction),
+                                networkFee == null ? 0 : decimal(networkFee),
+                                reason(reason)),
+                        what + " is completed");
+            }
+        }
+    }
+
+    private static String describe(final AssetView asset, final WithdrawalRulesView rules) {
+        return "Withdrawals of " + asset.name() + " are " + (rules.enabled() ? "enabled" : "disabled") + ": fee "
+                + Decimal8.format(rules.fee()) + ", minimum " + Decimal8.format(rules.minimum()) + ", "
+                + (rules.dailyLimit() == 0
+                        ? "no daily limit"
+                        : Decimal8.format(rules.dailyLimit()) + " per account and day");
+    }
+}

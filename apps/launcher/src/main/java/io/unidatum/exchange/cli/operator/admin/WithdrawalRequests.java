@@ -1,0 +1,38 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.client.view.WithdrawalRulesView;
+import io.unidatum.exchange.client.view.WithdrawalView;
+import io.unidatum.exchange.ledger.cluster.AdapterCommands;
+import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
+
+/** Builds the withdrawal commands. Stateless; amounts are in units of 10<sup>-8</sup>. */
+final class WithdrawalRequests {
+
+    private WithdrawalRequests() {}
+
+    static Request rules(final WithdrawalRulesView rules, final String reason) {
+        return commands -> commands.setWithdrawalRules()
+                .assetId(rules.assetId())
+                .fee(rules.fee())
+                .minimum(rules.minimum())
+                .dailyLimit(rules.dailyLimit())
+                .enabled(rules.enabled() ? BooleanType.TRUE : BooleanType.FALSE)
+                .reason(reason);
+    }
+
+    static Request complete(
+            final WithdrawalView withdrawal, final byte[] transactionId, final long networkFee, final String reason) {
+        return AdapterCommands.end(
+                withdrawal.account(),
+                withdrawal.withdrawalId(),
+                networkFee,
+                WithdrawalState.COMPLETED,
+                transactionId,
+                reason)::encode;
+    }
+
+    static Request fail(final WithdrawalView withdrawal, final String reason) {
+        return AdapterCommands.failWithdrawal(withdrawal.account(), withdrawal.withdrawalId(), reason)::encode;
+    }
+}

@@ -1,0 +1,61 @@
+package io.unidatum.exchange.cli.operator.journal;
+
+import io.unidatum.exchange.client.journal.JournalHandler;
+import io.unidatum.exchange.client.journal.JournalPoint;
+import org.agrona.DirectBuffer;
+
+/** Forwards the journal up to the end of the frame that contains a given sequence, and tracks the point reached. */
+final class BoundedJournalHandler implements JournalHandler {
+    private final JournalHandler next;
+    private final long until;
+    private JournalPoint point = JournalPoint.START;
+    private boolean isReached;
+
+    BoundedJournalHandler(final JournalHandler next, final long until) {
+        this.next = next;
+        this.until = until;
+    }
+
+    @Override
+    public void onEvent(
+            final long sequence,
+            final long time,
+            final int templateId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int blockLength,
+            final int version) {
+        if (!isReached) {
+            next.onEvent(sequence, time, templateId, buffer, offset, blockLength, version);
+        }
+    }
+
+    @Override
+    public void onGap(final long nextSequence) {
+        if (!isReached) {
+            next.onGap(nextSequence);
+        }
+    }
+
+    @Override
+    public void onFrameEnd(
+            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+        if (!isReached) {
+            next.onFrameEnd(lastSequence, position, chainHash, lastOfCommand);
+            point = new JournalPoint(lastSequence, position, chainHash);
+            isReached = lastSequence >= until;
+        }
+    }
+
+    boolean isReached() {
+        return isReached;
+    }
+
+    long sequence() {
+        return point.sequence();
+    }
+
+    JournalPoint point() {
+        return point;
+    }
+}

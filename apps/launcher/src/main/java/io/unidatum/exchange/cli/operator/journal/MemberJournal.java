@@ -1,0 +1,108 @@
+package io.unidatum.exchange.cli.operator.journal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.cli.settings.ClusterSettings;
+import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.client.ClientDriver;
+import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.client.journal.JournalAccess;
+import io.unidatum.exchange.client.journal.JournalHandler;
+import io.unidatum.exchange.client.journal.JournalPoint;
+import io.unidatum.exchange.client.journal.JournalReader;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.IdleStrategies;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.IdleStrategy;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * A picocli mixin that selects and reads a range of one member's journal, verifying each frame's sequence and chained
+ * hash.
+ */
+final class MemberJournal {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
+
+    @Mixin
+    private NetworkSettings network;
+
+    @Mixin
+    private ClusterSettings cluster;
+
+    @Option(names = "--member", paramLabel = "N", required = true, description = "Node to read from, 0 for the first")
+    private int memberId;
+
+    @Option(
+            names = "--after",
+            paramLabel = "SEQUENCE",
+            description = "Start after this sequence; default: at the first event that the node has")
+    private Long after;
+
+    @Option(
+            names = "--until",
+            paramLabel = "SEQUENCE",
+            description = "End with the frame of this sequence; default: the last one now")
+    private Long until;
+
+    record Range(int memberId, long firstSequence, JournalPoint end) {}
+
+    Range read(final JournalHandler handler) {
+        final MemberEndpoints member = cluster.members().stream()
+                .filter(candidate -> candidate.memberId() == memberId)
+                .findFirst()
+                .orElseThrow(() -> new UserError("there is no member " + memberId + ": CLUSTER_HOSTS names "
+                        + cluster.members().size()));
+        final JsonNode health = Health.of(member.status()).body();
+        if (!health.has("lastSequence")) {
+            throw new UserError("member " + memberId + " does not answer at " + member.status() + ": is it running?");
+        }
+        final long from = after == null ? first(health) : after;
+        final long to = until == null ? health.path("lastSequence").asLong() : until;
+        if (to <= from) {
+            return new Range(memberId, 0, JournalPoint.ofSequence(from));
+        }
+        try (ClientDriver driver = ClientDriver.launch(new ClientDriverContext())) {
+            return new Range(memberId, from + 1, read(driver, member, from, to, handler));
+        }
+    }
+
+    /** Returns the default start sequence. A trimmed journal is only guaranteed to exist from the retention floor. */
+    private static long first(final JsonNode health) {
+        return health.path("journalStart").asLong() > 0
+                ? health.path("floorSequence").asLong()
+                : 0;
+    }
+
+    private JournalPoint read(
+            final ClientDriver driver,
+            final MemberEndpoints member,
+            final long from,
+            final long to,
+            final JournalHandler handler) {
+        final BoundedJournalHandler last = new BoundedJournalHandler(handler, to);
+        final JournalAccess journal =
+                new JournalAccess(List.of(member), driver.aeronDirectoryName(), network.ownHost());
+        final JournalReader reader = new JournalReader(journal.readerContext(JournalPoint.ofSequence(from), last));
+        final IdleStrategy idle = IdleStrategies.BACKOFF.create();
+        try {
+            long reached = -1;
+            long reachedNs = System.nanoTime();
+            while (!last.isReached()) {
+                idle.idle(reader.doWork());
+                if (last.sequence() != reached) {
+                    reached = last.sequence();
+                    reachedNs = System.nanoTime();
+                } else if (reader.status().fault() != null || System.nanoTime() - reachedNs > TIMEOUT_NS) {
+                    throw new UserError("the journal of member " + memberId + " cannot be read beyond sequence "
+                            + Math.max(from, reached) + ": " + reader.status().problem());
+                }
+            }
+            return last.point();
+        } finally {
+            reader.close();
+        }
+    }
+}

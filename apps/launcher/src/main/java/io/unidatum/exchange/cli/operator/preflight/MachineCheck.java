@@ -1,0 +1,107 @@
+package io.unidatum.exchange.cli.operator.preflight;
+
+import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.unidatum.exchange.cli.running.PortCheck;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Checks the machine's address, memory, open file limit, shared memory and clock. */
+record MachineCheck(Set<Part> parts, Findings findings) {
+    private static final String ADDRESS = "address";
+    private static final String MEMORY = "memory";
+    private static final String CLOCK = "clock";
+    private static final long GIB = 1L << 30;
+    private static final long MIN_OPEN_FILES = 4_096;
+    private static final long PROGRAM_S = 5;
+
+    void address(final String bindHost, final MemberEndpoints member) {
+        if (!PortCheck.isLocalAddress(bindHost)) {
+            findings.fail(ADDRESS, "BIND_HOST=" + bindHost + " is not an address of this machine: correct it");
+        } else {
+            findings.ok(ADDRESS, bindHost + " is this machine's");
+        }
+        if (parts.contains(Part.NODE) && !PortCheck.isLocalAddress(member.host())) {
+            findings.fail(
+                    ADDRESS,
+                    "CLUSTER_HOSTS has member " + member.memberId() + " at " + member.host()
+                            + ", which is not this machine: correct CLUSTER_MEMBER_ID");
+        }
+    }
+
+    void memory(final boolean serverProfile, final Path shared) {
+        final long total =
+                ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize() / GIB;
+        final int needed = parts.stream().mapToInt(Part::serverGib).sum();
+        if (!serverProfile) {
+            findings.warn(MEMORY, "JVM_PROFILE=small is for trying things: set JVM_PROFILE=server in production");
+        } else if (total < needed) {
+            findings.fail(
+                    MEMORY,
+                    "these processes take up to " + needed + " GiB, and the machine has " + total
+                            + ": move one to another host, or set JVM_PROFILE=small");
+        } else {
+            findings.ok(MEMORY, total + " GiB, and these processes take up to " + needed);
+        }
+        try {
+            final FileStore store = Files.getFileStore(shared);
+            final long free = store.getUsableSpace() / GIB;
+            if (free < 2L * parts.size()) {
+                findings.warn(
+                        "shared memory",
+                        shared + " has " + free + " GiB free: give it 2 GiB a process (mount -o remount,size=...)");
+            } else {
+                findings.ok("shared memory", free + " GiB free in " + shared);
+            }
+        } catch (final IOException ex) {
+            findings.fail("shared memory", shared + " cannot be used: " + ex.getMessage());
+        }
+    }
+
+    void files() {
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
+            final long max = unix.getMaxFileDescriptorCount();
+            if (max < MIN_OPEN_FILES) {
+                findings.fail(
+                        "open files", "a process may open " + max + ": raise 'ulimit -n' (LimitNOFILE) to 65536");
+            } else {
+                findings.ok("open files", "a process may open " + max);
+            }
+        }
+    }
+
+    /** Checks clock synchronisation. Every host needs it, because cluster time comes from the leader's clock. */
+    void clock() {
+        final String synced = outputOf("timedatectl", "show", "--property=NTPSynchronized", "--value");
+        switch (synced) {
+            case "yes" -> findings.ok(CLOCK, "it is synchronised");
+            case "no" -> findings.fail(CLOCK, "it is not synchronised: install chrony");
+            default -> findings.warn(CLOCK, "timedatectl does not say whether it is synchronised: check it");
+        }
+    }
+
+    private static String outputOf(final String... command) {
+        try {
+            final Process process = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            if (!process.waitFor(PROGRAM_S, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+                return "";
+            }
+            return new String(process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.US_ASCII)
+                    .strip();
+        } catch (final IOException ex) {
+            return "";
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+            return "";
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.unidatum.exchange.cli.operator.preflight;
+
+import io.unidatum.exchange.cli.running.Health;
+import java.util.List;
+
+/**
+ * Checks the health of the exchange's other processes. They may start later, so a missing response is only a warning.
+ */
+record NeighboursCheck(Findings findings) {
+    void run(final String what, final List<String> endpoints) {
+        for (final String endpoint : endpoints) {
+            final Health.Answer response = Health.of(endpoint);
+            final String problem = response.text("problem").isEmpty() ? response.text("message") : response.text("problem");
+            if (response.code() == 0) {
+                findings.warn(what, endpoint + " does not answer: it is not running yet, or a firewall blocks it");
+            } else if (!response.ok() || !problem.isEmpty()) {
+                findings.warn(
+                        what, endpoint + " is " + response.text("status") + (problem.isEmpty() ? "" : ": " + problem));
+            } else {
+                findings.ok(what, endpoint + " is " + response.text("status"));
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.unidatum.exchange.cli.operator.preflight;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import javax.sql.DataSource;
+
+/** Checks PostgreSQL's reachability, version, durability settings, encryption and clock skew. */
+final class PostgresCheck {
+    private static final String POSTGRES = "PostgreSQL";
+    private static final String CLOCK = "clock";
+    private static final int MIN_VERSION = 15;
+    private static final int VERSION_UNIT = 10_000;
+    private static final Duration MAX_SKEW = Duration.ofMillis(500);
+    private static final Set<String> COMMITS_ON_DISK = Set.of("on", "remote_write", "remote_apply");
+
+    private final Findings findings;
+    private final boolean createsTables;
+
+    /**
+     * Creates the check.
+     *
+     * @param createsTables whether a process on this host needs the privilege to create tables.
+     */
+    PostgresCheck(final Findings findings, final boolean createsTables) {
+        this.findings = findings;
+        this.createsTables = createsTables;
+    }
+
+    void run(final DataSource server, final String address) {
+        try (Connection connection = server.getConnection();
+                Statement statement = connection.createStatement()) {
+            version(statement, address);
+            durability(statement);
+            encryption(statement);
+            clock(statement);
+        } catch (final SQLException ex) {
+            findings.fail(
+                    POSTGRES,
+                    address + " cannot be used: " + ex.getMessage()
+                            + ". Check POSTGRES_HOST, the password, and pg_hba.conf for this host");
+        }
+    }
+
+    private void version(final Statement statement, final String address) throws SQLException {
+        final int version = Integer.parseInt(text(statement, "SHOW server_version_num")) / VERSION_UNIT;
+        if (version < MIN_VERSION) {
+            findings.fail(POSTGRES, "version " + version + ": install " + MIN_VERSION + " or later");
+        } else if (createsTables
+                && !"t"
+                        .equals(text(
+                                statement,
+                                "SELECT has_database_privilege(current_user, current_database(), 'CREATE')"
+                                        + " AND has_schema_privilege(current_user, 'public', 'CREATE')"))) {
+            findings.fail(POSTGRES, "the user may not create tables: make it the database's owner");
+        } else {
+            findings.ok(POSTGRES, "version " + version + " at " + address);
+        }
+    }
+
+    private void durability(final Statement statement) throws SQLException {
+        for (final String setting : new String[] {"fsync", "full_page_writes"}) {
+            if (!"on".equals(text(statement, "SHOW " + setting))) {
+                findings.fail(POSTGRES, setting + " is off: a power failure can destroy the database. Switch it on");
+            }
+        }
+        final String commit = text(statement, "SHOW synchronous_commit");
+        if (!COMMITS_ON_DISK.contains(commit)) {
+            findings.fail(
+                    POSTGRES,
+                    "synchronous_commit=" + commit + ": settlement could know more than the database. Set it to on");
+        }
+        if (text(statement, "SHOW synchronous_standby_names").isEmpty()) {
+            findings.warn(
+                    POSTGRES,
+                    "no synchronous standby: if the server's disk fails, the ledger since the last backup is lost");
+        }
+    }
+
+    private void encryption(final Statement statement) throws SQLException {
+        if (!"t".equals(text(statement, "SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()"))) {
+            findings.warn(
+                    POSTGRES, "the connection is in plaintext: switch on TLS and set POSTGRES_SSL_ROOT_CERT_FILE");
+        }
+    }
+
+    /** Compares the local clock with the database server's. */
+    private void clock(final Statement statement) throws SQLException {
+        final Instant before = Instant.now();
+        final Instant theirs;
+        try (ResultSet row = statement.executeQuery("SELECT extract(epoch FROM clock_timestamp()) * 1000")) {
+            row.next();
+            theirs = Instant.ofEpochMilli((long) row.getDouble(1));
+        }
+        final Duration roundTrip = Duration.between(before, Instant.now());
+        final long skewMs =
+                Duration.between(before.plus(roundTrip.dividedBy(2)), theirs).toMillis();
+        if (Math.abs(skewMs) > MAX_SKEW.plus(roundTrip).toMillis()) {
+            findings.fail(CLOCK, "PostgreSQL's is " + skewMs + " ms ahead of this machine's: correct the wrong one");
+        } else {
+            findings.ok(CLOCK, "within " + Math.max(1, Math.abs(skewMs)) + " ms of PostgreSQL's");
+        }
+    }
+
+    private static String text(final Statement statement, final String query) throws SQLException {
+        try (ResultSet row = statement.executeQuery(query)) {
+            return row.next() ? row.getString(1) : "";
+        }
+    }
+}

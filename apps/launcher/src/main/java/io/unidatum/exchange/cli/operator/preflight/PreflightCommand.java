@@ -1,0 +1,378 @@
+package io.unidatum.exchange.cli.operator.preflight;
+
+import io.unidatum.exchange.accounts.AccountsContext;
+import io.unidatum.exchange.cli.operator.backup.PostgresDump;
+import io.unidatum.exchange.cli.base.LogConfigurator;
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.running.PortCheck;
+import io.unidatum.exchange.cli.settings.ApiKeySettings;
+import io.unidatum.exchange.cli.settings.BackupSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
+import io.unidatum.exchange.cli.settings.ComponentSettings;
+import io.unidatum.exchange.cli.settings.DecoinSettings;
+import io.unidatum.exchange.cli.settings.DeskSettings;
+import io.unidatum.exchange.cli.settings.GateSecretSettings;
+import io.unidatum.exchange.cli.settings.GatewaySettings;
+import io.unidatum.exchange.cli.settings.LedgerSettings;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
+import io.unidatum.exchange.cli.settings.NeedsAllCommands;
+import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.cli.settings.NetworksSettings;
+import io.unidatum.exchange.cli.settings.NodeKeySettings;
+import io.unidatum.exchange.cli.settings.OperatorSettings;
+import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.cli.settings.PublicTlsSettings;
+import io.unidatum.exchange.cli.settings.RedisSettings;
+import io.unidatum.exchange.cli.settings.ReportsSettings;
+import io.unidatum.exchange.cli.settings.SettingCheck;
+import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.cli.settings.VaultSecretSettings;
+import io.unidatum.exchange.custody.NetworkTrial;
+import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
+import io.unidatum.exchange.gateway.settings.TlsFiles;
+import io.unidatum.exchange.marketdata.MarketDataContext;
+import io.unidatum.exchange.node.ExchangeNodeContext;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.decoin.gate.GateContext;
+import io.unidatum.exchange.vault.VaultContext;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code exchange preflight}: checks that a host is ready for production. */
+@Command(
+        name = "preflight",
+        description = "Checks whether this host is ready to run processes of the exchange with real money, and says "
+                + "what to do if not. Changes nothing.",
+        footer = {
+            "",
+            "Example: exchange preflight node gateway",
+            "Run it as the user that runs the exchange. Exit code 1 if something is wrong; BEWARE is advice."
+        })
+public final class PreflightCommand extends ClusterCommand
+        implements UsesRunningSettings, NeedsAllCommands, ReportsSettings {
+    @Mixin
+    private final ComponentSettings<ExchangeNodeContext> node = new ComponentSettings<>(new ExchangeNodeContext());
+
+    @Mixin
+    private NodeKeySettings nodeKey;
+
+    @Mixin
+    private GatewaySettings gateway;
+
+    @Mixin
+    private PublicTlsSettings tls;
+
+    @Mixin
+    private final ComponentSettings<BinaryContext> binary = new ComponentSettings<>(new BinaryContext());
+
+    @Mixin
+    private final ComponentSettings<FixContext> fix = new ComponentSettings<>(new FixContext());
+
+    @Mixin
+    private ApiKeySettings apiKeys;
+
+    @Mixin
+    private final ComponentSettings<MarketDataContext> marketData = new ComponentSettings<>(new MarketDataContext());
+
+    @Mixin
+    private LedgerSettings ledger;
+
+    @Mixin
+    private DecoinSettings decoin;
+
+    @Mixin
+    private NetworksSettings networks;
+
+    @Mixin
+    private final ComponentSettings<VaultContext> vault = new ComponentSettings<>(new VaultContext());
+
+    @Mixin
+    private VaultSecretSettings vaultSecret;
+
+    @Mixin
+    private final ComponentSettings<GateContext> gate = new ComponentSettings<>(new GateContext());
+
+    @Mixin
+    private GateSecretSettings gateSecret;
+
+    @Mixin
+    private final ComponentSettings<AccountsContext> accounts = new ComponentSettings<>(new AccountsContext());
+
+    @Mixin
+    private OperatorSettings operator;
+
+    @Mixin
+    private DeskSettings desk;
+
+    @Mixin
+    private BackupSettings backup;
+
+    @Mixin
+    private PostgresSettings postgres;
+
+    @Mixin
+    private RedisSettings redis;
+
+    @Parameters(
+            paramLabel = "PROCESS",
+            arity = "1..*",
+            description =
+                    "Processes to check: node, gateway, market-data, ledger, accounts, vault, decoin-gate, desk, "
+                            + "backups")
+    private List<String> processes;
+
+    private final SettingSource source;
+
+    public PreflightCommand(final SettingSource source) {
+        this.source = source;
+    }
+
+    @Override
+    public Integer call() {
+        final Set<Part> parts = Part.of(processes);
+        LogConfigurator.level("error");
+        final Findings findings = new Findings(out());
+        settings(parts, findings);
+        machine(parts, findings);
+        ports(parts, findings);
+        secrets(parts, findings);
+        servers(parts, findings);
+        rules(parts, findings);
+        out().println();
+        out().println(
+                        findings.failures() == 0
+                                ? "This host is ready" + (findings.warnings() == 0 ? "." : "; review the lines marked BEWARE.")
+                                : "This host is not ready: " + findings.failures() + " FAILED.");
+        return findings.failures() == 0 ? 0 : 1;
+    }
+
+    private void settings(final Set<Part> parts, final Findings findings) {
+        source.warnings().forEach(warning -> findings.warn("settings", warning));
+        final Map<String, String> options =
+                SettingCheck.options(spec.commandLine().getParseResult());
+        for (final Part part : parts) {
+            new SettingCheck(source)
+                    .problem(spec.root().subcommands().get(part.command()), options)
+                    .ifPresent(problem -> findings.fail("settings", part.command() + " would not start: " + problem));
+        }
+    }
+
+    private void machine(final Set<Part> parts, final Findings findings) {
+        final MachineCheck machine = new MachineCheck(parts, findings);
+        machine.address(
+                network.bindHost,
+                parts.contains(Part.NODE) ? member() : cluster.members().get(0));
+        machine.memory("server".equals(System.getenv("JVM_PROFILE")), network.aeronFolder(data));
+        machine.files();
+        machine.clock();
+        new DiskCheck(data.dataDir(), findings).run(parts.contains(Part.NODE), node.get().fileSyncLevel);
+    }
+
+    private MemberEndpoints member() {
+        if (node.get().memberId >= cluster.members().size()) {
+            throw new UserError("CLUSTER_MEMBER_ID=" + node.get().memberId + ": CLUSTER_HOSTS has the members 0 to "
+                    + (cluster.members().size() - 1) + " only");
+        }
+        return cluster.members().get(node.get().memberId);
+    }
+
+    private void ports(final Set<Part> parts, final Findings findings) {
+        final PortsCheck check = new PortsCheck(findings);
+        final String host = network.bindHost;
+        final String at = network.connectHost() + ":";
+        if (parts.contains(Part.NODE)) {
+            check.run(Part.NODE, member().status(), new PortCheck().member(member()));
+        }
+        if (parts.contains(Part.GATEWAY)) {
+            final PortCheck ports = new PortCheck()
+                    .tcp(host, gateway.ctx.restPort, "REST_PORT")
+                    .tcp(host, gateway.ctx.webSocketPort, "WS_PORT");
+            if (binary.get().port != 0) {
+                ports.tcp(host, binary.get().port, "BINARY_PORT");
+            }
+            if (fix.get().port != 0) {
+                FixPurpose.ports(fix.get().port).forEach(port -> ports.tcp(host, port, "FIX_PORT"));
+            }
+            if (tls.files(data).isPresent()) {
+                ports.tcp(host, tls.statusPort, "GATEWAY_STATUS_PORT");
+            }
+            check.run(Part.GATEWAY, at + tls.healthPort(gateway), ports);
+        }
+        if (parts.contains(Part.MARKET_DATA)) {
+            check.run(
+                    Part.MARKET_DATA,
+                    at + marketData.get().statusPort,
+                    new PortCheck()
+                            .udp(host, marketData.get().feedPort, "MARKET_DATA_PORT")
+                            .tcp(host, marketData.get().statusPort, "MARKET_DATA_STATUS_PORT"));
+        }
+        if (parts.contains(Part.LEDGER)) {
+            check.run(
+                    Part.LEDGER,
+                    at + ledger.adapter.statusPort,
+                    new PortCheck().tcp(host, ledger.adapter.statusPort, "LEDGER_STATUS_PORT"));
+        }
+        if (parts.contains(Part.ACCOUNTS)) {
+            check.run(
+                    Part.ACCOUNTS,
+                    at + accounts.get().port,
+                    new PortCheck().tcp(host, accounts.get().port, "ACCOUNTS_PORT"));
+        }
+        if (parts.contains(Part.VAULT)) {
+            check.run(Part.VAULT, at + vault.get().port, new PortCheck().tcp(host, vault.get().port, "VAULT_PORT"));
+        }
+        if (parts.contains(Part.GATE)) {
+            check.run(
+                    Part.GATE,
+                    at + gate.get().statusPort,
+                    new PortCheck()
+                            .tcp(host, gate.get().port, "DECOIN_GATE_PORT")
+                            .tcp(host, gate.get().statusPort, "DECOIN_GATE_STATUS_PORT"));
+        }
+        if (parts.contains(Part.DESK)) {
+            check.run(
+                    Part.DESK,
+                    NetworkSettings.connectHost(desk.host) + ":" + desk.port,
+                    new PortCheck().tcp(desk.host, desk.port, "DESK_PORT"));
+        }
+        if (parts.contains(Part.BACKUPS)) {
+            check.run(
+                    Part.BACKUPS,
+                    at + backup.statusPort,
+                    new PortCheck().tcp(host, backup.statusPort, "BACKUP_STATUS_PORT"));
+        }
+    }
+
+    private void secrets(final Set<Part> parts, final Findings findings) {
+        final SecretsCheck check = new SecretsCheck(findings);
+        if (parts.contains(Part.NODE)) {
+            check.key(data.resolve(nodeKey.keyFile), "NODE_KEY_FILE");
+        }
+        if (parts.contains(Part.GATEWAY)) {
+            check.key(data.resolve(gateway.ctx.keyFile), "GATEWAY_KEY_FILE");
+            if (apiKeys.masterSecret == null) {
+                check.text(data.resolve(apiKeys.masterSecretFile), "API_MASTER_SECRET_FILE");
+            }
+        }
+        if (parts.contains(Part.LEDGER)) {
+            check.key(data.resolve(ledger.adapter.adapterKeyFile), "ADAPTER_KEY_FILE");
+            if (decoin.isOn()) {
+                check.text(data.resolve(ledger.custodySeedFile), "CUSTODY_SEED_FILE");
+            }
+        }
+        if (parts.contains(Part.VAULT)) {
+            check.text(data.resolve(vault.get().seedFile), "VAULT_SEED_FILE");
+        }
+        if ((parts.contains(Part.VAULT) || parts.contains(Part.LEDGER) && ledger.custody.vaultUrl != null)
+                && vaultSecret.secret == null) {
+            check.text(data.resolve(vaultSecret.secretFile), "VAULT_SECRET_FILE");
+        }
+        if (parts.contains(Part.ACCOUNTS)) {
+            check.key(data.resolve(accounts.get().keyFile), "ACCOUNTS_KEY_FILE");
+        }
+        if ((parts.contains(Part.GATE) || parts.contains(Part.LEDGER) && ledger.settlement.gateUrl != null)
+                && gateSecret.secret == null) {
+            check.text(data.resolve(gateSecret.secretFile), "DECOIN_GATE_SECRET_FILE");
+        }
+        if (usesPostgres(parts) && postgres.server.password == null) {
+            check.text(data.resolve(postgres.server.passwordFile), "POSTGRES_PASSWORD_FILE");
+        }
+        if (usesRedis(parts) && redis.password == null) {
+            check.text(data.resolve(redis.passwordFile), "REDIS_PASSWORD_FILE");
+        }
+        if (!postgres.rootCertFile(data).isEmpty()) {
+            check.expect(Path.of(postgres.rootCertFile(data)));
+        }
+        final Path folder = data.dataDir().resolve("secrets");
+        if (parts.contains(Part.GATEWAY)) {
+            // API keys may still use the earlier secret, and the gateway's service may have a role of its own.
+            check.expect(folder.resolve("api-master-old.secret"));
+            check.expect(folder.resolve("gateway.password"));
+        }
+        final TlsFiles files = tls.files(data);
+        if (parts.contains(Part.GATEWAY) && files.isPresent()) {
+            final Path certificate = Path.of(files.certFile());
+            final Path key = Path.of(files.keyFile());
+            check.expect(certificate);
+            check.expect(key);
+            new CertificateCheck(findings, Instant.now()).run("TLS_CERT_FILE", certificate, key);
+        }
+        check.others(folder);
+    }
+
+    private void servers(final Set<Part> parts, final Findings findings) {
+        if (usesPostgres(parts)) {
+            new PostgresCheck(findings, parts.contains(Part.LEDGER) || parts.contains(Part.ACCOUNTS))
+                    .run(postgres.connections(data, "preflight"), postgres.server.host);
+        }
+        if (parts.contains(Part.BACKUPS)) {
+            dump(findings);
+        }
+        if (usesRedis(parts)) {
+            new RedisCheck(findings).run(redis.address(data));
+        }
+        if (parts.contains(Part.LEDGER)) {
+            if (decoin.isOn()) {
+                new DecoinCheck(findings).run(decoin.nodeUrl);
+            }
+            networks.load(data).forEach(each -> new NetworkTrial(each, findings::report).run());
+        }
+        final NeighboursCheck neighbours = new NeighboursCheck(findings);
+        neighbours.run(
+                "nodes", cluster.members().stream().map(MemberEndpoints::status).toList());
+        if (parts.contains(Part.GATEWAY)) {
+            neighbours.run("market data", gateway.marketDataStatus.all());
+            neighbours.run("ledger", gateway.ledgerStatus.all());
+        }
+    }
+
+    /** Tests pg_dump with a schema-only dump, which is quick and needs the same privileges as a full one. */
+    private void dump(final Findings findings) {
+        try {
+            PostgresDump.run(postgres, data, "--schema-only", "--file=/dev/null");
+            findings.ok("pg_dump", "can read the whole database");
+        } catch (final IOException ex) {
+            findings.fail(
+                    "pg_dump",
+                    ex.getMessage() + ". It must be of the server's version or later, and POSTGRES_USER a member of "
+                            + "every role that owns tables: GRANT gateway TO exchange");
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Reports development settings that are unsafe with real funds. */
+    private void rules(final Set<Part> parts, final Findings findings) {
+        if (parts.contains(Part.GATEWAY)) {
+            if (gateway.ctx.testAccounts) {
+                findings.fail("ENABLE_TEST_ACCOUNTS", "anybody can trade without a key: set it to false");
+            }
+            if (gateway.ctx.maxOrdersPerSecondPerAccount == 0) {
+                findings.warn("MAX_ORDERS_PER_SECOND_PER_ACCOUNT", "not set: one client can use up this gateway");
+            }
+        }
+        if (parts.contains(Part.LEDGER) && ledger.settlement.developmentFunding) {
+            findings.fail("DECOIN_DEVELOPMENT_FUNDING", "unbacked DEC would be minted: set it to false");
+        }
+    }
+
+    private static boolean usesPostgres(final Set<Part> parts) {
+        return parts.contains(Part.GATEWAY)
+                || parts.contains(Part.LEDGER)
+                || parts.contains(Part.ACCOUNTS)
+                || parts.contains(Part.BACKUPS);
+    }
+
+    private static boolean usesRedis(final Set<Part> parts) {
+        return parts.contains(Part.GATEWAY) || parts.contains(Part.MARKET_DATA);
+    }
+}

@@ -1,0 +1,80 @@
+package io.unidatum.exchange.cli.operator.settlement;
+
+import io.unidatum.exchange.cli.operator.settlement.AdoptionRequest.LostPayment;
+import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import javax.sql.DataSource;
+
+/** Reads the ledger database from before a restore, if it was kept. */
+public final class PreviousLedger {
+    private static final String NO_SUCH_DATABASE = "3D000";
+    private static final String ACCOUNT =
+            "SELECT account_id FROM withdrawals WHERE withdrawal_id = ? AND address = ? AND amount = ?";
+
+    private static final String LAST_IDS = "SELECT coalesce((SELECT max(order_id) FROM orders), 0),"
+            + " coalesce((SELECT max(trade_id) FROM trades), 0),"
+            + " coalesce((SELECT max(withdrawal_id) FROM withdrawals), 0)";
+
+    private static final String SKIP =
+            "SELECT setval('people.account_number', ?) FROM people.account_number WHERE last_value <= ?";
+
+    private final DataSource database;
+
+    /** Creates an instance that connects on demand. The database need not exist. */
+    public PreviousLedger(final DataSource database) {
+        this.database = database;
+    }
+
+    /**
+     * Returns the highest ids assigned before the restore, or {@link LastIds#NONE} if the database does not exist.
+     *
+     * @throws SQLException on a database error.
+     */
+    public LastIds lastIds() throws SQLException {
+        return query(LAST_IDS, row -> new LastIds(row.getLong(1), row.getLong(2), row.getLong(3)))
+                .orElse(LastIds.NONE);
+    }
+
+    /**
+     * Returns the account that requested a withdrawal, or empty if the withdrawal or the database does not exist.
+     *
+     * @throws SQLException on a database error.
+     */
+    public Optional<Long> accountOf(final LostPayment payment) throws SQLException {
+        return query(ACCOUNT, row -> row.getLong(1), payment.withdrawalId(), payment.address(), payment.amount());
+    }
+
+    /**
+     * Advances the account number sequence, so that new customers do not inherit the numbers and deposit addresses of
+     * accounts lost in a restore.
+     *
+     * @param restored the restored database.
+     * @throws SQLException on a database error.
+     */
+    public void skipAccounts(final DataSource restored) throws SQLException {
+        final long last = query(
+                        "SELECT coalesce(max(account_id), 0) FROM accounts WHERE account_id < "
+                                + ReservedAccounts.FIRST_SUB_ACCOUNT,
+                        row -> row.getLong(1))
+                .orElse(0L);
+        try (Connection connection = restored.getConnection()) {
+            if (Sql.is(connection, "SELECT to_regclass('people.account_number') IS NOT NULL")) {
+                Sql.number(connection, SKIP, last, last);
+            }
+        }
+    }
+
+    private <T> Optional<T> query(final String sql, final Sql.Row<T> mapper, final Object... values) throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            return Optional.ofNullable(Sql.find(connection, sql, mapper, values));
+        } catch (final SQLException ex) {
+            if (NO_SUCH_DATABASE.equals(ex.getSQLState())) {
+                return Optional.empty();
+            }
+            throw ex;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.unidatum.exchange.cli.operator.settlement;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.cli.base.BaseCommand;
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.cli.settings.DecoinSettings;
+import io.unidatum.exchange.cli.settings.LedgerSettings;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
+import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.decoin.TradeProof;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code exchange prove-settlement}: prints, and optionally verifies, the proof that a trade was settled on DeCoin. */
+@Command(
+        name = "prove-settlement",
+        description = "Prints how a trade was settled on the DeCoin chain, with a proof.",
+        footer = {
+            "",
+            "With --verify the proof is recomputed from the trade, and compared with the transfers on the",
+            "DeCoin node, which must carry the same root.",
+            "",
+            "Exit code 0: proven (without --verify: printed); 1: something does not match; 2: wrong use;",
+            "3: not all of it is on the chain yet; 4: the ledger adapter or the node does not answer."
+        })
+public final class ProveSettlementCommand extends BaseCommand implements UsesRunningSettings {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final String PATH = "/internal/settlement/trades/";
+
+    @Mixin
+    private NetworkSettings network;
+
+    @Mixin
+    private LedgerSettings ledger;
+
+    @Mixin
+    private DecoinSettings decoin;
+
+    @Parameters(paramLabel = "TRADE_ID", description = "Id of the trade")
+    private long tradeId;
+
+    @Option(names = "--verify", description = "Recompute the proof and look the transfers up on the DeCoin node")
+    private boolean verify;
+
+    /** Creates the command; picocli injects its options. */
+    public ProveSettlementCommand() {}
+
+    @Override
+    public Integer call() throws JsonProcessingException {
+        final String host = network.bindHost.equals("0.0.0.0") ? "127.0.0.1" : network.bindHost;
+        final String url = "http://" + host + ":" + ledger.adapter.statusPort + PATH + tradeId;
+        final Health.Answer response = Health.get(url);
+        if (response.code() == 0 || response.code() == 503) {
+            spec.commandLine().getErr().println("exchange: the ledger adapter does not answer at " + url);
+            return SettlementVerdict.UNREACHABLE;
+        }
+        if (!response.ok()) {
+            throw new UserError(response.body().path("error").path("message").asText("HTTP " + response.code()));
+        }
+        out().println(response.body().toPrettyString());
+        if (!verify) {
+            return SettlementVerdict.PROVEN;
+        }
+        final String node = decoin.nodeUrl.toString().replaceAll("/$", "");
+        final SettlementVerdict verdict = SettlementVerdict.of(
+                MAPPER.treeToValue(response.body(), TradeProof.class), path -> Health.get(node + path));
+        verdict.lines().forEach(out()::println);
+        out().println(
+                        switch (verdict.code()) {
+                            case SettlementVerdict.PROVEN -> "PROVEN: trade " + tradeId + " is settled";
+                            case SettlementVerdict.NOT_YET -> "NOT YET: trade " + tradeId + " is not settled in full";
+                            case SettlementVerdict.UNREACHABLE ->
+                                "UNKNOWN: the DeCoin node " + node + " does not answer";
+                            default -> "NOT PROVEN: trade " + tradeId;
+                        });
+        return verdict.code();
+    }
+}

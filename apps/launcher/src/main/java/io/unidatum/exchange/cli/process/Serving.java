@@ -1,0 +1,121 @@
+package io.unidatum.exchange.cli.process;
+
+import io.unidatum.exchange.cli.base.LogConfigurator;
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.Unchecked;
+import io.unidatum.exchange.runtime.site.SiteLease;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.agrona.concurrent.ShutdownSignalBarrier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Manages the life cycle of a component's process: launches it, waits for a shutdown signal or a failure, and closes
+ * it.
+ */
+public final class Serving {
+    private static final Logger LOG = LoggerFactory.getLogger(Serving.class);
+    private static final long FINAL_LOG_TIMEOUT_MS = 100;
+
+    private final ShutdownSignalBarrier barrier;
+    private final AtomicReference<String> failure = new AtomicReference<>();
+
+    private Serving(final ShutdownSignalBarrier barrier) {
+        this.barrier = barrier;
+    }
+
+    /** A factory that launches a component. */
+    @FunctionalInterface
+    public interface Launch {
+        /**
+         * Launches the component.
+         *
+         * @param serving the object to notify if the component fails.
+         * @return the resource to close at shutdown.
+         * @throws Exception if it cannot start.
+         */
+        AutoCloseable launch(Serving serving) throws Exception;
+    }
+
+    /** Runs a component until it fails or the process receives a shutdown signal, and returns the exit code. */
+    public static int until(final String component, final DataSettings data, final Launch launch) {
+        return until(component, data, Optional::empty, launch);
+    }
+
+    /**
+     * Runs a component under a site lease, if one is configured. A component that acknowledges orders or moves funds
+     * must halt before another site can take over.
+     */
+    public static int until(
+            final String component,
+            final DataSettings data,
+            final Supplier<Optional<SiteLease>> lease,
+            final Launch launch) {
+        if (data.logsJson()) {
+            LogConfigurator.json();
+        }
+        LogConfigurator.level(data.logLevel);
+        lease.get().ifPresent(Serving::enforceLease);
+        // The barrier is closed last, so the process exits only after the component has closed.
+        try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier()) {
+            final Serving serving = new Serving(barrier);
+            final AutoCloseable running = start(component, serving, launch);
+            LOG.info(
+                    "state=started component={} pid={}",
+                    component,
+                    ProcessHandle.current().pid());
+            barrier.await();
+            LOG.info("state=stopping component={}", component);
+            running.close();
+            LOG.info("state=stopped component={}", component);
+            return serving.failure.get() == null ? 0 : 1;
+        } catch (final UserError ex) {
+            throw ex;
+        } catch (final Exception ex) {
+            LOG.error("state=failed component={}", component, ex);
+            return 1;
+        }
+    }
+
+    /** Shuts the process down with an error. May be called from any thread. */
+    public void failed(final String reason) {
+        if (failure.compareAndSet(null, reason)) {
+            LOG.error("state=failed reason={}", reason);
+            barrier.signal();
+        }
+    }
+
+    private static void enforceLease(final SiteLease lease) {
+        Metrics.addToProcess(lease::registerMetrics);
+        LOG.info("state=waiting-for-lease");
+        try {
+            lease.await();
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+            throw new UserError("interrupted");
+        }
+        lease.onEnd(() -> {
+            // Halt immediately: neither a graceful shutdown nor a blocked logger may keep the process alive.
+            final Thread log = Daemons.start(
+                    "last-words",
+                    () -> LOG.error("state=failed reason=\"neither WITNESS nor STANDBYS renew the lease\""));
+            Unchecked.await(() -> log.join(FINAL_LOG_TIMEOUT_MS));
+            Runtime.getRuntime().halt(1);
+        });
+    }
+
+    private static AutoCloseable start(final String component, final Serving serving, final Launch launch)
+            throws Exception {
+        try {
+            return launch.launch(serving);
+        } catch (final IllegalArgumentException | IllegalStateException ex) {
+            LOG.error("state=failed component={} reason={}", component, ex.getMessage(), ex);
+            throw new UserError(component + " cannot start: " + ex.getMessage());
+        }
+    }
+}

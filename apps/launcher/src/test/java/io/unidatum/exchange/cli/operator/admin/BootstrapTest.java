@@ -1,0 +1,35 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.unidatum.exchange.cli.settings.OperatorSettings;
+import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.node.TestSession;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class BootstrapTest {
+    @Test
+    void shouldLeaveTheNewestEncodingVersionToTheOperatorOfAnOlderExchange() {
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
+            cluster.bootstrap(1, 5);
+            final Bootstrap bootstrap = new Bootstrap(
+                    cluster.operatorKey(),
+                    CommandLine.populateCommand(new OperatorSettings()),
+                    cluster.members(),
+                    "127.0.0.1");
+            final Runnable repeat = () -> bootstrap.run(null, null, null, null, false, TimeUnit.MINUTES.toNanos(1));
+
+            repeat.run();
+
+            try (TestSession operator = cluster.connect(cluster.operatorKey())) {
+                // A version cannot be lowered, so this is refused if the repeat has gone further.
+                ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(6));
+                ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(Bootstrap.ENCODING_VERSION));
+            }
+            assertThatCode(repeat::run).doesNotThrowAnyException();
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.unidatum.exchange.cli.operator.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
+import io.unidatum.exchange.testing.Tool;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With restic itself, into a folder. */
+@Needs(Tool.RESTIC)
+class EncryptedCopiesTest {
+
+    @TempDir
+    private Path folder;
+
+    private Path repository;
+    private Path password;
+
+    @BeforeEach
+    void setUp() throws IOException {
+        repository = folder.resolve("repository");
+        password = Files.writeString(folder.resolve("password"), "a password\n");
+    }
+
+    @Test
+    @Slow
+    void shouldKeepTheNewestCopyAfterOneThatWasKilled() throws Exception {
+        copies().add(1, backup("first"));
+        // It takes the lock that pruning takes, and holds it while it waits for a new password.
+        final Process killed = start("key", "passwd");
+        final File locks = repository.resolve("locks").toFile();
+        Awaitility.await().until(() -> locks.list((of, name) -> !name.contains("tmp")).length > 0);
+        killed.destroyForcibly().waitFor();
+        assertThat(locks.list()).isNotEmpty();
+
+        copies().add(1, backup("second"));
+
+        restic("restore", "latest", "--target", folder.resolve("restored").toString());
+        assertThat(folder.resolve("restored" + folder + "/second")).hasContent("second");
+        assertThat(repository.resolve("snapshots").toFile().list()).hasSize(1);
+    }
+
+    @Test
+    void shouldSayThatThePasswordIsWrong() throws Exception {
+        restic("init");
+        Files.writeString(password, "another");
+
+        assertThatThrownBy(() -> copies().add(1, backup("first"))).hasMessageContaining("wrong password");
+    }
+
+    @Test
+    void shouldNotBeginAnewWhereTheCopiesHaveVanished() throws Exception {
+        copies().add(1, backup("first"));
+        final Path elsewhere = Files.move(repository, folder.resolve("not-mounted"));
+
+        assertThatThrownBy(() -> copies().add(1, backup("second"))).hasMessageContaining("has earlier copies");
+        assertThat(repository).doesNotExist();
+
+        Files.move(elsewhere, repository);
+        copies().add(2, backup("second"));
+        assertThat(repository.resolve("snapshots").toFile().list()).hasSize(2);
+    }
+
+    private EncryptedCopies copies() {
+        return new EncryptedCopies(repository.toString(), password, folder);
+    }
+
+    private Path backup(final String name) throws IOException {
+        return Files.writeString(folder.resolve(name), name);
+    }
+
+    private void restic(final String... arguments) throws IOException, InterruptedException {
+        final Process process = start(arguments);
+        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    private Process start(final String... arguments) throws IOException {
+        final List<String> command = new ArrayList<>(List.of(Tool.RESTIC.path().toString()));
+        command.addAll(List.of(arguments));
+        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment()
+                .putAll(Map.of(
+                        "RESTIC_REPOSITORY", repository.toString(), "RESTIC_PASSWORD_FILE", password.toString()));
+        return builder.start();
+    }
+}

@@ -1,0 +1,35 @@
+package io.unidatum.exchange.cli.operator.backup;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ProgramTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    @Test
+    void shouldSayWhatAProgramSaidWhenItFails() {
+        assertThatThrownBy(() -> run(TIMEOUT, "echo reading; echo $WHY >&2; exit 3"))
+                .isInstanceOf(IOException.class)
+                .hasMessage("sh failed: reading the disk is full");
+    }
+
+    @Test
+    void shouldGiveUpOnAProgramThatDoesNotEnd() {
+        assertThatThrownBy(() -> run(Duration.ofSeconds(1), "exec sleep 60")).hasMessage("sh has not ended after 1 s");
+    }
+
+    @Test
+    void shouldAcceptOneThatEndsWell() {
+        assertThatCode(() -> run(TIMEOUT, "exit 0")).doesNotThrowAnyException();
+    }
+
+    private static void run(final Duration timeout, final String script) throws IOException, InterruptedException {
+        Program.run(List.of("sh", "-c", script), Map.of("WHY", "the disk is full"), timeout);
+    }
+}

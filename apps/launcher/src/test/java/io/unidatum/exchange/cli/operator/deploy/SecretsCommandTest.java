@@ -1,0 +1,187 @@
+package io.unidatum.exchange.cli.operator.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.SettingSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SecretsCommandTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldGiveEachProcessWhatItNeedsAndNothingElse() throws IOException {
+        secrets(Map.of()).make();
+
+        assertThat(folder.resolve("gateway").toFile().list())
+                .containsExactlyInAnyOrder(
+                        "gateway.key", "api-master.secret", "postgres-gateway.password", "redis.password");
+        assertThat(folder.resolve("ledger").toFile().list())
+                .containsExactlyInAnyOrder(
+                        "adapter.key", "custody.seed", "decoin-gate.secret", "postgres-owner.password");
+        assertThat(folder.resolve("operator").toFile().list())
+                .as("what makes roles and API keys, and looks at everything")
+                .contains("operator.key", "api-master.secret", "postgres-owner.password", "redis.password")
+                .doesNotContain("custody.seed", "postgres.password");
+        assertThat(folder.resolve("node").toFile().list()).containsExactly("node.key");
+        assertThat(folder.resolve("market-data").toFile().list()).containsExactly("redis.password");
+        assertThat(folder.resolve("backups").toFile().list())
+                .containsExactlyInAnyOrder("backup.password", "postgres-owner.password");
+        assertThat(Files.readString(folder.resolve("ledger/postgres-owner.password")))
+                .isEqualTo(Files.readString(folder.resolve("postgres/postgres-owner.password")));
+        assertThat(secrets(Map.of()).problems()).isEmpty();
+    }
+
+    @Test
+    void shouldShareASecretBetweenGatewaysAndTheSenderOfWebhooksIfThereIsOne() {
+        secrets(Map.of()).make();
+        final DeploymentSecrets secrets = secrets(Map.of("WEBHOOKS_GATEWAY_URL", "https://exchange.example.com"));
+
+        assertThat(secrets.problems()).containsExactly("webhooks/webhooks.secret is missing");
+        assertThat(secrets.make()).containsExactly("webhooks.secret");
+        assertThat(folder.resolve("webhooks").toFile().list()).containsExactly("webhooks.secret");
+        assertThat(folder.resolve("gateway/webhooks.secret"))
+                .hasSameTextualContentAs(folder.resolve("webhooks/webhooks.secret"));
+    }
+
+    /** Its database has one role for all. */
+    @Test
+    void shouldLeaveAnOlderDeploymentItsOnePasswordForPostgres() throws IOException {
+        secrets(Map.of()).make();
+        for (final String copy : List.of("postgres", "ledger", "accounts", "operator", "gateway", "backups")) {
+            Files.deleteIfExists(folder.resolve(copy).resolve("postgres-owner.password"));
+            Files.deleteIfExists(folder.resolve(copy).resolve("postgres-gateway.password"));
+        }
+        final Path password = folder.resolve("postgres/postgres.password");
+        Files.copy(password, folder.resolve("ledger/postgres.password"));
+        Files.delete(password);
+
+        assertThat(secrets(Map.of()).make()).containsExactly("postgres.password");
+        assertThat(folder.resolve("gateway/postgres.password")).hasSameTextualContentAs(password);
+        assertThat(folder.resolve("postgres/postgres-owner.password")).doesNotExist();
+        assertThat(secrets(Map.of()).problems()).isEmpty();
+    }
+
+    @Test
+    void shouldGiveANewPasswordToAllWhoShareIt() throws IOException {
+        secrets(Map.of()).make();
+        final Path password = folder.resolve("postgres/postgres-owner.password");
+        final String old = Files.readString(password);
+        Files.delete(password);
+
+        assertThat(secrets(Map.of()).make()).containsExactly("postgres-owner.password");
+        assertThat(folder.resolve("ledger/postgres-owner.password"))
+                .hasSameTextualContentAs(password)
+                .content()
+                .isNotEqualTo(old);
+    }
+
+    @Test
+    void shouldLeaveWhatIsThere() throws IOException {
+        secrets(Map.of()).make();
+        final String seed = Files.readString(folder.resolve("ledger/custody.seed"));
+
+        assertThat(secrets(Map.of()).make()).isEmpty();
+        assertThat(Files.readString(folder.resolve("ledger/custody.seed"))).isEqualTo(seed);
+    }
+
+    @Test
+    void shouldTakeAPasswordThatIsGivenAndFindItWeak() {
+        final DeploymentSecrets secrets = secrets(Map.of("POSTGRES_PASSWORD", "changeme"));
+        secrets.make();
+
+        assertThat(secrets.problems()).hasSize(2).allMatch(problem -> problem.contains("default"));
+        assertThatThrownBy(() -> secrets(Map.of("POSTGRES_PASSWORD", "another")).make())
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("POSTGRES_PASSWORD");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "short",
+                "exchange-password-2026!",
+                "PostgresPostgresPostgres",
+                "change_me_change_me_now",
+                "1234567890123456",
+                "aaaaaaaaaaaaaaaaaaaaaaaa",
+                "abababab01010101abababab"
+            })
+    void shouldFindWeakWhatIsLongButGuessed(final String password) {
+        secrets(Map.of()).make();
+
+        assertThat(secrets(Map.of("REDIS_PASSWORD", password)).problems())
+                .singleElement()
+                .asString()
+                .startsWith("REDIS_PASSWORD is a default");
+    }
+
+    @Test
+    void shouldTakeALongPasswordThatHasAKnownWordInIt() {
+        secrets(Map.of("REDIS_PASSWORD", "redis-Vq7rTz0pLw93hYxKd2")).make();
+
+        assertThat(secrets(Map.of()).problems()).isEmpty();
+    }
+
+    @Test
+    void shouldNeitherDemandNorReplaceAnOperatorsKeyThatIsKeptElsewhere() throws IOException {
+        secrets(Map.of()).make();
+        final Path key = folder.resolve("operator/operator.key");
+        final String publicKey = Files.readString(folder.resolve("operator/operator.public"));
+        Files.delete(key);
+
+        assertThat(secrets(Map.of()).problems()).isEmpty();
+        assertThat(secrets(Map.of()).make()).isEmpty();
+        assertThat(key).doesNotExist();
+        assertThat(folder.resolve("operator/operator.public")).hasContent(publicKey);
+    }
+
+    @Test
+    void shouldNeverMakeASecondCustodySeed() throws IOException {
+        secrets(Map.of()).make();
+        final Path seed = folder.resolve("ledger/custody.seed");
+        Files.delete(seed);
+
+        assertThat(secrets(Map.of()).problems()).singleElement().asString().contains("from its backup");
+        assertThatThrownBy(() -> secrets(Map.of()).make())
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("from its backup");
+        assertThat(seed).doesNotExist();
+    }
+
+    @Test
+    void shouldNotLetADevelopmentExchangeGoIntoProduction() {
+        secrets(Map.of("ENABLE_TEST_ACCOUNTS", "true")).make();
+
+        assertThat(secrets(Map.of()).problems()).singleElement().asString().contains("development");
+    }
+
+    @Test
+    void shouldNotOpenAProductionExchangeToTestAccounts() {
+        secrets(Map.of()).make();
+
+        assertThatThrownBy(() -> secrets(Map.of("ENABLE_TEST_ACCOUNTS", "true")).make())
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("Makefile.exchange prod");
+        assertThat(secrets(Map.of()).problems()).isEmpty();
+    }
+
+    @Test
+    void shouldNameWhatIsMissing() {
+        assertThat(secrets(Map.of()).problems()).contains("ledger/custody.seed is missing");
+    }
+
+    private DeploymentSecrets secrets(final Map<String, String> environment) {
+        return new DeploymentSecrets(folder, SettingSource.load(environment));
+    }
+}

@@ -1,8 +1,0 @@
-package io.unidatum.exchange.gateway.account;
-
-/** A subscription to {@link Executions}. Thread safe. */
-public interface Following extends AutoCloseable {
-    /** Ends the subscription. Events that are already being dispatched may still arrive. */
-    @Override
-    void close();
-}

@@ -1,6 +1,0 @@
-/**
- * Account state and account events. {@link io.unidatum.exchange.gateway.account.AccountFacts} exposes the current
- * state, {@link io.unidatum.exchange.gateway.account.AccountFeed} dispatches live events in journal order, and
- * {@link io.unidatum.exchange.gateway.account.Executions} adds replay from PostgreSQL.
- */
-package io.unidatum.exchange.gateway.account;

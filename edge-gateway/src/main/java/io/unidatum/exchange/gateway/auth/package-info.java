@@ -1,7 +1,0 @@
-/**
- * Authentication: API keys, HMAC-SHA256 signatures, browser sessions and development test accounts. Start with
- * {@link io.unidatum.exchange.gateway.auth.Authenticator}.
- *
- * <p>Nothing here logs or prints a secret or a signature.
- */
-package io.unidatum.exchange.gateway.auth;

@@ -1,0 +1,141 @@
+package io.unidatum.exchange.gateway.core.account;
+
+import io.unidatum.exchange.gateway.core.history.OrderRows;
+import io.unidatum.exchange.gateway.core.history.Query;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+
+/** The stored order events of a set of accounts between two sequences, unsorted. */
+record OrderSteps(List<Step> steps, long until) {
+    /** Selects each kind of step separately, so that each uses an index. {@link Step} documents the columns. */
+    private static final String STEPS = """
+            SELECT a.account_id, s.* FROM unnest(?) AS a (account_id) CROSS JOIN LATERAL (
+              (SELECT 1 AS kind, accepted_sequence AS sequence, order_id, created_at AS time, 0::bigint AS trade_id,
+                  0::bigint AS price, 0::bigint AS quantity, 0::bigint AS notional, 0::bigint AS fee, false AS flag
+                FROM orders WHERE account_id = a.account_id AND order_id >= ? ORDER BY order_id LIMIT ?)
+              UNION ALL
+              (SELECT 2, sequence, maker_order_id, traded_at, trade_id, price, quantity, notional, maker_fee, kind = 2
+                FROM trades WHERE maker_account = a.account_id AND trade_id >= ? ORDER BY trade_id LIMIT ?)
+              UNION ALL
+              (SELECT 3, sequence, taker_order_id, traded_at, trade_id, price, quantity, notional, taker_fee, kind = 2
+                FROM trades WHERE taker_account = a.account_id AND trade_id >= ? ORDER BY trade_id LIMIT ?)
+              UNION ALL
+              (SELECT 4, sequence, order_id, amended_at, 0, new_price, new_quantity, coalesce(new_stop_price, 0), 0,
+                  priority_kept
+                FROM order_amendments WHERE account_id = a.account_id AND sequence > ? ORDER BY sequence LIMIT ?)
+              UNION ALL
+              (SELECT 5, sequence, order_id, reduced_at, 0, 0, quantity, 0, 0, false
+                FROM order_reductions WHERE account_id = a.account_id AND sequence > ? ORDER BY sequence LIMIT ?)
+              UNION ALL
+              (SELECT 6, sequence, order_id, changed_at, 0, 0, 0, 0, 0, status = 1
+                FROM order_status_changes WHERE account_id = a.account_id AND sequence > ? ORDER BY sequence LIMIT ?)) s
+            """;
+
+    private static final int ACCEPTED = 1;
+    private static final int MAKER = 2;
+    private static final int TAKER = 3;
+    private static final int KINDS = 6;
+
+    /**
+     * One stored order event.
+     *
+     * @param kind 1 accepted, 2 filled as maker, 3 as taker, 4 amended, 5 reduced, 6 triggered or ended.
+     * @param timeNs cluster time, ns.
+     * @param price the fill price or amended price.
+     * @param quantity the filled quantity, amended total or reduction.
+     * @param notional a fill's value, or an amendment's new trigger price (0 if none).
+     * @param flag true for an auction fill, an amendment that kept its priority, or a trigger (kind 6).
+     */
+    record Step(
+            int kind,
+            long sequence,
+            long orderId,
+            long timeNs,
+            long tradeId,
+            long price,
+            long quantity,
+            long notional,
+            long fee,
+            boolean flag) {
+        boolean isAccepted() {
+            return kind == ACCEPTED;
+        }
+
+        boolean isMaker() {
+            return kind == MAKER;
+        }
+
+        boolean isFill() {
+            return kind == MAKER || kind == TAKER;
+        }
+    }
+
+    static OrderSteps read(
+            final Connection connection,
+            final Set<Long> accounts,
+            final StoredChanges.Cursor from,
+            final long until,
+            final int limit)
+            throws SQLException {
+        final List<Step> found = new ArrayList<>();
+        long complete = until;
+        final Query query = new Query(connection, STEPS).with(connection.createArrayOf("bigint", accounts.toArray()));
+        for (int kind = 1; kind <= KINDS; kind++) {
+            final long first = kind == ACCEPTED
+                    ? from.firstOrder()
+                    : kind == MAKER || kind == TAKER ? from.firstTrade() : from.after();
+            query.with(first, limit);
+        }
+        final Map<String, LongSummaryStatistics> sequences = new HashMap<>();
+        query.each(rows -> {
+            final Step step = step(rows);
+            found.add(step);
+            sequences
+                    .computeIfAbsent(rows.getLong("account_id") + "/" + step.kind(), key -> new LongSummaryStatistics())
+                    .accept(step.sequence());
+        });
+        for (final LongSummaryStatistics one : sequences.values()) {
+            if (one.getCount() == limit) {
+                complete = Math.min(complete, one.getMax());
+            }
+        }
+        final long end = complete;
+        found.removeIf(step -> step.sequence() > end || step.sequence() <= from.after());
+        return new OrderSteps(found, end);
+    }
+
+    /** Returns the cursor of the next page. */
+    StoredChanges.Cursor next(final StoredChanges.Cursor from) {
+        long firstOrder = from.firstOrder();
+        long firstTrade = from.firstTrade();
+        for (final Step step : steps) {
+            if (step.isAccepted()) {
+                firstOrder = Math.max(firstOrder, step.orderId() + 1);
+            } else if (step.isFill()) {
+                firstTrade = Math.max(firstTrade, step.tradeId() + 1);
+            }
+        }
+        return new StoredChanges.Cursor(until, firstOrder, firstTrade);
+    }
+
+    private static Step step(final ResultSet rows) throws SQLException {
+        return new Step(
+                rows.getInt("kind"),
+                rows.getLong("sequence"),
+                rows.getLong("order_id"),
+                OrderRows.epochNs(rows, "time"),
+                rows.getLong("trade_id"),
+                rows.getLong("price"),
+                rows.getLong("quantity"),
+                rows.getLong("notional"),
+                rows.getLong("fee"),
+                rows.getBoolean("flag"));
+    }
+}

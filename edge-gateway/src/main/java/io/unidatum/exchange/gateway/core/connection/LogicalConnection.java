@@ -1,0 +1,102 @@
+package io.unidatum.exchange.gateway.core.connection;
+
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.sbe.common.ConnectionState;
+
+/**
+ * A logical connection that a local session holds, or whose end has yet to be reported to the cluster. Confined to the
+ * event loop of {@link LogicalConnections}, except that any thread may read the final fields.
+ */
+public final class LogicalConnection {
+    private static final long NEVER = Long.MIN_VALUE;
+
+    private final Caller caller;
+    private final long id;
+    private final long sessionId;
+    private final long gracePeriodNs;
+    private ConnectionState wanted = ConnectionState.OPEN;
+    private ConnectionState reported = ConnectionState.NULL_VAL;
+    private long reportedSessionId = NEVER;
+    private long openedSequence = Long.MAX_VALUE;
+    private boolean inFlight;
+
+    /** Creates a connection that has yet to be opened in the cluster. */
+    public LogicalConnection(final Caller caller, final long id, final long sessionId, final long gracePeriodNs) {
+        this.caller = caller;
+        this.id = id;
+        this.sessionId = sessionId;
+        this.gracePeriodNs = gracePeriodNs;
+    }
+
+    Caller caller() {
+        return caller;
+    }
+
+    public long account() {
+        return caller.account();
+    }
+
+    /** The client's own id of the connection, above 0. */
+    public long id() {
+        return id;
+    }
+
+    /** Identifies the current holder. Opening the connection with another session id supersedes it. */
+    long sessionId() {
+        return sessionId;
+    }
+
+    long gracePeriodNs() {
+        return gracePeriodNs;
+    }
+
+    ConnectionState wanted() {
+        return wanted;
+    }
+
+    /** Sets the desired state. CLOSED is final, so a later loss does not undo a logout. */
+    void want(final ConnectionState state) {
+        if (wanted != ConnectionState.CLOSED) {
+            wanted = state;
+        }
+    }
+
+    /**
+     * Whether the state must be sent to the cluster. An open connection is reported again in each new cluster session.
+     */
+    boolean needsReport(final long clusterSessionId) {
+        return !inFlight && (reported != wanted || wanted == ConnectionState.OPEN && reportedSessionId != clusterSessionId);
+    }
+
+    /** Whether the connection has ended and the cluster has acknowledged that. */
+    boolean isDone() {
+        return wanted != ConnectionState.OPEN && reported == wanted;
+    }
+
+    void sending() {
+        inFlight = true;
+    }
+
+    void accepted(final ConnectionState state, final long clusterSessionId, final long sequence) {
+        inFlight = false;
+        reported = state;
+        reportedSessionId = clusterSessionId;
+        if (state == ConnectionState.OPEN && sequence != 0) {
+            openedSequence = sequence;
+        }
+    }
+
+    void failed() {
+        inFlight = false;
+    }
+
+    /** Forces a reopen after the cluster has lost or closed a connection that is still held here. */
+    void resetReported() {
+        reported = ConnectionState.NULL_VAL;
+    }
+
+    /** Whether the connection was opened before the given event. */
+    boolean isBefore(final long sequence) {
+        return openedSequence < sequence;
+    }
+}

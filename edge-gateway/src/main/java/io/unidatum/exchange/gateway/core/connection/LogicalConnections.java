@@ -1,0 +1,228 @@
+package io.unidatum.exchange.gateway.core.connection;
+
+import io.unidatum.exchange.client.view.ConnectionView;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Failures;
+import io.unidatum.exchange.gateway.core.orders.AccountCommands;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.Receipt;
+import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
+import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.sbe.common.ConnectionState;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.vertx.core.Context;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Implements cancel on disconnect by reporting to the cluster which logical connections are open, lost or closed, and
+ * retrying until it acknowledges.
+ *
+ * <p>When a gateway's cluster session ends, the cluster treats its connections as lost, so open ones are reported again
+ * in each new session. A leader election does not end the session. Shared by all protocols and confined to one event
+ * loop.
+ */
+public final class LogicalConnections {
+    /** The interval at which {@link #onTimer} must be called. */
+    public static final long TIMER_MS = 200;
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(LogicalConnections.class);
+
+    private final AccountCommands commands;
+    private final LongSupplier clusterSessionId;
+    private final ConnectionDirectory directory;
+    private final SecureRandom random = new SecureRandom();
+    private final Map<Key, Holding> holdings = new HashMap<>();
+
+    private record Key(long account, long connectionId) {}
+
+    private record Holding(LogicalConnection connection, ConnectionHolder holder) {}
+
+    /** Callback for an attempt to open a connection. */
+    @FunctionalInterface
+    public interface Opened {
+        /**
+         * Reports the result.
+         *
+         * @param error null on success.
+         * @param resumed true if the connection already existed.
+         */
+        void on(ApiError error, boolean resumed);
+    }
+
+    public LogicalConnections(
+            final AccountCommands commands, final LongSupplier clusterSessionId, final ConnectionDirectory directory) {
+        this.commands = commands;
+        this.clusterSessionId = clusterSessionId;
+        this.directory = directory;
+    }
+
+    /** Generates a random positive id. */
+    public long newId() {
+        return 1 + random.nextLong(ProtocolLimits.MAX_CONNECTION_ID);
+    }
+
+    /** Opens a connection for a socket that has none, superseding any previous holder. */
+    public void open(
+            final ConnectionHolder socket,
+            final LogicalConnection connection,
+            final Context loop,
+            final Opened opened) {
+        final Key key = new Key(connection.account(), connection.id());
+        final Holding before = holdings.put(key, new Holding(connection, socket));
+        socket.logical(connection);
+        if (before != null) {
+            supersede(before.holder());
+        }
+        final boolean resumed = directory.isKnown(connection.account(), connection.id());
+        report(connection, loop, error -> {
+            if (error != null && connection.wanted() == ConnectionState.OPEN) {
+                // After a timeout the connection may be open in the cluster, so report it as lost.
+                connection.want(ConnectionState.LOST);
+                if (socket.logical() == connection) {
+                    socket.logical(null);
+                }
+            }
+            opened.on(error, resumed);
+        });
+    }
+
+    /** Marks the socket's connection as lost, which starts its grace period. */
+    public void onSocketClosed(final ConnectionHolder socket, final Context loop) {
+        end(socket, ConnectionState.LOST, loop, error -> {});
+    }
+
+    /**
+     * Closes the socket's connection permanently, which cancels its orders immediately.
+     *
+     * @param socket the holder; if it has no connection, nothing happens and {@code done} is not called.
+     * @param done called once on the loop, with null or the error.
+     */
+    public void logOut(final ConnectionHolder socket, final Context loop, final Consumer<ApiError> done) {
+        end(socket, ConnectionState.CLOSED, loop, done);
+    }
+
+    /** Sends unacknowledged state changes, and reopens connections after a change of cluster session. */
+    public void onTimer(final Context loop) {
+        final long session = clusterSessionId.getAsLong();
+        for (final Holding holding : List.copyOf(holdings.values())) {
+            if (holding.connection().needsReport(session)) {
+                report(holding.connection(), loop, error -> {});
+            }
+        }
+    }
+
+    /** Handles a connection event from the journal, which may concern any gateway. */
+    public void onConnection(final ConnectionView change) {
+        final Holding holding = holdings.get(new Key(change.account(), change.connectionId()));
+        if (holding == null || !holding.connection().isBefore(change.sequence())) {
+            return;
+        }
+        if (change.sessionId() != holding.connection().sessionId()) {
+            if (change.state() == ConnectionState.OPEN) {
+                forget(holding.connection());
+                supersede(holding.holder());
+            }
+        } else if (change.state() != ConnectionState.OPEN
+                && holding.connection().wanted() == ConnectionState.OPEN) {
+            LOGGER.warn(
+                    "event=connection_lost_in_cluster account={} connection={} state={}",
+                    change.account(),
+                    change.connectionId(),
+                    change.state());
+            holding.connection().resetReported();
+        }
+    }
+
+    private void end(
+            final ConnectionHolder socket,
+            final ConnectionState state,
+            final Context loop,
+            final Consumer<ApiError> done) {
+        final LogicalConnection connection = socket.logical();
+        if (connection == null) {
+            return;
+        }
+        connection.want(state);
+        socket.logical(null);
+        report(connection, loop, done);
+    }
+
+    private void report(final LogicalConnection connection, final Context loop, final Consumer<ApiError> done) {
+        final long session = clusterSessionId.getAsLong();
+        if (!connection.needsReport(session)) {
+            // Either nothing has changed, or a command is in flight and the timer sends the new state afterwards.
+            done.accept(null);
+            return;
+        }
+        final ConnectionState state = connection.wanted();
+        connection.sending();
+        commands.connection(
+                        new CommandOrigin(
+                                connection.caller(),
+                                new RequestId(random.nextLong(), random.nextLong()),
+                                connection.id()),
+                        connection.sessionId(),
+                        state == ConnectionState.OPEN ? connection.gracePeriodNs() : 0,
+                        state)
+                .whenComplete((result, failure) ->
+                        loop.runOnContext(ignored -> done.accept(onReported(connection, state, session, result, failure))));
+    }
+
+    private ApiError onReported(
+            final LogicalConnection connection,
+            final ConnectionState state,
+            final long session,
+            final Receipt result,
+            final Throwable failure) {
+        if (failure == null) {
+            connection.accepted(state, session, result.sequence());
+            if (state == ConnectionState.OPEN) {
+                directory.opened(connection.account(), connection.id());
+            }
+            if (connection.isDone()) {
+                forget(connection);
+            }
+            return null;
+        }
+        connection.failed();
+        final ApiError error = Failures.errorOr(
+                failure, new ApiError(500, "INTERNAL", "the logical connection could not be opened: send auth again"));
+        final boolean isFinal = error.status() < 500 && error.status() != 429;
+        if (isFinal) {
+            // Retrying is pointless: the connection was superseded, has already ended, or may not be opened.
+            forget(connection);
+        }
+        if (isFinal && state == ConnectionState.OPEN) {
+            LOGGER.info(
+                    "event=connection_not_opened account={} connection={} code={}",
+                    connection.account(),
+                    connection.id(),
+                    error.code());
+        }
+        return state != ConnectionState.OPEN && error.code().equals(RejectReason.UNKNOWN_CONNECTION.name())
+                ? null
+                : error;
+    }
+
+    private void forget(final LogicalConnection connection) {
+        final Key key = new Key(connection.account(), connection.id());
+        final Holding holding = holdings.get(key);
+        if (holding != null && holding.connection() == connection) {
+            holdings.remove(key);
+        }
+    }
+
+    private static void supersede(final ConnectionHolder holder) {
+        holder.logical(null);
+        holder.superseded(new ApiError(
+                409, "CONNECTION_SUPERSEDED", "another session has taken over this connection: this one is closed"));
+    }
+}

@@ -1,0 +1,43 @@
+package io.unidatum.exchange.gateway.core.history;
+
+import io.unidatum.exchange.client.view.FillView;
+import io.unidatum.exchange.client.view.OrderBackfill;
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the fills and timestamps that a state image omits for open orders. Stateless. */
+final class BackfillRows {
+    private static final String ORDERS =
+            "SELECT order_id, last_sequence, updated_at, triggered_at FROM orders WHERE order_id = ANY (?)";
+
+    /** The limit matches the number of fills per order that the read model retains. */
+    private static final String FILLS = "SELECT o.order_id, t.* FROM unnest(?) AS o (order_id), LATERAL (SELECT "
+            + FillRows.COLUMNS + " FROM trades"
+            + " WHERE maker_order_id = o.order_id OR taker_order_id = o.order_id"
+            + " ORDER BY trade_id LIMIT 200) t ORDER BY t.trade_id";
+
+    private BackfillRows() {}
+
+    static List<OrderBackfill> read(final Connection connection, final List<Long> orderIds) throws SQLException {
+        final Array ids = connection.createArrayOf("bigint", orderIds.toArray());
+        final Map<Long, List<FillView>> fills = new HashMap<>();
+        new Query(connection, FILLS).with(ids).each(rows -> {
+            final long orderId = rows.getLong("order_id");
+            fills.computeIfAbsent(orderId, id -> new ArrayList<>())
+                    .add(FillRows.fill(rows, rows.getLong("maker_order_id") == orderId));
+        });
+        return new Query(connection, ORDERS)
+                .with(ids)
+                .list(rows -> new OrderBackfill(
+                        rows.getLong("order_id"),
+                        rows.getLong("last_sequence"),
+                        OrderRows.epochNs(rows, "updated_at"),
+                        OrderRows.epochNs(rows, "triggered_at"),
+                        fills.getOrDefault(rows.getLong("order_id"), List.of())));
+    }
+}

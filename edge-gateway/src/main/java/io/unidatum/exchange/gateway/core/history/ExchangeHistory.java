@@ -1,0 +1,233 @@
+package io.unidatum.exchange.gateway.core.history;
+
+import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.client.view.BalanceView;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.gateway.core.market.FeedMessage;
+import io.unidatum.exchange.gateway.core.market.MarketHub;
+import io.unidatum.exchange.gateway.core.market.RecentTrades;
+import io.unidatum.exchange.gateway.core.view.Fill;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.OrderFilter;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.gateway.core.view.Span;
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** Serves historical queries from the ledger's tables, supplemented by the feed's latest trades and the read model. */
+public final class ExchangeHistory implements TradingHistory, LedgerHistory {
+    private final History history;
+    private final ReadModel readModel;
+    private final OrderFinder orders;
+    private final MarketHub hub;
+    private final Executor hubLoop;
+    private final Duration wait;
+    private final TradeBackfiller past;
+
+    /**
+     * Creates the service.
+     *
+     * @param history null if PostgreSQL is not configured.
+     * @param wait the maximum time for the ledger to catch up.
+     */
+    public ExchangeHistory(
+            final History history,
+            final ReadModel readModel,
+            final OrderFinder orders,
+            final MarketHub hub,
+            final Executor hubLoop,
+            final Duration wait) {
+        this.history = history;
+        this.readModel = readModel;
+        this.orders = orders;
+        this.hub = hub;
+        this.hubLoop = hubLoop;
+        this.wait = wait;
+        this.past = new TradeBackfiller(hub, hubLoop, history);
+    }
+
+    @Override
+    public CompletableFuture<List<Candle>> candles(
+            final Instrument instrument,
+            final CandleInterval interval,
+            final long fromNs,
+            final long beforeNs,
+            final int limit) {
+        return fromFeed(instrument)
+                .thenCompose(fromFeed -> history.query(fromFeed.need(), connection -> {
+                    final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+                    return new CandleQuery(instrument.instrumentId(), interval, fromNs, beforeNs, limit, nowNs)
+                            .read(connection, fromFeed.trades());
+                }));
+    }
+
+    @Override
+    public CompletableFuture<Page<FeedMessage.Trade>> trades(final Instrument instrument, final Span span) {
+        return fromFeed(instrument)
+                .thenCompose(fromFeed -> history.query(fromFeed.need(), TradeRows.of(instrument.instrumentId(), span))
+                        .thenApply(written -> merge(span, written, fromFeed.trades())));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> completeLatest(final Instrument instrument, final int count) {
+        return past.complete(instrument, count);
+    }
+
+    private static Page<FeedMessage.Trade> merge(
+            final Span span, final List<FeedMessage.Trade> written, final List<FeedMessage.Trade> recent) {
+        final NavigableMap<Long, FeedMessage.Trade> byId = new TreeMap<>();
+        written.forEach(trade -> byId.put(trade.tradeId(), trade));
+        recent.stream()
+                .filter(trade -> span.contains(trade.tradeId(), trade.timeNs()))
+                .forEach(trade -> byId.putIfAbsent(trade.tradeId(), trade));
+        final var inOrder = span.oldestFirst() ? byId : byId.descendingMap();
+        return Page.of(List.copyOf(inOrder.values()), span.limit(), null, 0);
+    }
+
+    @Override
+    public CompletableFuture<Page<Fill>> fills(final FillFilter filter, final long minSequence) {
+        return queryAccounts(
+                        filter.account(),
+                        filter.withSubAccounts(),
+                        minSequence,
+                        ExchangeHistory::lastFill,
+                        accounts -> FillRows.of(accounts, filter))
+                .thenApply(result -> Page.ofWhole(
+                        result.value(), filter.span().limit(), Fill::tradeId, readModel.warning(), result.sequence()));
+    }
+
+    @Override
+    public CompletableFuture<Page<LedgerEntry>> ledger(
+            final long account,
+            final boolean withSubAccounts,
+            final String asset,
+            final Span span,
+            final long minSequence) {
+        return readModel
+                .query(account, minSequence, wait, view -> asset == null ? null : ReadModel.requireAsset(view, asset))
+                .thenCompose(known -> queryAccounts(
+                        account,
+                        withSubAccounts,
+                        minSequence,
+                        ExchangeHistory::lastChange,
+                        accounts -> LedgerRows.of(accounts, asset, span)))
+                .thenApply(result -> Page.ofWhole(
+                        result.value(), span.limit(), LedgerEntry::sequence, readModel.warning(), result.sequence()));
+    }
+
+    @Override
+    public CompletableFuture<Page<TransferRow>> transfers(final long master, final Span span, final long minSequence) {
+        return queryAccounts(
+                        master,
+                        false,
+                        minSequence,
+                        AccountView::fundsSequence,
+                        accounts -> connection -> TransferRow.read(connection, master, span))
+                .thenApply(result -> Page.of(result.value(), span.limit(), readModel.warning(), result.sequence()));
+    }
+
+    @Override
+    public CompletableFuture<Page<OrderRecord>> orders(final OrderFilter filter, final long minSequence) {
+        return orders.orders(filter, minSequence)
+                .thenApply(page -> Page.of(page.orders(), filter.limit(), page.warning(), page.sequence()));
+    }
+
+    @Override
+    public CompletableFuture<Page<FundRow>> deposits(
+            final long account, final boolean withSubAccounts, final Span span) {
+        return funds(account, withSubAccounts, span, FundRows.DEPOSITS, "d.credited_at");
+    }
+
+    @Override
+    public CompletableFuture<Page<FundRow>> withdrawals(final long account, final Span span) {
+        return funds(account, false, span, FundRows.WITHDRAWALS, "w.requested_at");
+    }
+
+    private CompletableFuture<Page<FundRow>> funds(
+            final long account,
+            final boolean withSubAccounts,
+            final Span span,
+            final String sql,
+            final String timeColumn) {
+        return queryAccounts(
+                        account,
+                        withSubAccounts,
+                        0,
+                        AccountView::fundsSequence,
+                        accounts -> connection -> FundRows.read(connection, sql, timeColumn, accounts, span))
+                .thenApply(result -> Page.of(result.value(), span.limit(), readModel.warning(), result.sequence()));
+    }
+
+    /** A query result and the sequence that it reflects. */
+    private record Result<T>(T value, long sequence) {}
+
+    /** The trades received from the feed, and the sequence that the ledger must reach to cover all earlier ones. */
+    private record FeedTrades(List<FeedMessage.Trade> trades, History.Need need) {}
+
+    private CompletableFuture<FeedTrades> fromFeed(final Instrument instrument) {
+        if (history == null) {
+            return OrderFinder.noHistory();
+        }
+        return CompletableFuture.supplyAsync(() -> hub.recentTrades(instrument), hubLoop)
+                .thenCompose(recent -> completeFrom(recent)
+                        .thenApply(sequence -> new FeedTrades(recent.trades(), new History.Need(sequence, wait))));
+    }
+
+    /**
+     * Falls back to the view's own sequence. The published status is a few milliseconds old and may predate catch-up.
+     */
+    private CompletableFuture<Long> completeFrom(final RecentTrades recent) {
+        return recent.completeFrom() == RecentTrades.UNKNOWN
+                ? readModel.query(0, 0, wait, ExchangeView::sequence)
+                : CompletableFuture.completedFuture(recent.completeFrom());
+    }
+
+    /** Runs a query once the ledger has stored the accounts' last relevant event, as determined from the read model. */
+    private <T> CompletableFuture<Result<T>> queryAccounts(
+            final long account,
+            final boolean withSubAccounts,
+            final long minSequence,
+            final ToLongFunction<AccountView> lastEvent,
+            final Function<List<Long>, History.SqlQuery<T>> query) {
+        if (history == null) {
+            return OrderFinder.noHistory();
+        }
+        record Reached(List<Long> accounts, long lastSequence, long viewSequence) {}
+        return readModel
+                .query(account, minSequence, wait, view -> {
+                    final AccountView owner = ReadModel.requireAccount(view, account);
+                    final List<AccountView> owners =
+                            withSubAccounts ? owner.withSubAccounts().toList() : List.of(owner);
+                    return new Reached(
+                            owners.stream().map(AccountView::account).toList(),
+                            owners.stream().mapToLong(lastEvent).reduce(0, Math::max),
+                            view.sequence());
+                })
+                .thenCompose(reached -> history.query(
+                                new History.Need(reached.lastSequence(), wait), query.apply(reached.accounts()))
+                        .thenApply(value -> new Result<>(value, reached.viewSequence())));
+    }
+
+    /**
+     * Returns an upper bound on the sequence of the last fill. The funds sequence covers fills that predate the state
+     * image.
+     */
+    private static long lastFill(final AccountView owner) {
+        return owner.fills().isEmpty()
+                ? owner.fundsSequence()
+                : Math.max(
+                        owner.fundsSequence(), owner.fills().iterator().next().sequence());
+    }
+
+    private static long lastChange(final AccountView owner) {
+        return owner.balances().stream().mapToLong(BalanceView::sequence).reduce(owner.fundsSequence(), Math::max);
+    }
+}

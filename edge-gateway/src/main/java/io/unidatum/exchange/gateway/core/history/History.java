@@ -1,0 +1,295 @@
+package io.unidatum.exchange.gateway.core.history;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.client.view.OrderBackfill;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.core.market.FeedMessage;
+import io.unidatum.exchange.gateway.core.view.Fill;
+import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.OrderFilter;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.postgres.LedgerProgress;
+import io.unidatum.exchange.sbe.common.OrderStatus;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs historical queries against PostgreSQL on a small thread pool.
+ *
+ * <p>Each query names a journal sequence that the ledger must have stored. It waits a bounded time for that, unless its
+ * result is already final, and fails with 503 HISTORY_UNAVAILABLE rather than return stale data. The gateway can start
+ * and run while the database is down. Thread safe.
+ */
+public final class History implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(History.class);
+    private static final int THREADS = 3;
+    private static final int MAX_WAITING = 256;
+    private static final int QUERY_TIMEOUT_SECONDS = 3;
+    private static final long MIN_POLL_MS = 5;
+    private static final long MAX_POLL_MS = 50;
+    private static final long MIN_RETRY_MS = 100;
+    private static final long MAX_RETRY_MS = 1_000;
+    private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final String UNAVAILABLE = "HISTORY_UNAVAILABLE";
+
+    private final HikariDataSource dataSource;
+    private final ThreadPoolExecutor executor;
+    private final OrderRows orderRows;
+    private volatile BooleanSupplier isHistoryLost = () -> false;
+    private volatile long nextWarningNs = System.nanoTime();
+
+    public History(final String url, final String user, final String password, final InstrumentDirectory instruments) {
+        this.orderRows = new OrderRows(instruments);
+        final HikariConfig config = GatewayPostgres.pool(
+                "gateway-history", GatewayPostgres.connectTo(url, user, password, "edge-gateway"), THREADS);
+        config.setReadOnly(true);
+        // A generic plan ignores selectivity, and can scan a whole table for an account or market with few trades.
+        config.setConnectionInitSql("SET plan_cache_mode = force_custom_plan");
+        // Time out before the health probe does, so that it reports the actual connection error.
+        config.setConnectionTimeout(1_000);
+        config.setValidationTimeout(750);
+        this.dataSource = new HikariDataSource(config);
+        this.executor = Daemons.pool("gateway-history", THREADS, MAX_WAITING);
+    }
+
+    /**
+     * The freshness requirement of a query.
+     *
+     * @param sequence the ledger must have stored all events up to and including this one.
+     * @param timeout the maximum time to wait for that.
+     */
+    public record Need(long sequence, Duration timeout) {}
+
+    /** Refuses queries while the tables are known to hold events that the cluster does not have. */
+    public void refuseWhile(final BooleanSupplier condition) {
+        isHistoryLost = condition;
+    }
+
+    /** Checks whether the database responds. Fails if no connection can be obtained. */
+    public CompletableFuture<Boolean> probe() {
+        return run(connection -> connection.isValid(1));
+    }
+
+    /** An account's order; null if there is none. */
+    public CompletableFuture<OrderRecord> order(final long account, final long orderId, final Need need) {
+        return query(need, connection -> {
+            final String sql = OrderRows.ORDERS + " WHERE order_id = ? AND account_id = ?";
+            final List<OrderRecord> found =
+                    orderRows.read(connection, new Query(connection, sql).with(orderId, account));
+            return found.isEmpty() ? null : found.get(0);
+        });
+    }
+
+    /**
+     * Returns an account's closed orders.
+     *
+     * @param filter the selection; open orders are excluded, because the read model has them all.
+     * @param asOf orders closed after this sequence are excluded, because the read model reported them as open.
+     * @return the orders in the filter's sort order, with one extra if there is a further page.
+     */
+    public CompletableFuture<List<OrderRecord>> closedOrders(
+            final OrderFilter filter, final Need need, final long asOf) {
+        // Even a full page must wait: an order that the tables still show as open may belong within it.
+        return query(need, connection -> {
+            final Span span = TimedTable.ORDERS.bounded(connection, filter.span());
+            final String sql = OrderRows.ORDERS + " WHERE account_id = ? AND order_id >= ? AND order_id < ?"
+                    + " AND last_sequence <= ? AND status = ANY (?)"
+                    + TimeBounds.condition("created_at", span)
+                    + (filter.instrumentId() == 0 ? "" : " AND instrument_id = ?")
+                    + (filter.clientOrderId() == null ? "" : " AND client_order_id = ?")
+                    + (span.oldestFirst() ? " ORDER BY order_id LIMIT ?" : " ORDER BY order_id DESC LIMIT ?");
+            final Object[] statuses = filter.statuses().stream()
+                    .filter(OrderFilter.CLOSED::contains)
+                    .map(OrderStatus::value)
+                    .toArray();
+            final Query query = new Query(connection, sql)
+                    .with(filter.account(), span.fromId(), span.beforeId(), asOf)
+                    .with(connection.createArrayOf("smallint", statuses))
+                    .withTimes(span)
+                    .withIf(filter.instrumentId() != 0, Integer.toUnsignedLong(filter.instrumentId()))
+                    .withIf(filter.clientOrderId() != null, filter.clientOrderId())
+                    .with(span.limit() + 1);
+            return orderRows.read(connection, query);
+        });
+    }
+
+    /** Returns an order's stored fills, oldest first. A very long list is truncated. */
+    public CompletableFuture<List<Fill>> fills(final long orderId) {
+        return run(connection -> {
+            final List<Fill> fills = new ArrayList<>();
+            OrderRows.readFills(connection, List.of(orderId), Map.of(orderId, fills));
+            return fills;
+        });
+    }
+
+    /** A market's last trades up to an instrument sequence, newest first. */
+    public CompletableFuture<List<FeedMessage.Trade>> trades(
+            final int instrumentId, final long lastSequence, final int limit, final Need need) {
+        return query(need, connection -> TradeRows.read(connection, instrumentId, lastSequence, limit));
+    }
+
+    /**
+     * Returns the fills and timestamps that a state image omits for open orders, once the ledger has reached the image.
+     */
+    public CompletableFuture<List<OrderBackfill>> pasts(final List<Long> orderIds, final Need need) {
+        return query(need, connection -> BackfillRows.read(connection, orderIds));
+    }
+
+    @Override
+    public void close() {
+        executor.shutdownNow();
+        dataSource.close();
+    }
+
+    /**
+     * Prepares a statement with a timeout of a few seconds.
+     *
+     * @return the statement, to be closed by the caller.
+     * @throws SQLException if the query fails.
+     */
+    public static PreparedStatement prepare(final Connection connection, final String sql) throws SQLException {
+        final PreparedStatement statement = connection.prepareStatement(sql);
+        statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
+        return statement;
+    }
+
+    /** Retries a query with exponential backoff until it succeeds or this instance is closed. */
+    public <T> CompletableFuture<T> retryUntilSuccess(final Supplier<CompletableFuture<T>> query) {
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        attempt(query, MIN_RETRY_MS, result);
+        return result;
+    }
+
+    private <T> void attempt(
+            final Supplier<CompletableFuture<T>> query, final long retryMs, final CompletableFuture<T> result) {
+        query.get().whenComplete((value, failure) -> {
+            if (failure == null) {
+                result.complete(value);
+            } else if (!executor.isShutdown()) {
+                CompletableFuture.delayedExecutor(retryMs, TimeUnit.MILLISECONDS)
+                        .execute(() -> attempt(query, Math.min(2 * retryMs, MAX_RETRY_MS), result));
+            }
+        });
+    }
+
+    /** Runs a query once the ledger has caught up. Fails with an {@link ApiException} 503 on error or timeout. */
+    public <T> CompletableFuture<T> query(final Need need, final SqlQuery<T> query) {
+        if (isHistoryLost.getAsBoolean()) {
+            return CompletableFuture.failedFuture(ApiError.historyLost());
+        }
+        // Read the ledger's progress first, so that the rows read next are at least as recent.
+        final SqlQuery<Found<T>> onceWritten =
+                connection -> LedgerProgress.request(connection, need.sequence()) >= need.sequence()
+                        ? new Found<>(query.run(connection))
+                        : null;
+        final SqlQuery<Found<T>> atOnce = connection -> {
+            final Found<T> found = onceWritten.run(connection);
+            final T early = found == null ? query.runEarly(connection) : null;
+            return early == null ? found : new Found<>(early);
+        };
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        final long deadlineNs = System.nanoTime() + need.timeout().toNanos();
+        attempt(atOnce, onceWritten, deadlineNs, MIN_POLL_MS, result);
+        return result;
+    }
+
+    /** Wraps a result, to distinguish a null result from a ledger that has not caught up. */
+    private record Found<T>(T value) {}
+
+    /** Polls until there is a result, releasing the connection between attempts. */
+    private <T> void attempt(
+            final SqlQuery<Found<T>> now,
+            final SqlQuery<Found<T>> later,
+            final long deadlineNs,
+            final long pollMs,
+            final CompletableFuture<T> result) {
+        run(now).whenComplete((found, failure) -> {
+            if (failure != null) {
+                warn(failure);
+                result.completeExceptionally(unavailable(failure));
+            } else if (found != null) {
+                result.complete(found.value());
+            } else if (System.nanoTime() - deadlineNs >= 0) {
+                result.completeExceptionally(ApiError.unavailable(
+                        UNAVAILABLE, "the ledger has not stored the latest closed orders yet: try again later"));
+            } else {
+                final long nextPollMs = Math.min(2 * pollMs, MAX_POLL_MS);
+                CompletableFuture.delayedExecutor(pollMs, TimeUnit.MILLISECONDS)
+                        .execute(() -> attempt(later, later, deadlineNs, nextPollMs, result));
+            }
+        });
+    }
+
+    private static ApiException unavailable(final Throwable failure) {
+        return failure instanceof ApiException overloaded
+                ? overloaded
+                : ApiError.unavailable(UNAVAILABLE, "old orders cannot be read now: try again later");
+    }
+
+    private <T> CompletableFuture<T> run(final SqlQuery<T> query) {
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        try {
+            executor.execute(() -> {
+                try (Connection connection = dataSource.getConnection()) {
+                    result.complete(query.run(connection));
+                } catch (final SQLException | RuntimeException ex) {
+                    result.completeExceptionally(ex);
+                }
+            });
+        } catch (final RejectedExecutionException ex) {
+            result.completeExceptionally(
+                    ApiError.unavailable("OVERLOADED", "too many requests for old orders at once: try again"));
+        }
+        return result;
+    }
+
+    /** Logs the cause of a failure at a limited rate. Clients only receive a generic error. */
+    private void warn(final Throwable failure) {
+        final long nowNs = System.nanoTime();
+        if (!(failure instanceof ApiException) && !executor.isShutdown() && nowNs - nextWarningNs >= 0) {
+            nextWarningNs = nowNs + WARNING_INTERVAL_NS;
+            // The pool's exception is generic; the actual reason is in its cause.
+            final String reason = failure + (failure.getCause() == null ? "" : ": " + failure.getCause());
+            LOGGER.warn("event=history_failed reason=\"{}\"", reason.replaceAll("[\\p{Cntrl}\"]", " "));
+        }
+    }
+
+    /** A database query that runs on the history thread pool. */
+    public interface SqlQuery<T> {
+        /**
+         * Runs the query.
+         *
+         * @param connection a read-only connection.
+         * @throws SQLException if the query fails.
+         */
+        T run(Connection connection) throws SQLException;
+
+        /**
+         * Attempts the query before the ledger has caught up.
+         *
+         * @param connection a read-only connection.
+         * @return the result if no later write can change it, otherwise null.
+         * @throws SQLException if the query fails.
+         */
+        default T runEarly(final Connection connection) throws SQLException {
+            return null;
+        }
+    }
+}

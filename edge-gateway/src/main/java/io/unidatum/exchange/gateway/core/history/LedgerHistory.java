@@ -1,0 +1,25 @@
+package io.unidatum.exchange.gateway.core.history;
+
+import io.unidatum.exchange.gateway.core.view.Span;
+import java.util.concurrent.CompletableFuture;
+
+/** Queries the history of account balances. The guarantees of {@link TradingHistory} apply. */
+public interface LedgerHistory {
+    /**
+     * Returns an account's ledger entries. The entries of one event are never split across pages.
+     *
+     * @param withSubAccounts whether to include sub-accounts.
+     * @param asset null for all.
+     */
+    CompletableFuture<Page<LedgerEntry>> ledger(
+            long account, boolean withSubAccounts, String asset, Span span, long minSequence);
+
+    /** Transfers within a master's firm. */
+    CompletableFuture<Page<TransferRow>> transfers(long master, Span span, long minSequence);
+
+    /** Returns an account's deposits, oldest first. The span bounds {@link FundRow#cursor} and the credit time. */
+    CompletableFuture<Page<FundRow>> deposits(long account, boolean withSubAccounts, Span span);
+
+    /** Returns an account's withdrawals, oldest first. The span bounds {@link FundRow#cursor} and the request time. */
+    CompletableFuture<Page<FundRow>> withdrawals(long account, Span span);
+}

@@ -1,0 +1,51 @@
+package io.unidatum.exchange.gateway.core.history;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/**
+ * One page of query results.
+ *
+ * @param warning explains why the page may be incomplete; otherwise null.
+ * @param sequence the global sequence that private data reflects; 0 for public data.
+ */
+public record Page<T>(List<T> rows, boolean hasMore, String warning, long sequence) {
+    /** Creates a page from rows that may include an extra one beyond the limit. */
+    static <T> Page<T> of(final List<T> rows, final int limit, final String warning, final long sequence) {
+        final boolean hasMore = rows.size() > limit;
+        return new Page<>(hasMore ? List.copyOf(rows.subList(0, limit)) : rows, hasMore, warning, sequence);
+    }
+
+    /**
+     * Creates a page without splitting rows that share an id, because the next page starts after an id. The limit is
+     * exceeded if the first such group is larger.
+     */
+    static <T> Page<T> ofWhole(
+            final List<T> rows,
+            final int limit,
+            final ToLongFunction<T> id,
+            final String warning,
+            final long sequence) {
+        int count = Math.min(limit, rows.size());
+        while (count > 0 && count < rows.size() && isSame(rows, count, id)) {
+            count--;
+        }
+        if (count == 0 && !rows.isEmpty()) {
+            count = 1;
+            while (count < rows.size() && isSame(rows, count, id)) {
+                count++;
+            }
+        }
+        return new Page<>(List.copyOf(rows.subList(0, count)), rows.size() > count, warning, sequence);
+    }
+
+    private static <T> boolean isSame(final List<T> rows, final int index, final ToLongFunction<T> id) {
+        return id.applyAsLong(rows.get(index)) == id.applyAsLong(rows.get(index - 1));
+    }
+
+    /** The id of the last row, after which the next page begins; null if there is no next page. */
+    public Long lastId(final Function<T, Long> id) {
+        return hasMore && !rows.isEmpty() ? id.apply(rows.get(rows.size() - 1)) : null;
+    }
+}

@@ -1,0 +1,178 @@
+package io.unidatum.exchange.gateway.core.market;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.Amounts;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.sbe.common.Side;
+import java.util.List;
+
+/** Renders market data as JSON for REST and WebSocket. Stateless. */
+public final class MarketJson {
+    private MarketJson() {}
+
+    static ObjectNode book(
+            final Market market, final FeedMessage.Levels bids, final FeedMessage.Levels asks, final ObjectNode json) {
+        json.put("symbol", market.symbol());
+        json.set("bids", levels(bids));
+        json.set("asks", levels(asks));
+        json.put("status", Instrument.name(market.book().status()));
+        json.put("time", time(market.book().timeNs()));
+        return json;
+    }
+
+    static String bookSnapshot(
+            final Market market, final FeedMessage.Levels bids, final FeedMessage.Levels asks, final long sequence) {
+        final ObjectNode json =
+                message(Channel.ORDERBOOK, true).put("sequence", sequence).put("checksum", BookChecksum.of(bids, asks));
+        return Json.text(book(market, bids, asks, json));
+    }
+
+    static String bookUpdate(
+            final Market market,
+            final FeedMessage.Levels bids,
+            final FeedMessage.Levels asks,
+            final long previousSequence,
+            final long checksum) {
+        final ObjectNode json = message(Channel.ORDERBOOK, false)
+                .put("previous_sequence", previousSequence)
+                .put("sequence", market.book().sequence())
+                .put("checksum", checksum);
+        return Json.text(book(market, bids, asks, json));
+    }
+
+    static String level3(final Market market, final BookChange change) {
+        final ObjectNode json = message(Channel.LEVEL3, change.isSnapshot());
+        if (!change.isSnapshot()) {
+            json.put("previous_sequence", change.previousSequence());
+        }
+        json.put("sequence", change.sequence())
+                .put("checksum", change.checksum())
+                .put("symbol", market.symbol());
+        final ArrayNode bids = json.putArray("bids");
+        final ArrayNode asks = json.putArray("asks");
+        for (final BookEntry order : change.entries()) {
+            (order.side() == Side.BUY ? bids : asks)
+                    .addArray()
+                    .add(Amounts.text(order.price()))
+                    .add(Amounts.text(order.quantity()))
+                    .add(Long.toString(order.id()));
+        }
+        return Json.text(json.put("status", Instrument.name(change.status())).put("time", time(change.timeNs())));
+    }
+
+    static String trades(final Market market, final List<FeedMessage.Trade> trades, final boolean snapshot) {
+        return trades(market, trades, message(Channel.TRADES, snapshot));
+    }
+
+    static String tradesAfterGap(final Market market, final List<FeedMessage.Trade> trades, final long missingAfter) {
+        return trades(market, trades, message(Channel.TRADES, false).put("missing_after", missingAfter));
+    }
+
+    private static String trades(final Market market, final List<FeedMessage.Trade> trades, final ObjectNode json) {
+        json.put("symbol", market.symbol());
+        json.put(
+                "sequence", trades.isEmpty() ? 0 : trades.get(trades.size() - 1).sequence());
+        final ArrayNode list = json.putArray("trades");
+        trades.forEach(trade -> list.add(trade(trade)));
+        return Json.text(json);
+    }
+
+    static String ticker(final Market market, final boolean snapshot) {
+        return Json.text(ticker(market, message(Channel.TICKER, snapshot)));
+    }
+
+    static ObjectNode ticker(final Market market, final ObjectNode json) {
+        final FeedMessage.Ticker ticker = market.ticker();
+        json.put("symbol", market.symbol());
+        json.put("bid", price(ticker.bestBid()));
+        json.put("bid_quantity", price(ticker.bestBidQuantity()));
+        json.put("ask", price(ticker.bestAsk()));
+        json.put("ask_quantity", price(ticker.bestAskQuantity()));
+        json.put("last_price", price(ticker.lastPrice()));
+        json.put("last_quantity", price(ticker.lastQuantity()));
+        json.put("open_24h", price(ticker.openPrice()));
+        json.put("high_24h", price(ticker.highPrice()));
+        json.put("low_24h", price(ticker.lowPrice()));
+        json.put("change_24h", ticker.openPrice() == 0 ? null : Amounts.text(ticker.lastPrice() - ticker.openPrice()));
+        json.put("volume_24h", Amounts.text(ticker.volume()));
+        json.put("quote_volume_24h", Amounts.text(ticker.quoteVolume()));
+        json.put("trades_24h", ticker.tradeCount());
+        json.put("status", Instrument.name(ticker.status()));
+        json.put("sequence", ticker.sequence());
+        json.put("time", time(ticker.timeNs()));
+        return json;
+    }
+
+    static ObjectNode bestPrices(final Market market) {
+        final FeedMessage.Levels bid = market.book().bids().top(1);
+        final FeedMessage.Levels ask = market.book().asks().top(1);
+        return Json.object()
+                .put("symbol", market.symbol())
+                .put("bid", first(bid.prices()))
+                .put("bid_quantity", first(bid.quantities()))
+                .put("ask", first(ask.prices()))
+                .put("ask_quantity", first(ask.quantities()))
+                .put("sequence", market.book().sequence())
+                .put("time", time(market.book().timeNs()));
+    }
+
+    public static ObjectNode trade(final FeedMessage.Trade trade) {
+        return Json.object()
+                .put("trade_id", Long.toUnsignedString(trade.tradeId()))
+                .put("price", Amounts.text(trade.price()))
+                .put("quantity", Amounts.text(trade.quantity()))
+                .put("side", trade.takerSide() == Side.BUY ? "buy" : "sell")
+                .put("sequence", trade.sequence())
+                .put("time", Times.text(trade.timeNs()));
+    }
+
+    static void auction(final IndicativeAuction auction, final ObjectNode json) {
+        json.put("indicative_price", price(auction.price()));
+        json.put("indicative_volume", Amounts.text(auction.volume()));
+        json.put("surplus", Amounts.text(auction.surplus()));
+    }
+
+    static String subscribed(final ChannelSubscription subscription) {
+        final ObjectNode json = Json.object().put("type", "subscribed");
+        if (subscription.id() != null) {
+            json.set("id", subscription.id());
+        }
+        json.put("channel", subscription.channel().text())
+                .put("symbol", subscription.market().symbol());
+        if (subscription.channel() == Channel.ORDERBOOK) {
+            json.put("depth", subscription.depth());
+        }
+        return Json.text(json);
+    }
+
+    private static ObjectNode message(final Channel channel, final boolean snapshot) {
+        return Json.object()
+                .put("type", channel.text())
+                .put("channel", channel.text())
+                .put("snapshot", snapshot);
+    }
+
+    private static ArrayNode levels(final FeedMessage.Levels levels) {
+        final ArrayNode list = Json.array();
+        for (int i = 0; i < levels.prices().length; i++) {
+            list.addArray().add(Amounts.text(levels.prices()[i])).add(Amounts.text(levels.quantities()[i]));
+        }
+        return list;
+    }
+
+    /** The time of the last event; null if there was none yet. */
+    static String time(final long timeNs) {
+        return timeNs == 0 ? null : Times.text(timeNs);
+    }
+
+    private static String first(final long[] values) {
+        return values.length == 0 ? null : Amounts.text(values[0]);
+    }
+
+    private static String price(final long value) {
+        return value == 0 ? null : Amounts.text(value);
+    }
+}

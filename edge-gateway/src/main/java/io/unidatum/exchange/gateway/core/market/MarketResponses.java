@@ -1,0 +1,93 @@
+package io.unidatum.exchange.gateway.core.market;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import java.util.List;
+import java.util.function.Function;
+
+/** Builds the REST responses for market data. Confined to the hub's event loop. */
+public final class MarketResponses {
+    private final MarketHub hub;
+
+    public MarketResponses(final MarketHub hub) {
+        this.hub = hub;
+    }
+
+    /** Renders a book up to the given depth. */
+    public ObjectNode book(final Instrument instrument, final int depth) {
+        final Market market = hub.require(instrument);
+        final ObjectNode json = Json.object();
+        MarketJson.book(
+                market, market.book().bids().top(depth), market.book().asks().top(depth), json);
+        json.put("sequence", market.book().sequence());
+        return mark(json);
+    }
+
+    /** Renders the latest trades, newest first. */
+    public ObjectNode trades(final Instrument instrument, final int limit) {
+        final Market market = hub.require(instrument);
+        final ObjectNode json = Json.object().put("symbol", market.symbol());
+        final ArrayNode list = json.putArray("trades");
+        market.publishedTrades(limit).forEach(trade -> list.insert(0, MarketJson.trade(trade)));
+        json.put("sequence", market.book().sequence());
+        return mark(json);
+    }
+
+    /** Renders the 24-hour ticker. */
+    public ObjectNode ticker(final Instrument instrument) {
+        return mark(MarketJson.ticker(hub.require(instrument), Json.object()));
+    }
+
+    /** Renders the tickers of several markets, omitting those without data. */
+    public ArrayNode tickers(final List<Instrument> instruments) {
+        return known(instruments, market -> MarketJson.ticker(market, Json.object()));
+    }
+
+    /** Renders the best bid and ask of several markets, omitting those without data. */
+    public ArrayNode bestPrices(final List<Instrument> instruments) {
+        return known(instruments, MarketJson::bestPrices);
+    }
+
+    private ArrayNode known(final List<Instrument> instruments, final Function<Market, ObjectNode> toJson) {
+        final ArrayNode list = Json.array();
+        for (final Instrument instrument : instruments) {
+            final Market market = hub.market(instrument);
+            if (market.isKnown()) {
+                list.add(mark(toJson.apply(market)));
+            }
+        }
+        return list;
+    }
+
+    /** Renders the indicative auction result. Price and volume are null outside an auction. */
+    public ObjectNode auction(final Instrument instrument) {
+        final Market market = hub.require(instrument);
+        final ObjectNode json = Json.object().put("symbol", market.symbol());
+        json.put("status", Instrument.name(market.book().status()));
+        json.put("until", instrument.statusUntilNs() == 0 ? null : Times.text(instrument.statusUntilNs()));
+        if (market.book().status() == InstrumentStatus.AUCTION) {
+            MarketJson.auction(
+                    IndicativeAuction.of(
+                            market.book().bids().top(MarketHub.MAX_LEVELS),
+                            market.book().asks().top(MarketHub.MAX_LEVELS),
+                            market.ticker().lastPrice()),
+                    json);
+        } else {
+            json.putNull("indicative_price").putNull("indicative_volume").putNull("surplus");
+        }
+        json.put("time", MarketJson.time(market.book().timeNs()));
+        json.put("sequence", market.book().sequence());
+        return mark(json);
+    }
+
+    private ObjectNode mark(final ObjectNode json) {
+        if (hub.status().isStale()) {
+            json.put("stale", true);
+        }
+        return json;
+    }
+}

@@ -1,0 +1,145 @@
+package io.unidatum.exchange.gateway.core.market;
+
+import io.unidatum.exchange.protocol.EntryChecksum;
+import io.unidatum.exchange.protocol.SimpleOpenFraming;
+import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.publicdata.BookEncoder;
+import io.unidatum.exchange.sbe.publicdata.DataChannel;
+import io.unidatum.exchange.sbe.publicdata.DataHeartbeatEncoder;
+import io.unidatum.exchange.sbe.publicdata.SubscriptionResult;
+import io.unidatum.exchange.sbe.publicdata.SubscriptionStatusEncoder;
+import io.unidatum.exchange.sbe.publicdata.TickerEncoder;
+import io.unidatum.exchange.sbe.publicdata.TradesEncoder;
+import java.util.Arrays;
+import java.util.List;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
+/** Encodes market data as SBE frames of the schema public-data.xml. Stateless. */
+public final class MarketSbe {
+    private static final int START = SimpleOpenFraming.HEADER_LENGTH;
+
+    private MarketSbe() {}
+
+    /** The response to a request; {@code symbol} must fit its field. */
+    public static byte[] status(
+            final String symbol, final DataChannel channel, final SubscriptionResult result, final int depth) {
+        return frame(new SubscriptionStatusEncoder()
+                .wrapAndApplyHeader(new ExpandableArrayBuffer(), START, new MessageHeaderEncoder())
+                .symbol(symbol)
+                .channel(channel)
+                .result(result)
+                .depth(depth));
+    }
+
+    public static byte[] heartbeat(final boolean isStale) {
+        return frame(new DataHeartbeatEncoder()
+                .wrapAndApplyHeader(new ExpandableArrayBuffer(), START, new MessageHeaderEncoder())
+                .stale(flag(isStale)));
+    }
+
+    static byte[] subscribed(final ChannelSubscription subscription) {
+        return status(
+                subscription.market().symbol(),
+                subscription.channel().sbe(),
+                SubscriptionResult.SUBSCRIBED,
+                subscription.channel() == Channel.ORDERBOOK ? subscription.depth() : 0);
+    }
+
+    /** Encodes a snapshot or update of levels. The checksum is computed over {@code all}. */
+    static byte[] levels(
+            final Market market,
+            final long previousSequence,
+            final List<BookEntry> changed,
+            final List<BookEntry> all) {
+        final EntryChecksum checksum = new EntryChecksum();
+        all.forEach(level -> checksum.change(level.side(), level.price(), 0, 0, level.quantity()));
+        final MarketBook book = market.book();
+        return book(
+                market,
+                Channel.ORDERBOOK,
+                new BookChange(
+                        previousSequence, book.sequence(), book.timeNs(), book.status(), checksum.value(), changed));
+    }
+
+    static byte[] book(final Market market, final Channel channel, final BookChange change) {
+        final BookEncoder book = new BookEncoder()
+                .wrapAndApplyHeader(new ExpandableArrayBuffer(), START, new MessageHeaderEncoder())
+                .symbol(market.symbol())
+                .instrumentId(market.instrumentId())
+                .previousSequence(change.isSnapshot() ? 0 : change.previousSequence())
+                .sequence(change.sequence())
+                .time(change.timeNs())
+                .checksum(change.checksum())
+                .channel(channel.sbe())
+                .snapshot(flag(change.isSnapshot()))
+                .status(change.status());
+        final BookEncoder.EntriesEncoder entries =
+                book.entriesCount(change.entries().size());
+        for (final BookEntry entry : change.entries()) {
+            entries.next()
+                    .price(entry.price())
+                    .quantity(entry.quantity())
+                    .id(entry.id())
+                    .side(entry.side());
+        }
+        return frame(book);
+    }
+
+    static byte[] trades(
+            final Market market,
+            final List<FeedMessage.Trade> trades,
+            final boolean isSnapshot,
+            final long missingAfter) {
+        final TradesEncoder message = new TradesEncoder()
+                .wrapAndApplyHeader(new ExpandableArrayBuffer(), START, new MessageHeaderEncoder())
+                .symbol(market.symbol())
+                .instrumentId(market.instrumentId())
+                .missingAfter(missingAfter)
+                .snapshot(flag(isSnapshot));
+        final TradesEncoder.TradeListEncoder list = message.tradeListCount(trades.size());
+        for (final FeedMessage.Trade trade : trades) {
+            list.next()
+                    .tradeId(trade.tradeId())
+                    .sequence(trade.sequence())
+                    .time(trade.timeNs())
+                    .price(trade.price())
+                    .quantity(trade.quantity())
+                    .takerSide(trade.takerSide());
+        }
+        return frame(message);
+    }
+
+    static byte[] ticker(final Market market) {
+        final FeedMessage.Ticker ticker = market.ticker();
+        return frame(new TickerEncoder()
+                .wrapAndApplyHeader(new ExpandableArrayBuffer(), START, new MessageHeaderEncoder())
+                .symbol(market.symbol())
+                .instrumentId(market.instrumentId())
+                .sequence(ticker.sequence())
+                .time(ticker.timeNs())
+                .bestBid(ticker.bestBid())
+                .bestBidQuantity(ticker.bestBidQuantity())
+                .bestAsk(ticker.bestAsk())
+                .bestAskQuantity(ticker.bestAskQuantity())
+                .lastPrice(ticker.lastPrice())
+                .lastQuantity(ticker.lastQuantity())
+                .openPrice(ticker.openPrice())
+                .highPrice(ticker.highPrice())
+                .lowPrice(ticker.lowPrice())
+                .volume(ticker.volume())
+                .quoteVolume(ticker.quoteVolume())
+                .tradeCount(ticker.tradeCount())
+                .status(ticker.status()));
+    }
+
+    private static byte[] frame(final MessageEncoderFlyweight message) {
+        SimpleOpenFraming.put(message.buffer(), 0, message.limit());
+        return Arrays.copyOf(message.buffer().byteArray(), message.limit());
+    }
+
+    private static BooleanType flag(final boolean value) {
+        return value ? BooleanType.TRUE : BooleanType.FALSE;
+    }
+}

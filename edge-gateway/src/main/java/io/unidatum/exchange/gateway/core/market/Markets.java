@@ -1,0 +1,37 @@
+package io.unidatum.exchange.gateway.core.market;
+
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Gives any thread access to the market hub by running queries on its event loop. */
+public record Markets(MarketHub hub, Executor loop) {
+    /** Queries a market. Fails with 503 if its book has not been received yet. */
+    public <T> CompletableFuture<T> query(final Instrument instrument, final Function<Market, T> query) {
+        return CompletableFuture.supplyAsync(() -> query.apply(hub.require(instrument)), loop);
+    }
+
+    /** Queries several markets, omitting those without a book. Fails with 503 if none has one. */
+    public <T> CompletableFuture<List<T>> queryAll(
+            final List<Instrument> instruments, final BiFunction<Instrument, Market, T> query) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    final List<T> responses = new ArrayList<>();
+                    for (final Instrument instrument : instruments) {
+                        final Market market = hub.market(instrument.instrumentId());
+                        if (market.book().isKnown()) {
+                            responses.add(query.apply(instrument, market));
+                        }
+                    }
+                    if (responses.isEmpty() && !instruments.isEmpty()) {
+                        hub.require(instruments.get(0));
+                    }
+                    return responses;
+                },
+                loop);
+    }
+}

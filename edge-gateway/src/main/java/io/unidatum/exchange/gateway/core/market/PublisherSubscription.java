@@ -1,0 +1,85 @@
+package io.unidatum.exchange.gateway.core.market;
+
+import io.aeron.Aeron;
+import io.aeron.FragmentAssembler;
+import io.aeron.Image;
+import io.aeron.Subscription;
+import io.unidatum.exchange.protocol.FeedLayout;
+import java.util.function.IntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The subscription to one publisher.
+ *
+ * <p>A receiver that falls far behind gets no more data from Aeron, not even heartbeats, and later gets a new image
+ * without the publisher noticing. This class therefore resubscribes after a long silence or a repeated image, because
+ * publishers immediately send books and recent trades to a new receiver. Not thread safe.
+ */
+final class PublisherSubscription {
+    private static final Logger LOGGER = LoggerFactory.getLogger(PublisherSubscription.class);
+    private static final int FRAGMENT_LIMIT = 64;
+    /** The silence after which the subscription is renewed. */
+    private static final long SILENCE_NS = 4 * FeedLayout.HEARTBEAT_INTERVAL_NS;
+
+    private final String channel;
+    private final FragmentAssembler assembler;
+    private final int streamId;
+    private final IntConsumer onRestart;
+    private Subscription subscription;
+    private boolean hasHadImage;
+    private boolean mustRenew;
+    private boolean hasReceived;
+    private int session;
+    private long lastPollNs;
+    private long silentSinceNs;
+
+    /** {@code onRestart} receives the session id of each new image. */
+    PublisherSubscription(final String channel, final int streamId, final FragmentAssembler assembler, final IntConsumer onRestart) {
+        this.channel = channel;
+        this.assembler = assembler;
+        this.streamId = streamId;
+        this.onRestart = onRestart;
+    }
+
+    void subscribe(final Aeron aeron) {
+        hasHadImage = false;
+        mustRenew = false;
+        subscription = aeron.addSubscription(channel, streamId, this::onImage, this::onImageGone);
+    }
+
+    void unsubscribe() {
+        subscription.close();
+    }
+
+    int poll(final Aeron aeron, final long nowNs) {
+        final int fragments = subscription.poll(assembler, FRAGMENT_LIMIT);
+        if (fragments > 0 || nowNs - lastPollNs > FeedLayout.HEARTBEAT_INTERVAL_NS) {
+            // A pause in polling must not be mistaken for silence of the publisher.
+            silentSinceNs = nowNs;
+        }
+        lastPollNs = nowNs;
+        // Silence counts only after the first message, because a starting publisher has nothing to send.
+        hasReceived |= fragments > 0;
+        final boolean isStalled = hasReceived && subscription.isConnected() && nowNs - silentSinceNs > SILENCE_NS;
+        if (fragments == 0 && (mustRenew || isStalled)) {
+            LOGGER.warn("event=feed_interrupted action=subscribe-again channel={}", channel);
+            unsubscribe();
+            subscribe(aeron);
+        }
+        return fragments;
+    }
+
+    private void onImage(final Image image) {
+        mustRenew |= hasHadImage && image.sessionId() == session;
+        hasHadImage = true;
+        hasReceived = false;
+        session = image.sessionId();
+        silentSinceNs = System.nanoTime();
+        onRestart.accept(session);
+    }
+
+    private void onImageGone(final Image image) {
+        assembler.freeSessionBuffer(image.sessionId());
+    }
+}

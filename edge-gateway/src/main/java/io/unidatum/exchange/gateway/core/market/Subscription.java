@@ -1,0 +1,80 @@
+package io.unidatum.exchange.gateway.core.market;
+
+import java.util.stream.Stream;
+
+/**
+ * A market data subscription, which delivers a snapshot, a confirmation and then updates. A slow listener skips updates
+ * and receives a new snapshot once it is writable again. Confined to the hub's event loop.
+ */
+public abstract class Subscription {
+    /** Maximum wait for the initial data before the client receives an error. */
+    public static final long WAIT_MS = 5_000;
+
+    private final MarketListener listener;
+    private boolean active;
+    private boolean confirmed;
+    private boolean behind;
+    private long servedNs = System.nanoTime();
+
+    protected Subscription(final MarketListener listener) {
+        this.listener = listener;
+    }
+
+    /** Returns a snapshot, or null if no data is available yet. */
+    protected abstract MarketMessage snapshot();
+
+    protected abstract MarketMessage confirmation();
+
+    public abstract void end();
+
+    /** Whether the initial data has become available. */
+    public final boolean isActive() {
+        return active;
+    }
+
+    /** Sends the snapshot, followed on the first call by the confirmation. */
+    public final void begin(final MarketMessage snapshot) {
+        listener.send(snapshot);
+        servedNs = System.nanoTime();
+        active = true;
+        behind = false;
+        if (!confirmed) {
+            confirmed = true;
+            listener.confirm(confirmation());
+        }
+    }
+
+    /** Sends a snapshot once the listener is writable. Queuing many deep books at once could exhaust memory. */
+    final void restart() {
+        active = true;
+        behind = true;
+        catchUp();
+    }
+
+    /** Sends an update, or marks the subscription as needing a snapshot. */
+    public final void offer(final MarketMessage update) {
+        if (behind || !listener.isWritable()) {
+            behind = true;
+        } else {
+            listener.send(update);
+        }
+    }
+
+    /** Sends one listener's outstanding snapshots, least recently served first, because they may not all fit. */
+    public static void catchUp(final Stream<Subscription> subscriptions) {
+        subscriptions
+                .filter(subscription -> subscription.behind)
+                .sorted((one, other) -> Long.signum(one.servedNs - other.servedNs))
+                .forEachOrdered(subscription -> subscription.catchUp());
+    }
+
+    /** Sends a snapshot if updates were dropped and the listener is writable again. */
+    public final void catchUp() {
+        if (active && behind && listener.isWritable()) {
+            final MarketMessage snapshot = snapshot();
+            if (snapshot != null) {
+                begin(snapshot);
+            }
+        }
+    }
+}

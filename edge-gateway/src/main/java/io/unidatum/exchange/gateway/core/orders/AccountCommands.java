@@ -1,0 +1,156 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.client.view.ProtectionView;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.auth.Access;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.sbe.common.ConnectionState;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import org.agrona.concurrent.SystemNanoClock;
+
+/**
+ * Commands that concern an account or a firm as a whole. Thread safe; never blocks.
+ *
+ * <p>Results fail with an {@link io.unidatum.exchange.gateway.api.ApiException}.
+ */
+public final class AccountCommands {
+    private static final int CHANGES_PER_SECOND = 200;
+    private static final int CHANGES_PER_SECOND_PER_FIRM = 20;
+
+    /** Every node checks the signature of a change of a sub-account, which holds up matching. */
+    private final OrderRateLimit changes = new OrderRateLimit(
+            CHANGES_PER_SECOND, CHANGES_PER_SECOND_PER_FIRM, LongUnaryOperator.identity(), SystemNanoClock.INSTANCE);
+
+    private final CommandSender sender;
+    private final ReadModel readModel;
+
+    public AccountCommands(final CommandSender sender, final ReadModel readModel) {
+        this.sender = sender;
+        this.readModel = readModel;
+    }
+
+    /** An account's quotes in an instrument. Empty and incomplete if the read model did not catch up in time. */
+    public record Quotes(List<OrderRecord> orders, boolean complete, Receipt receipt) {}
+
+    /** Cancels open orders; instrument 0 and side NULL_VAL stand for all. */
+    public CompletableFuture<Receipt> massCancel(
+            final CommandOrigin origin, final int instrumentId, final Side side, final boolean withSubAccounts) {
+        final Command.Header header = sender.header(origin, Access.CANCEL, 0);
+        return withSubAccounts
+                ? send(Command.firmMassCancel(header, instrumentId, side), RejectTable::ofFirm)
+                : send(Command.massCancel(header, instrumentId, side));
+    }
+
+    /** Returns the number of orders that a mass cancel removed, which equals its event count. */
+    public static long cancelledBy(final Receipt receipt) {
+        return receipt.events();
+    }
+
+    /** Replaces all quotes in an instrument, and returns the resulting open quotes. */
+    public CompletableFuture<Quotes> massQuote(final CommandOrigin origin, final QuoteRequest quote) {
+        final Command.Header header = quote.levels().isEmpty()
+                ? sender.header(origin, Access.CANCEL, 0)
+                : sender.header(origin, Access.TRADE, 1);
+        return send(Command.massQuote(header, quote)).thenCompose(receipt -> readModel
+                .quotes(origin.account(), quote.instrument().instrumentId(), receipt.sequence(), OrderEntry.VIEW_WAIT)
+                .handle((orders, failure) ->
+                        new Quotes(failure == null ? orders : List.of(), failure == null, receipt)));
+    }
+
+    /** Blocks the account and cancels all its orders. The reason is up to 64 characters of printable ASCII. */
+    public CompletableFuture<Receipt> killSwitch(final CommandOrigin origin, final String reason) {
+        return send(Command.killSwitch(sender.header(origin, Access.TRADE, 0), reason));
+    }
+
+    /**
+     * Requests a withdrawal. The amount and fee are held until it completes or fails. The receipt has the withdrawal
+     * id.
+     */
+    public CompletableFuture<Receipt> withdraw(
+            final CommandOrigin origin, final int assetId, final WithdrawalRequest withdrawal) {
+        return send(
+                Command.withdrawal(sender.header(origin, Access.WITHDRAW, 1), assetId, withdrawal),
+                RejectTable::ofWithdrawal);
+    }
+
+    /**
+     * Restarts the dead-man timer. It needs only cancel access, because a refused renewal would cancel all orders.
+     *
+     * @param timeoutNs after which all the account's orders are cancelled, 0 to switch it off.
+     */
+    public CompletableFuture<Receipt> deadManTimer(
+            final CommandOrigin origin, final long timeoutNs, final boolean withSubAccounts) {
+        final Command.Header header = sender.header(origin, Access.CANCEL, 1);
+        return withSubAccounts
+                ? send(Command.firmDeadManTimer(header, timeoutNs), RejectTable::ofFirm)
+                : send(Command.deadManTimer(header, timeoutNs));
+    }
+
+    /** Sets or disables market-maker protection in one instrument, and lifts any freeze. */
+    CompletableFuture<Receipt> protect(final CommandOrigin origin, final ProtectionView protection) {
+        return send(Command.protection(sender.header(origin, Access.TRADE, 1), protection), RejectTable::ofFirm);
+    }
+
+    /** Renames a sub-account, or creates one if the id is 0. The receipt has its id. */
+    public CompletableFuture<Receipt> subAccount(final CommandOrigin origin, final long subAccount, final String name) {
+        return send(Command.subAccount(change(origin.account(), origin), subAccount, name), RejectTable::ofManagement);
+    }
+
+    /**
+     * Replaces a sub-account's limits. The caller must have verified that the origin is its master; this is not checked
+     * again.
+     */
+    public CompletableFuture<Receipt> limits(
+            final CommandOrigin origin, final long subAccount, final FirmRequests.Limits limits) {
+        final CommandOrigin forSubAccount =
+                new CommandOrigin(origin.caller().actingFor(subAccount), origin.requestId(), 0);
+        return send(Command.limits(change(origin.account(), forSubAccount), limits), RejectTable::ofManagement);
+    }
+
+    private Command.Header change(final long master, final CommandOrigin origin) {
+        if (!changes.tryAdmit(master, 1)) {
+            throw new ApiError(429, "RATE_LIMITED", "too many changes of sub-accounts a second: slow down", 1, null)
+                    .exception();
+        }
+        return sender.header(origin, Access.TRADE, 1);
+    }
+
+    /** Transfers funds within the origin's firm. Later reads of either account on this gateway reflect the transfer. */
+    public CompletableFuture<Receipt> transfer(
+            final CommandOrigin origin, final int assetId, final FirmRequests.Transfer transfer) {
+        return send(Command.transfer(sender.header(origin, Access.TRADE, 1), assetId, transfer), RejectTable::ofFirm)
+                .thenApply(receipt -> {
+                    readModel.expect(transfer.from(), receipt.sequence());
+                    readModel.expect(transfer.to(), receipt.sequence());
+                    return receipt;
+                });
+    }
+
+    /** Reports the state of a logical connection to the cluster. */
+    public CompletableFuture<Receipt> connection(
+            final CommandOrigin origin, final long sessionId, final long gracePeriodNs, final ConnectionState state) {
+        return send(Command.connection(sender.header(origin, Access.PUBLIC, 0), sessionId, gracePeriodNs, state));
+    }
+
+    /** Sends a command. Later reads of the account on this gateway reflect its effects. */
+    private CompletableFuture<Receipt> send(final Command command) {
+        return send(command, RejectTable::of);
+    }
+
+    private CompletableFuture<Receipt> send(final Command command, final Function<RejectReason, ApiError> rejects) {
+        return sender.send(command, null).thenApply(result -> {
+            if (!result.accepted()) {
+                throw rejects.apply(result.rejectReason()).exception();
+            }
+            readModel.expect(result.account(), result.lastSequence());
+            return Receipt.of(result);
+        });
+    }
+}

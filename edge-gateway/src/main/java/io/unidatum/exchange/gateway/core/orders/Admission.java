@@ -1,0 +1,109 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.core.auth.Access;
+import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import org.agrona.concurrent.NanoClock;
+
+/** Enforces permissions and order rate limits for all protocols. Thread safe. */
+public final class Admission {
+    private final ApiKeyDirectory keys;
+    private final OrderRateLimit rateLimit;
+    private final OrderRateLimit testLimit;
+    private final RecentRequests recent;
+
+    public Admission(final ApiKeyDirectory keys, final OrderRateLimit rateLimit, final NanoClock clock) {
+        this.keys = keys;
+        this.rateLimit = rateLimit;
+        this.testLimit = rateLimit.separate();
+        this.recent = new RecentRequests(clock);
+    }
+
+    /** The reasons for refusing to send commands. */
+    public enum Refusal {
+        /** The caller may not trade. */
+        NOT_PERMITTED,
+        /** The order rate limit is exceeded. */
+        RATE_LIMITED,
+        /** Too many commands are in flight. */
+        OVERLOADED
+    }
+
+    /**
+     * Checks the caller's permission. Orders and withdrawals also need an up-to-date key directory, because the key may
+     * have been revoked; cancels do not.
+     *
+     * @throws io.unidatum.exchange.gateway.api.ApiException 403 if the permission is missing, or 503 while this gateway
+     *     catches up with the journal.
+     */
+    void permit(final Caller caller, final Access access) {
+        access.require(caller);
+        if ((access == Access.TRADE || access == Access.WITHDRAW) && caller.isSigned() && !keys.isComplete()) {
+            throw ApiError.unavailable(
+                    "STARTING",
+                    "this gateway is still starting and cannot check your API key yet: send it again in a "
+                            + "moment; cancels are accepted");
+        }
+    }
+
+    /**
+     * Checks the caller's permission and charges the rate limit.
+     *
+     * @param orders the number of orders to charge.
+     * @throws io.unidatum.exchange.gateway.api.ApiException as {@link #permit} does, or 429 if the limit is exceeded.
+     */
+    void admit(final Caller caller, final Access access, final int orders) {
+        permit(caller, access);
+        rateLimit.admit(caller.account(), orders);
+    }
+
+    /**
+     * Admits a command. The retry of an admitted one may exceed the rate limit: the cluster will not execute it again.
+     *
+     * @param fingerprint identifies the request ids of the command's orders.
+     */
+    void admit(final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
+        permit(origin.caller(), access);
+        if (orders == 0) {
+            return;
+        }
+        try {
+            rateLimit.admit(origin.account(), origin.isCounted() ? 0 : orders);
+            recent.add(fingerprint);
+        } catch (final ApiException tooMany) {
+            if (!recent.tryRetry(fingerprint)) {
+                throw tooMany;
+            }
+        }
+    }
+
+    /** Counts one order if the rate limit has room for it. Throws as {@link #permit} does. */
+    boolean tryCount(final Caller caller) {
+        permit(caller, Access.TRADE);
+        return rateLimit.tryAdmit(caller.account(), 1);
+    }
+
+    boolean hasAdmitted(final RequestId requestId) {
+        return recent.contains(requestId.fingerprint());
+    }
+
+    /** Charges a test order to a separate limit: tests load the cluster too, but must not displace real orders. */
+    void admitTest(final Caller caller) {
+        permit(caller, Access.TRADE);
+        testLimit.admit(caller.account(), 1);
+    }
+
+    /**
+     * Admits commands of a session that monitors its own key for changes. Does not allocate.
+     *
+     * @return null if they were admitted and charged to the rate limit, otherwise the reason.
+     */
+    Refusal tryAdmit(final Caller caller, final int orders) {
+        if (!Access.TRADE.isGrantedTo(caller)) {
+            return Refusal.NOT_PERMITTED;
+        }
+        return rateLimit.tryAdmit(caller.account(), orders) ? null : Refusal.RATE_LIMITED;
+    }
+}

@@ -1,0 +1,247 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.client.view.ProtectionView;
+import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
+import io.unidatum.exchange.sbe.common.ConnectionState;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
+import io.unidatum.exchange.sbe.order.NewOcoEncoder;
+import io.unidatum.exchange.sbe.order.NewOrderEncoder;
+import io.unidatum.exchange.sbe.order.NewOrderListEncoder;
+import io.unidatum.exchange.sbe.order.ReplaceOrderEncoder;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** An encoded command that occupies the first {@code length} bytes of the buffer. */
+record Command(DirectBuffer buffer, int length) {
+    private static final int CAPACITY = CommandRules.MAX_FIXED_LENGTH;
+    private static final int GROUP_CAPACITY = CommandRules.MAX_LENGTH;
+
+    /** The header of every command, with the cluster time after which it must have no effect. */
+    record Header(CommandOrigin origin, long validUntilNs) {
+        /** Returns the header of a batch entry, with a deterministically derived request id. */
+        Header part(final int index) {
+            return new Header(
+                    new CommandOrigin(origin.caller(), origin.requestId().part(index), origin.connectionId()),
+                    validUntilNs);
+        }
+
+        private CommandEncoder encoder(final int capacity) {
+            return new CommandEncoder(new UnsafeBuffer(new byte[capacity]), 0)
+                    .requestId(origin.requestId().high(), origin.requestId().low())
+                    .account(origin.caller().account())
+                    .actor(origin.caller().apiKeyId())
+                    .connectionId(origin.connectionId())
+                    .validUntil(validUntilNs);
+        }
+    }
+
+    static Command newOrder(final Header header, final NewOrderRequest order) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        put(command.newOrder(), order);
+        return of(command);
+    }
+
+    static Command list(final Header header, final OrderListRequest list) {
+        final CommandEncoder command = header.encoder(GROUP_CAPACITY);
+        final NewOrderListEncoder encoder =
+                command.newOrderList().listType(list.type()).clientListId(list.clientListId());
+        final NewOrderListEncoder.OrdersEncoder orders =
+                encoder.ordersCount(list.orders().size());
+        for (final NewOrderRequest order : list.orders()) {
+            // An order of the group is a NewOrder without its header.
+            put(
+                    new NewOrderEncoder().wrap(command.buffer(), encoder.limit() - CommandHeaderEncoder.ENCODED_LENGTH),
+                    order);
+            orders.next();
+        }
+        return of(command);
+    }
+
+    static Command replace(final Header header, final Cancellation old, final NewOrderRequest order) {
+        final CommandEncoder command = header.encoder(GROUP_CAPACITY);
+        final ReplaceOrderEncoder encoder = command.replaceOrder()
+                .orderId(old.order().orderId())
+                .clientOrderId(old.order().clientOrderId())
+                .requiredStatus(old.requiredStatus());
+        final ReplaceOrderEncoder.OrdersEncoder orders = encoder.ordersCount(1);
+        put(new NewOrderEncoder().wrap(command.buffer(), encoder.limit() - CommandHeaderEncoder.ENCODED_LENGTH), order);
+        orders.next();
+        return of(command);
+    }
+
+    static Command test(final Header header, final Command tested) {
+        final CommandEncoder envelope = header.encoder(CAPACITY + tested.length());
+        envelope.testOrder();
+        envelope.buffer().putBytes(envelope.length(), tested.buffer(), 0, tested.length());
+        return new Command(envelope.buffer(), envelope.length() + tested.length());
+    }
+
+    private static void put(final NewOrderEncoder encoder, final NewOrderRequest order) {
+        encoder.instrumentId(order.instrument().instrumentId())
+                .side(order.side())
+                .orderType(order.type())
+                .timeInForce(order.timeInForce())
+                .selfTradePrevention(order.prevention())
+                .price(order.price())
+                .quantity(order.quantity())
+                .clientOrderId(order.clientOrderId())
+                .stopPrice(order.terms().stopPrice())
+                .displayQuantity(order.terms().displayQuantity())
+                .expireTime(order.terms().expireTime())
+                .quoteAmount(order.terms().quoteAmount())
+                .trailingOffset(order.terms().trailingOffset())
+                .trailingRate(order.terms().trailingRate());
+        encoder.flags()
+                .postOnly(order.postOnly())
+                .reduceOnly(order.reduceOnly())
+                .rejectIfTriggered(order.rejectIfTriggered());
+        order.exitOptions().encode(encoder.flags());
+    }
+
+    static Command oco(final Header header, final OcoRequest oco) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        final NewOcoEncoder encoder = command.newOco();
+        encoder.instrumentId(oco.instrument().instrumentId())
+                .side(oco.side())
+                .timeInForce(oco.timeInForce())
+                .selfTradePrevention(oco.prevention())
+                .quantity(oco.quantity())
+                .limitPrice(oco.price())
+                .stopPrice(oco.stopPrice())
+                .stopLimitPrice(oco.stopLimitPrice())
+                .expireTime(oco.expireTime())
+                .clientOrderId(oco.clientOrderId())
+                .stopClientOrderId(oco.stopClientOrderId());
+        encoder.flags()
+                .postOnly(oco.postOnly())
+                .reduceOnly(oco.reduceOnly())
+                .rejectIfTriggered(oco.rejectIfTriggered());
+        oco.exitOptions().encode(encoder.flags());
+        return of(command);
+    }
+
+    static Command cancel(final Header header, final OrderRef target) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.cancelOrder().orderId(target.orderId()).clientOrderId(target.clientOrderId());
+        return of(command);
+    }
+
+    static Command amend(final Header header, final OrderRef target, final AmendRequest terms) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.amendOrder()
+                .orderId(target.orderId())
+                .clientOrderId(target.clientOrderId())
+                .newPrice(terms.price())
+                .newQuantity(terms.quantity())
+                .newStopPrice(terms.stopPrice());
+        return of(command);
+    }
+
+    /** Encodes a mass cancel. Instrument 0 matches all instruments, and NULL_VAL both sides. */
+    static Command massCancel(final Header header, final int instrumentId, final Side side) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.massCancel().instrumentId(instrumentId).side(side);
+        return of(command);
+    }
+
+    static Command firmMassCancel(final Header header, final int instrumentId, final Side side) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.firmMassCancel().instrumentId(instrumentId).side(side);
+        return of(command);
+    }
+
+    static Command massQuote(final Header header, final QuoteRequest quote) {
+        final CommandEncoder command = header.encoder(GROUP_CAPACITY);
+        final MassQuoteEncoder encoder = command.massQuote();
+        encoder.instrumentId(quote.instrument().instrumentId()).selfTradePrevention(quote.prevention());
+        encoder.flags().postOnly(quote.postOnly());
+        final MassQuoteEncoder.QuotesEncoder levels =
+                encoder.quotesCount(quote.levels().size());
+        for (final QuoteRequest.Level level : quote.levels()) {
+            levels.next().price(level.price()).quantity(level.quantity()).side(level.side());
+        }
+        return of(command);
+    }
+
+    static Command killSwitch(final Header header, final String reason) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.killSwitch().reason(reason);
+        return of(command);
+    }
+
+    static Command withdrawal(final Header header, final int assetId, final WithdrawalRequest withdrawal) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.requestWithdrawal()
+                .assetId(assetId)
+                .amount(withdrawal.amount())
+                .maxFee(withdrawal.maxFee())
+                .address(withdrawal.address());
+        return of(command);
+    }
+
+    static Command protection(final Header header, final ProtectionView protection) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setMakerProtection()
+                .instrumentId(protection.instrumentId())
+                .quantity(protection.quantity())
+                .windowNs(protection.windowNs())
+                .freezeNs(protection.freezeNs());
+        return of(command);
+    }
+
+    static Command subAccount(final Header header, final long subAccount, final String name) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setSubAccount().subAccount(subAccount).name(name);
+        return of(command);
+    }
+
+    static Command limits(final Header header, final FirmRequests.Limits request) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setAccountLimits()
+                .instrumentId(request.instrumentId())
+                .maxOrderQuantity(request.limits().maxOrderQuantity())
+                .maxOrderNotional(request.limits().maxOrderNotional())
+                .maxPosition(request.limits().maxPosition())
+                .reason("set by the master account");
+        return of(command);
+    }
+
+    static Command transfer(final Header header, final int assetId, final FirmRequests.Transfer transfer) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.transfer()
+                .fromAccount(transfer.from())
+                .toAccount(transfer.to())
+                .assetId(assetId)
+                .amount(transfer.amount());
+        return of(command);
+    }
+
+    static Command deadManTimer(final Header header, final long timeoutNs) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setDeadManTimer().timeoutNs(timeoutNs);
+        return of(command);
+    }
+
+    static Command firmDeadManTimer(final Header header, final long timeoutNs) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setFirmDeadManTimer().timeoutNs(timeoutNs);
+        return of(command);
+    }
+
+    static Command connection(
+            final Header header, final long sessionId, final long gracePeriodNs, final ConnectionState state) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setConnection()
+                .sessionId(sessionId)
+                .gracePeriodNs(gracePeriodNs)
+                .state(state);
+        return of(command);
+    }
+
+    private static Command of(final CommandEncoder command) {
+        return new Command(command.buffer(), command.length());
+    }
+}

@@ -1,0 +1,32 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.gateway.core.auth.Caller;
+
+/**
+ * The caller, request id and connection of a command.
+ *
+ * @param connectionId logical connection whose loss cancels the command's orders, 0 for none.
+ * @param isCounted whether its order has been counted by {@link OrderEntry#reserve}.
+ * @param isReplayOnly whether the command only retrieves the outcome of an earlier attempt. It is never executed: if
+ *     the cluster remembers no outcome, it is rejected as EXPIRED_COMMAND.
+ */
+public record CommandOrigin(
+        Caller caller, RequestId requestId, long connectionId, boolean isCounted, boolean isReplayOnly) {
+    public CommandOrigin(
+            final Caller caller, final RequestId requestId, final long connectionId, final boolean isCounted) {
+        this(caller, requestId, connectionId, isCounted, false);
+    }
+
+    /** Creates an origin that has not been charged to the rate limit yet. */
+    public CommandOrigin(final Caller caller, final RequestId requestId, final long connectionId) {
+        this(caller, requestId, connectionId, false);
+    }
+
+    CommandOrigin replayOnly() {
+        return new CommandOrigin(caller, requestId, connectionId, isCounted, true);
+    }
+
+    public long account() {
+        return caller.account();
+    }
+}

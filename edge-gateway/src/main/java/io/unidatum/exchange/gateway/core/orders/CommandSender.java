@@ -1,0 +1,277 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.client.ClusterClient;
+import io.unidatum.exchange.client.ClusterClientStatus;
+import io.unidatum.exchange.client.CommandFailure;
+import io.unidatum.exchange.client.CommandListener;
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.client.OrderVerdict;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.auth.Access;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.ValidUntil;
+import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Sends every write of every protocol to the cluster, which executes a {@link RequestId} once and replays its outcome
+ * to retries. A write ends with an outcome, with an error confirming that it was not sent, or as IN_DOUBT. Thread safe.
+ */
+public final class CommandSender {
+    private static final long MIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private final ClusterClient client;
+    private final Admission admission;
+    private final long timeoutNs;
+    private final long leaderTimeoutNs;
+    private final RoundTrips roundTrips;
+    private final MinNotionalRule minNotional;
+
+    /**
+     * Creates a sender.
+     *
+     * @param timeout the time after which a command without a response is in doubt.
+     * @param leaderTimeout the time without any response from the cluster after which commands fail fast.
+     * @param roundTrips records the latency of each outcome.
+     */
+    public CommandSender(
+            final ClusterClient client,
+            final Admission admission,
+            final Duration timeout,
+            final Duration leaderTimeout,
+            final RoundTrips roundTrips,
+            final MinNotionalRule minNotional) {
+        this.client = client;
+        this.admission = admission;
+        this.minNotional = minNotional;
+        this.roundTrips = roundTrips;
+        this.leaderTimeoutNs = leaderTimeout.toNanos();
+        this.timeoutNs = timeout.toNanos();
+    }
+
+    /**
+     * Admits a command and returns its header, so that no command can be encoded without admission.
+     *
+     * @param orders the number of orders to charge to the rate limit.
+     * @throws ApiException if its caller may not send it.
+     */
+    Command.Header header(final CommandOrigin origin, final Access access, final int orders) {
+        return header(origin, access, orders, origin.requestId().fingerprint());
+    }
+
+    /** Admits a batch and returns its header. The fingerprint covers the request ids of its orders. */
+    Command.Header header(final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
+        admission.admit(origin, access, orders, fingerprint);
+        return new Command.Header(
+                origin,
+                origin.isReplayOnly()
+                        ? ValidUntil.REPLAY_ONLY
+                        : client.clusterTimeNs() + OrderEntry.DEDUPLICATION_WINDOW.toNanos());
+    }
+
+    /**
+     * Sends a command.
+     *
+     * @param clientOrderId included in an IN_DOUBT error; may be null or empty.
+     * @return the outcome, which may be a reject; fails with an {@link ApiException} if there is none.
+     */
+    CompletableFuture<CommandResult> send(final Command command, final String clientOrderId) {
+        if (minNotional.refuses(command.buffer(), 0)) {
+            return CompletableFuture.failedFuture(
+                    RejectTable.of(RejectReason.ORDER_TOO_SMALL).exception());
+        }
+        if (isWithoutLeader()) {
+            return CompletableFuture.failedFuture(noLeader());
+        }
+        final Outcome outcome = new Outcome(clientOrderId, roundTrips);
+        if (!client.submit(command.buffer(), 0, command.length(), timeoutNs, outcome)) {
+            outcome.future.completeExceptionally(overloaded());
+        }
+        return outcome.future;
+    }
+
+    /**
+     * Checks whether the cluster would accept a command. Fails with an {@link ApiException} if there is no response.
+     */
+    CompletableFuture<OrderVerdict> test(final Caller caller, final Function<Command.Header, Command> encoding) {
+        final Command.Header header = header(new CommandOrigin(caller, RequestId.random(), 0), Access.TRADE, 0);
+        final Command command = encoding.apply(header);
+        if (minNotional.refuses(command.buffer(), 0)) {
+            return CompletableFuture.completedFuture(OrderVerdict.rejected(RejectReason.ORDER_TOO_SMALL));
+        }
+        if (isWithoutLeader()) {
+            return CompletableFuture.failedFuture(noLeader());
+        }
+        final Command test = Command.test(header, command);
+        return client.test(test.buffer(), 0, test.length(), timeoutNs).exceptionally(failure -> {
+            // A test has no effect, so it is never in doubt.
+            throw isConnected() ? overloaded() : noLeader();
+        });
+    }
+
+    /**
+     * Sends up to one batch of commands in a single message. Returns their outcomes in order, as {@link #send} does.
+     */
+    List<CompletableFuture<CommandResult>> sendAll(final List<Command> commands) {
+        if (commands.stream().anyMatch(command -> minNotional.refuses(command.buffer(), 0))) {
+            return commands.stream().map(command -> send(command, null)).toList();
+        }
+        final Outcome[] outcomes = new Outcome[commands.size()];
+        final List<CompletableFuture<CommandResult>> futures = new ArrayList<>(outcomes.length);
+        int length = 0;
+        for (int i = 0; i < outcomes.length; i++) {
+            outcomes[i] = new Outcome(null, roundTrips);
+            futures.add(outcomes[i].future);
+            length += commands.get(i).length();
+        }
+        final ApiException failure;
+        if (isWithoutLeader()) {
+            failure = noLeader();
+        } else {
+            final UnsafeBuffer buffer = new UnsafeBuffer(new byte[length]);
+            int offset = 0;
+            for (final Command command : commands) {
+                buffer.putBytes(offset, command.buffer(), 0, command.length());
+                offset += command.length();
+            }
+            failure = client.submitBatch(buffer, 0, length, timeoutNs, outcomes) ? null : overloaded();
+        }
+        if (failure != null) {
+            futures.forEach(future -> future.completeExceptionally(failure));
+        }
+        return futures;
+    }
+
+    /**
+     * Sends pre-encoded commands. Does not allocate for a single command.
+     *
+     * @param commands contiguous commands, each starting with its message header.
+     * @param orders the number of orders to charge to the rate limit.
+     * @param validUntilNs the latest expiry among the commands, in cluster time.
+     * @param listeners the first {@code count} elements receive the outcomes.
+     * @return null if the commands were submitted, otherwise the reason why none was.
+     */
+    public Admission.Refusal send(
+            final Caller caller,
+            final DirectBuffer commands,
+            final int offset,
+            final int length,
+            final int orders,
+            final long validUntilNs,
+            final CommandListener[] listeners,
+            final int count) {
+        final Admission.Refusal refusal = admission.tryAdmit(caller, orders);
+        if (refusal != null) {
+            return refusal;
+        }
+        final long leftNs = validUntilNs - client.clusterTimeNs();
+        final long lifeNs = Math.max(MIN_TIMEOUT_NS, Math.min(MAX_TIMEOUT_NS, leftNs));
+        final boolean isSent = count == 1
+                ? client.submit(commands, offset, length, lifeNs, listeners[0])
+                : client.submitBatch(commands, offset, length, lifeNs, Arrays.copyOf(listeners, count));
+        return isSent ? null : Admission.Refusal.OVERLOADED;
+    }
+
+    /** Returns the estimated cluster time, in ns. */
+    public long clusterTimeNs() {
+        return client.clusterTimeNs();
+    }
+
+    /** Whether the cluster supports order lists and spending limits, and refuses stops that would trigger at once. */
+    public boolean supportsLists() {
+        return minNotional.encodingVersion() >= EncodingVersions.LISTS_AND_LIMITS;
+    }
+
+    /** Whether the cluster supports exit options and amendments of linked exits. */
+    boolean supportsLastingStops() {
+        return minNotional.encodingVersion() >= EncodingVersions.LASTING_STOPS;
+    }
+
+    boolean supportsReplace() {
+        return minNotional.encodingVersion() >= EncodingVersions.LASTING_STOPS;
+    }
+
+    /** Whether the cluster can be sent commands now. */
+    public boolean isConnected() {
+        return client.status().connected();
+    }
+
+    /** Returns the last event sequence reported by the cluster. */
+    public long lastSequence() {
+        return client.status().lastSequence();
+    }
+
+    private boolean isWithoutLeader() {
+        final ClusterClientStatus status = client.status();
+        return !status.connected() && status.lastAnswerAgeNs() > leaderTimeoutNs;
+    }
+
+    private static final class Outcome implements CommandListener {
+        private final CompletableFuture<CommandResult> future = new CompletableFuture<>();
+        private final long sentNs = System.nanoTime();
+        private final String clientOrderId;
+        private final RoundTrips roundTrips;
+
+        private Outcome(final String clientOrderId, final RoundTrips roundTrips) {
+            this.clientOrderId = clientOrderId;
+            this.roundTrips = roundTrips;
+        }
+
+        @Override
+        public void onOutcome(final CommandOutcomeDecoder outcome) {
+            roundTrips.onOutcome(outcome, sentNs);
+            future.complete(CommandResult.of(outcome));
+        }
+
+        @Override
+        public void onFailure(final CommandFailure failure) {
+            future.completeExceptionally(failed(failure, clientOrderId));
+        }
+    }
+
+    private static ApiException failed(final CommandFailure failure, final String clientOrderId) {
+        return switch (failure) {
+            case UNAVAILABLE -> noLeader();
+            case BACK_PRESSURED ->
+                ApiError.unavailable(
+                        "OVERLOADED", "the cluster is overloaded and the request was not sent: send it again");
+            case IN_DOUBT -> inDoubt(clientOrderId);
+        };
+    }
+
+    /** The error for an unknown outcome. The client order id is null or empty if there is none. */
+    static ApiException inDoubt(final String clientOrderId) {
+        final boolean isNamed = clientOrderId != null && !clientOrderId.isEmpty();
+        final String message = isNamed
+                ? "no response in time; the order may have been placed: check GET /api/v1/orders?client_order_id= "
+                        + "before you send it again"
+                : "no response in time; the request may have taken effect: repeat it with its Idempotency-Key, or "
+                        + "look the order, transfer or withdrawal up before you send a new one";
+        return new ApiError(504, "IN_DOUBT", message, 0, isNamed ? clientOrderId : null).exception();
+    }
+
+    private static ApiException noLeader() {
+        return ApiError.unavailable(
+                "NO_LEADER",
+                "the cluster has no leader now and this request was not sent: send it again, with the same "
+                        + "Idempotency-Key if an earlier attempt is in doubt");
+    }
+
+    private static ApiException overloaded() {
+        return ApiError.unavailable(
+                "OVERLOADED", "too many requests are in flight and this one was not sent: send it again");
+    }
+}

@@ -1,0 +1,81 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.protocol.ExitOptions;
+import io.unidatum.exchange.protocol.SpecialTerms;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.SelfTradePrevention;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Parses the take-profit and stop-loss exits attached to an order. Stateless. */
+final class ExitParser {
+    private static final String TAKE_PROFIT = "take_profit";
+    private static final String STOP_LOSS = "stop_loss";
+
+    private ExitParser() {}
+
+    static boolean hasExits(final ObjectNode order) {
+        return Fields.isGiven(order, TAKE_PROFIT) || Fields.isGiven(order, STOP_LOSS);
+    }
+
+    /** Returns the zero, one or two exits of an entry that was parsed from the same JSON object. */
+    static List<NewOrderRequest> parse(final ObjectNode order, final NewOrderRequest entry) {
+        return Stream.of(TAKE_PROFIT, STOP_LOSS)
+                .filter(field -> Fields.isGiven(order, field))
+                .map(field -> exit(order.get(field), field, entry)
+                        .rejectingIfTriggered(Fields.flag(order, "reject_if_triggered")))
+                .toList();
+    }
+
+    static ExitOptions options(final ObjectNode json) {
+        return new ExitOptions(Fields.flag(json, "persistent"), Fields.flag(json, "keep_on_disconnect"));
+    }
+
+    private static NewOrderRequest exit(final JsonNode given, final String field, final NewOrderRequest entry) {
+        final boolean isLoss = field.equals(STOP_LOSS);
+        final String needed = isLoss ? "stop_price" : "price";
+        final ObjectNode json = given instanceof ObjectNode object ? object : Json.object();
+        BodyFields.EXIT.rejectUnknown(json);
+        final long price = Fields.amount(json, "price", "INVALID_PRICE");
+        final long stopPrice = Fields.amount(json, "stop_price", "INVALID_STOP_PRICE");
+        if (stopPrice == 0 && (isLoss || price == 0)) {
+            throw ApiError.badRequest(
+                    RejectReason.INVALID_EXIT.name(),
+                    field + " must be an object such as {\"" + needed + "\": \"100\"}");
+        }
+        final SelfTradePrevention prevention = OrderEnums.prevention(json);
+        // Exits inherit this flag, because cancelling them on disconnect would also cancel the entry.
+        final boolean keepOnDisconnect =
+                Fields.flag(json, "keep_on_disconnect") || entry.exitOptions().keepOnDisconnect();
+        return new NewOrderRequest(
+                        entry.instrument(),
+                        entry.side() == Side.BUY ? Side.SELL : Side.BUY,
+                        type(isLoss, price, stopPrice),
+                        TimeInForce.GTC,
+                        prevention == SelfTradePrevention.NULL_VAL ? entry.prevention() : prevention,
+                        false,
+                        false,
+                        price,
+                        0,
+                        SpecialTerms.NONE.withStopPrice(stopPrice),
+                        Fields.clientOrderId(json, "client_order_id"))
+                .with(new ExitOptions(Fields.flag(json, "persistent"), keepOnDisconnect));
+    }
+
+    private static OrderType type(final boolean isLoss, final long price, final long stopPrice) {
+        if (isLoss) {
+            return price == 0 ? OrderType.STOP : OrderType.STOP_LIMIT;
+        }
+        if (stopPrice == 0) {
+            return OrderType.LIMIT;
+        }
+        return price == 0 ? OrderType.TAKE_PROFIT : OrderType.TAKE_PROFIT_LIMIT;
+    }
+}

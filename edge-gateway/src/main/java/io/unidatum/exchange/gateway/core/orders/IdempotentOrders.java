@@ -1,0 +1,380 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Failures;
+import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.history.OrderFinder;
+import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.sbe.common.ListType;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Applies the retry rule to orders and lists that are identified by client ids, as in FIX and the spot API.
+ *
+ * <p>Like every write, they get a request id that is the same for each attempt, so the cluster executes them once
+ * within {@link OrderEntry#DEDUPLICATION_WINDOW}. These protocols cannot mark a response as a replay, so a repetition
+ * is answered with the present state of its orders instead of the remembered outcome.
+ *
+ * <p>A client may also reuse an id on purpose. That is safe if the earlier request was rejected, or ended without a
+ * trade. The new request id is derived from the earlier outcome, so all gateways choose the same one. Thread safe.
+ */
+public final class IdempotentOrders {
+    /** Each reject under one id costs every later attempt another round trip to the cluster. */
+    private static final int MAX_REJECTS = 8;
+
+    private static final int WAIT_SECONDS = (int) OrderEntry.DEDUPLICATION_WINDOW.toSeconds();
+
+    private final OrderEntry entry;
+    private final InstrumentDirectory instruments;
+    private final SaleByAmount sales;
+    private final EarlierOrders earlier;
+
+    public IdempotentOrders(
+            final OrderEntry entry,
+            final ReadModel readModel,
+            final OrderFinder finder,
+            final InstrumentDirectory instruments) {
+        this.entry = entry;
+        this.instruments = instruments;
+        this.sales = new SaleByAmount(readModel);
+        this.earlier = new EarlierOrders(entry, readModel, finder);
+    }
+
+    /** The protocol-specific details of one attempt. */
+    public interface Request {
+        Caller caller();
+
+        /**
+         * Whether the request is provably newer than a cluster time, and so cannot be a third party's replay of a
+         * message executed then.
+         */
+        boolean isNewerThan(long timeNs);
+
+        /** The origin of a command that is identified by a key, or by its signature if the key is null. */
+        CommandOrigin origin(String key);
+    }
+
+    /** An accepted request; repeated if an earlier attempt placed its orders. */
+    public record Outcome(boolean isRepeated, Supplier<CompletableFuture<List<OrderRecord>>> lookup) {
+        public static Outcome repeated(final List<OrderRecord> orders) {
+            return new Outcome(true, () -> CompletableFuture.completedFuture(orders));
+        }
+
+        /**
+         * Returns the orders. For new orders this waits for the read model, so callers that follow the journal may omit
+         * the call.
+         */
+        public CompletableFuture<List<OrderRecord>> orders() {
+            return lookup.get();
+        }
+    }
+
+    public EarlierOrders earlier() {
+        return earlier;
+    }
+
+    public Placement placement(final NewOrderRequest order) {
+        return placement(order, entry::submit);
+    }
+
+    /** An order that the given command places. A sale by amount gets its quantity first. */
+    public Placement placement(
+            final NewOrderRequest order,
+            final BiFunction<CommandOrigin, NewOrderRequest, CompletableFuture<Submission>> command) {
+        return new Placement(List.of(order), "", origin -> sales.sized(origin.account(), order)
+                .thenCompose(sized -> command.apply(origin, sized)));
+    }
+
+    public Placement placement(final OrderListRequest list) {
+        return new Placement(list.orders(), list.clientListId(), origin -> entry.submit(origin, list));
+    }
+
+    /** Places orders under a request id that cannot be reused within the window. Fails if they are rejected. */
+    public CompletableFuture<Outcome> place(final CommandOrigin origin, final Placement placement) {
+        return send(
+                origin,
+                placement,
+                replay -> !replay.receipt().accepted()
+                        ? outcomeOf(replay)
+                        : accepted(
+                                        origin.account(),
+                                        placement,
+                                        OrderRef.of(replay.receipt().id()))
+                                .thenApply(Outcome::repeated));
+    }
+
+    /**
+     * Places orders unless the same request has orders that are open or have traded. Fails if they are rejected.
+     *
+     * @param key the same for each attempt; null if the client gave no id, so that only the signature identifies it.
+     */
+    public CompletableFuture<Outcome> place(final Request request, final String key, final Placement placement) {
+        return key == null
+                ? place(request.origin(null), placement)
+                : attempt(new Retry(request, key, placement, false), key, 0);
+    }
+
+    /** Cancels an order and places another in one command, under the same rule as {@link #place}. */
+    public CompletableFuture<Outcome> replace(
+            final Request request, final String key, final Cancellation old, final NewOrderRequest order) {
+        final Placement placement = placement(order, (origin, sized) -> entry.submit(origin, old, sized));
+        return key == null
+                ? place(request.origin(null), placement)
+                : attempt(new Retry(request, key, placement, true), key, 0);
+    }
+
+    private record Retry(Request request, String firstKey, Placement placement, boolean replaces) {
+        /** The key under which the request takes over the client id of a closed order. */
+        String keyAfter(final OrderRecord previous) {
+            return firstKey + '#' + previous.orderId();
+        }
+    }
+
+    private CompletableFuture<Outcome> attempt(final Retry retry, final String key, final int rejects) {
+        return send(
+                retry.request().origin(key),
+                retry.placement(),
+                replay -> replay.receipt().accepted()
+                        ? afterAcceptance(retry, replay.receipt().id())
+                        : isPlacedAnyway(retry, replay.receipt())
+                                .thenCompose(isPlaced ->
+                                        isPlaced ? outcomeOf(replay) : afterReject(retry, key, rejects, replay)));
+    }
+
+    /**
+     * Whether the order of a rejected replacement has been placed separately since, which clients can request. The
+     * reject must then stand, or a retry would replace that order by a second one.
+     */
+    private CompletableFuture<Boolean> isPlacedAnyway(final Retry retry, final Receipt reject) {
+        if (!retry.replaces()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return earlier.recent(retry.request().caller().account(), retry.placement())
+                .handle((found, failure) -> {
+                    if (failure != null) {
+                        throw CommandSender.inDoubt(retry.placement().clientOrderId());
+                    }
+                    return hasEffect(found) && found.get(0).createdNs() >= reject.timeNs();
+                });
+    }
+
+    private CompletableFuture<Outcome> afterAcceptance(final Retry retry, final long earlierId) {
+        return accepted(retry.request().caller().account(), retry.placement(), OrderRef.of(earlierId))
+                .thenCompose(orders -> hasEffect(orders)
+                        ? CompletableFuture.completedFuture(Outcome.repeated(orders))
+                        : afterEnd(retry));
+    }
+
+    /** The earlier orders ended without a trade. The id may have been reused since, so its newest orders decide. */
+    private CompletableFuture<Outcome> afterEnd(final Retry retry) {
+        final Placement placement = retry.placement();
+        return accepted(retry.request().caller().account(), placement, OrderRef.of(placement.clientOrderId()))
+                .thenCompose(newest -> isEffectOf(retry, newest)
+                        .thenCompose(isRepeated -> isRepeated
+                                ? CompletableFuture.completedFuture(Outcome.repeated(newest))
+                                : reuseId(retry, newest)));
+    }
+
+    /** Whether these orders are open or have traded, and an earlier attempt of the request placed them. */
+    private CompletableFuture<Boolean> isEffectOf(final Retry retry, final List<OrderRecord> orders) {
+        final Placement placement = retry.placement();
+        if (!hasEffect(orders)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        final boolean looksAlike = placement.mayHavePlaced(orders);
+        if (looksAlike || placement.isSaleByAmount()) {
+            return CompletableFuture.completedFuture(looksAlike);
+        }
+        // Amended orders no longer look like their request, but the cluster remembers the key that placed them.
+        final OrderRecord first = orders.get(0);
+        return earlier.replacedBy(first, OrderRef.of(placement.clientOrderId()))
+                .thenCompose(previous -> wasPlacedUnder(retry, retry.keyAfter(previous), 0, first.orderId()));
+    }
+
+    /** Checks with the cluster whether a key, or one derived from its rejects, placed an order. Executes nothing. */
+    private static CompletableFuture<Boolean> wasPlacedUnder(
+            final Retry retry, final String key, final int rejects, final long orderId) {
+        final CommandOrigin origin = retry.request().origin(key).replayOnly();
+        return retry.placement().command().apply(origin).thenCompose(sent -> {
+            final Receipt receipt = sent.receipt();
+            return receipt.replayed() && !receipt.accepted() && rejects < MAX_REJECTS
+                    ? wasPlacedUnder(retry, keyAfterReject(key, receipt), rejects + 1, orderId)
+                    : CompletableFuture.completedFuture(receipt.accepted() && receipt.id() == orderId);
+        });
+    }
+
+    private CompletableFuture<Outcome> reuseId(final Retry retry, final List<OrderRecord> newest) {
+        final OrderRecord first = newest.get(0);
+        // An open order with the same client id may be the one being replaced, so leave that case to the engine.
+        final boolean isOpen = newest.stream().anyMatch(OrderRecord::isOpen);
+        if (isOpen && !retry.replaces() || !retry.request().isNewerThan(first.createdNs())) {
+            throw RejectTable.of(RejectReason.DUPLICATE_CLIENT_ORDER_ID).exception();
+        }
+        return attempt(retry, retry.keyAfter(first), 0);
+    }
+
+    private static String keyAfterReject(final String key, final Receipt reject) {
+        return key + '!' + reject.timeNs();
+    }
+
+    private CompletableFuture<Outcome> afterReject(
+            final Retry retry, final String key, final int rejects, final Submission replay) {
+        final Receipt reject = replay.receipt();
+        if (!retry.request().isNewerThan(reject.timeNs())) {
+            return outcomeOf(replay);
+        }
+        if (rejects == MAX_REJECTS) {
+            final String message = "this order was refused " + MAX_REJECTS + " times under this id ("
+                    + RejectTable.of(reject.rejectReason()).message() + "): change the id, or wait " + WAIT_SECONDS
+                    + " s";
+            throw new ApiError(429, RejectReason.RATE_LIMITED.name(), message, WAIT_SECONDS, null).exception();
+        }
+        return attempt(retry, keyAfterReject(key, reject), rejects + 1);
+    }
+
+    /** Finds orders that the cluster is known to have accepted. */
+    private CompletableFuture<List<OrderRecord>> accepted(
+            final long account, final Placement placement, final OrderRef name) {
+        return earlier.newest(account, placement, name).thenApply(found -> {
+            if (found.isEmpty()) {
+                throw CommandSender.inDoubt(placement.clientOrderId());
+            }
+            return found;
+        });
+    }
+
+    private CompletableFuture<Outcome> send(
+            final CommandOrigin origin,
+            final Placement placement,
+            final Function<Submission, CompletableFuture<Outcome>> onReplay) {
+        return Failures.attempt(() -> placement.command().apply(origin))
+                .thenCompose(sent -> sent.receipt().replayed() ? onReplay.apply(sent) : outcomeOf(sent))
+                .exceptionallyCompose(failure -> placement.isSaleByAmount()
+                        ? soldBefore(origin.account(), placement, failure)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private static CompletableFuture<Outcome> outcomeOf(final Submission sent) {
+        final Outcome outcome = new Outcome(false, () -> sent.orders()
+                .get()
+                .thenApply(placed -> placed.stream().map(PlacedOrder::order).toList()));
+        // For a rejected command, fetching the orders fails with the reject.
+        return sent.receipt().accepted()
+                ? CompletableFuture.completedFuture(outcome)
+                : outcome.orders().thenApply(none -> outcome);
+    }
+
+    /**
+     * Recognises the retry of a sale by amount. The first attempt moves the book, so the retry may find no bids, or
+     * compute a different quantity that the cluster treats as a different order.
+     */
+    private CompletableFuture<Outcome> soldBefore(
+            final long account, final Placement placement, final Throwable failure) {
+        final boolean isRemembered = Failures.hasCode(failure, RejectReason.REQUEST_ID_REUSED.name());
+        if (!isRemembered
+                && !Failures.hasCode(failure, RejectReason.NO_LIQUIDITY.name())
+                && !Failures.hasCode(failure, RejectReason.INVALID_QUOTE_AMOUNT.name())) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        return earlier.recent(account, placement)
+                .exceptionally(lookupFailure -> {
+                    throw CommandSender.inDoubt(placement.clientOrderId());
+                })
+                .thenCompose(found -> hasEffect(found) || isRemembered && !found.isEmpty()
+                        ? CompletableFuture.completedFuture(Outcome.repeated(found))
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private static boolean hasEffect(final List<OrderRecord> orders) {
+        return orders.stream().anyMatch(order -> order.isOpen() || order.filledQuantity() != 0);
+    }
+
+    /**
+     * Refuses a stop whose price the market has reached, on behalf of older clusters. A retry of a stop that was
+     * accepted in time and has been triggered since gets the earlier order.
+     *
+     * @return null if the order is to be placed, else the earlier one.
+     */
+    public CompletableFuture<Outcome> checkStop(final Request request, final NewOrderRequest order) {
+        return !entry.clusterChecksTriggers() && isReached(order)
+                ? requireAcceptedInTime(request, placement(order))
+                : CompletableFuture.completedFuture(null);
+    }
+
+    /**
+     * Checks the stop of an OCO pair, whatever the cluster's version. Unlike a cluster reject, this one is not cached,
+     * so a retry can succeed once the price moves.
+     */
+    public CompletableFuture<Outcome> checkStop(final Request request, final OrderListRequest list) {
+        return list.type() == ListType.OCO && list.orders().stream().anyMatch(this::isReached)
+                ? requireAcceptedInTime(request, placement(list))
+                : CompletableFuture.completedFuture(null);
+    }
+
+    /** Runs the stop check and returns the order, with its quantity computed if it is a sale by amount. */
+    public CompletableFuture<NewOrderRequest> check(final Request request, final NewOrderRequest order) {
+        return checkStop(request, order)
+                .thenCompose(known -> sales.sized(request.caller().account(), order));
+    }
+
+    private boolean isReached(final NewOrderRequest order) {
+        final long stopPrice = order.terms().stopPrice();
+        return stopPrice != 0
+                && OrderPreview.hasReached(
+                        order,
+                        stopPrice,
+                        instruments.lastPrice(order.instrument().instrumentId()));
+    }
+
+    private CompletableFuture<Outcome> requireAcceptedInTime(final Request request, final Placement placement) {
+        return earlier.recent(request.caller().account(), placement).thenApply(found -> {
+            if (!hasEffect(found)) {
+                throw ApiError.badRequest(
+                        placement.isList() ? "INVALID_OCO" : "WOULD_TRIGGER",
+                        "the last price has reached the stop price already");
+            }
+            return Outcome.repeated(found);
+        });
+    }
+
+    /**
+     * Returns a list's idempotency key. A plain pair keeps the format of older gateways, unless it has a list id that
+     * is sent to the cluster and is not covered by that format.
+     */
+    public String keyOf(final OrderListRequest list) {
+        final OcoRequest pair = list.asPair();
+        final String name = list.clientListId();
+        if (pair == null || entry.clusterChecksTriggers() && !name.isEmpty() && !name.equals(pair.clientOrderId())) {
+            return list.orders().stream()
+                    .map(this::keyOf)
+                    .collect(Collectors.joining("\n", list.type() + " " + name + '\n', ""));
+        }
+        return "pair " + pair.clientOrderId() + '\n' + pair.stopClientOrderId() + '\n'
+                + pair.instrument().instrumentId() + ' ' + pair.side() + ' ' + pair.prevention() + ' '
+                + pair.quantity() + ' ' + pair.price() + ' ' + pair.stopPrice() + ' ' + pair.stopLimitPrice();
+    }
+
+    /** Identifies an order by its content, with characters that no Idempotency-Key can contain. */
+    public String keyOf(final NewOrderRequest order) {
+        return "order " + order.clientOrderId() + '\n' + order.instrument().instrumentId() + ' ' + order.side() + ' '
+                + order.type() + ' ' + order.timeInForce() + ' ' + order.prevention() + ' ' + order.postOnly() + ' '
+                + order.price() + ' ' + order.quantity() + ' ' + order.terms().stopPrice() + ' '
+                + order.terms().displayQuantity() + ' ' + order.terms().quoteAmount() + ' '
+                + order.terms().trailingRate();
+    }
+
+    /** Identifies a replacement by the order that it cancels and the one that it places. */
+    public String keyOf(final Cancellation old, final NewOrderRequest order) {
+        return "replace " + old.order().orderId() + ' ' + old.requiredStatus() + ' '
+                + old.order().clientOrderId() + '\n' + keyOf(order);
+    }
+}

@@ -1,0 +1,214 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.protocol.OrderTerms;
+import io.unidatum.exchange.protocol.OrderTerms.Term;
+import io.unidatum.exchange.protocol.SpecialTerms;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.sbe.order.NewOrderEncoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+
+/**
+ * Parses orders from JSON. Unknown fields are errors, because ignoring one would place a different order than intended.
+ * Checks that depend on the market, account or instrument are left to the cluster. Thread safe.
+ */
+public final class OrderParser {
+    private static final long UNITS_PER_PPM_IN_BPS = 1_000_000;
+    private static final long MAX_PPM = 999_999;
+
+    private final InstrumentDirectory instruments;
+
+    public OrderParser(final InstrumentDirectory instruments) {
+        this.instruments = instruments;
+    }
+
+    /**
+     * Looks up an instrument by symbol.
+     *
+     * @throws ApiException 404 if there is none.
+     */
+    public Instrument instrument(final String symbol) {
+        return instruments.require(symbol);
+    }
+
+    /**
+     * Reads a new order.
+     *
+     * @throws ApiException 400, 404 or 422 with a stable code if it is invalid.
+     */
+    public NewOrderRequest parseOrder(final ObjectNode json) {
+        BodyFields.ORDER.rejectUnknown(json);
+        final var instrument = instruments.require(Fields.requiredText(json, "symbol"));
+        final Side side = OrderEnums.side(Fields.requiredText(json, "side"));
+        final OrderType type = OrderEnums.type(json);
+        final TimeInForce timeInForce = OrderEnums.timeInForce(json, type);
+        final long quoteAmount = Fields.amount(
+                json,
+                "quote_amount",
+                "INVALID_QUOTE_AMOUNT",
+                OrderTerms.mayBeByAmount(type, side),
+                "only market buys can have a quote_amount");
+        final long quantity = Fields.requiredAmount(
+                json,
+                "quantity",
+                quoteAmount == 0 ? "INVALID_QUANTITY" : "INVALID_QUOTE_AMOUNT",
+                quoteAmount == 0,
+                "give either quantity or quote_amount");
+        return new NewOrderRequest(
+                        instrument,
+                        side,
+                        type,
+                        timeInForce,
+                        OrderEnums.prevention(json),
+                        Fields.flag(json, "post_only"),
+                        Fields.flag(json, "reduce_only"),
+                        Fields.requiredAmount(
+                                json,
+                                "price",
+                                "INVALID_PRICE",
+                                Term.PRICE.isOf(type),
+                                "market orders, and orders that become market orders, have no price: leave it out, "
+                                        + "or use a limit type"),
+                        quantity,
+                        new SpecialTerms(
+                                Fields.requiredAmount(
+                                        json,
+                                        "stop_price",
+                                        "INVALID_STOP_PRICE",
+                                        Term.STOP_PRICE.isOf(type),
+                                        "only " + OrderEnums.WITH_STOP_PRICE + " orders have a stop_price"),
+                                Fields.amount(
+                                        json,
+                                        "display_quantity",
+                                        "INVALID_DISPLAY_QUANTITY",
+                                        Term.DISPLAY_QUANTITY.isOf(type),
+                                        "only a limit order can have a display_quantity"),
+                                expireTime(json, timeInForce),
+                                quoteAmount,
+                                trailingOffset(json, type),
+                                trailingRate(json),
+                                0),
+                        Fields.clientOrderId(json, "client_order_id"))
+                .rejectingIfTriggered(Fields.flag(json, "reject_if_triggered"))
+                .with(ExitParser.options(json));
+    }
+
+    /**
+     * Reads an OCO pair.
+     *
+     * @throws ApiException 400, 404 or 422 with a stable code if it is invalid.
+     */
+    public OcoRequest parseOco(final ObjectNode json) {
+        BodyFields.OCO.rejectUnknown(json);
+        final var instrument = instruments.require(Fields.requiredText(json, "symbol"));
+        final Side side = OrderEnums.side(Fields.requiredText(json, "side"));
+        final TimeInForce timeInForce = OrderEnums.timeInForce(json, OrderType.LIMIT);
+        final String clientOrderId = Fields.clientOrderId(json, "client_order_id");
+        final String stopClientOrderId = Fields.clientOrderId(json, "stop_client_order_id");
+        if (!clientOrderId.isEmpty() && clientOrderId.equals(stopClientOrderId)) {
+            throw ApiError.badRequest(
+                    "INVALID_CLIENT_ORDER_ID", "client_order_id and stop_client_order_id must differ");
+        }
+        return new OcoRequest(
+                instrument,
+                side,
+                timeInForce,
+                OrderEnums.prevention(json),
+                Fields.flag(json, "post_only"),
+                Fields.flag(json, "reduce_only"),
+                Fields.requiredAmount(json, "quantity", "INVALID_QUANTITY"),
+                Fields.requiredAmount(json, "price", "INVALID_PRICE"),
+                Fields.requiredAmount(json, "stop_price", "INVALID_STOP_PRICE"),
+                Fields.amount(json, "stop_limit_price", "INVALID_PRICE"),
+                expireTime(json, timeInForce),
+                clientOrderId,
+                stopClientOrderId,
+                Fields.flag(json, "reject_if_triggered"),
+                ExitParser.options(json));
+    }
+
+    /**
+     * Reads new terms of an order.
+     *
+     * @throws ApiException 400 with a stable code if they cannot be read.
+     */
+    public AmendRequest parseAmend(final ObjectNode json) {
+        BodyFields.AMENDMENT.rejectUnknown(json);
+        return terms(json);
+    }
+
+    /** Parses the amended terms, ignoring other fields. */
+    static AmendRequest terms(final ObjectNode json) {
+        final AmendRequest terms = new AmendRequest(
+                Fields.amount(json, "price", "INVALID_PRICE"),
+                Fields.amount(json, "quantity", "INVALID_QUANTITY"),
+                Fields.amount(json, "stop_price", "INVALID_STOP_PRICE"));
+        if (terms.price() == 0 && terms.quantity() == 0 && terms.stopPrice() == 0) {
+            throw ApiError.badRequest("NOTHING_TO_AMEND", "give a new price, quantity or stop_price");
+        }
+        return terms;
+    }
+
+    /**
+     * Checks a client's own order id.
+     *
+     * @throws ApiException 400 if it is not 1 to 36 printable ASCII characters.
+     */
+    public static String checkClientOrderId(final String text) {
+        if (text.isEmpty()
+                || text.length() > NewOrderEncoder.clientOrderIdLength()
+                || !text.chars().allMatch(c -> c >= 0x20 && c < 0x7f)) {
+            throw RejectTable.of(RejectReason.INVALID_CLIENT_ORDER_ID).exception();
+        }
+        return text;
+    }
+
+    private static long expireTime(final ObjectNode json, final TimeInForce timeInForce) {
+        final long time = Fields.time(json, "expire_time", "INVALID_EXPIRE_TIME");
+        if (timeInForce == TimeInForce.GTD && time == 0) {
+            throw ApiError.missing("expire_time");
+        }
+        if (timeInForce != TimeInForce.GTD && time != 0) {
+            throw ApiError.badRequest("INVALID_EXPIRE_TIME", "expire_time is only for time_in_force GTD");
+        }
+        return time;
+    }
+
+    private static long trailingOffset(final ObjectNode json, final OrderType type) {
+        requireTrailing(json, type);
+        return Fields.amount(json, "trailing_offset", "INVALID_TRAILING_OFFSET");
+    }
+
+    private static int trailingRate(final ObjectNode json) {
+        final long units = Fields.amount(json, "trailing_bps", "INVALID_TRAILING_OFFSET");
+        if (units == 0) {
+            return 0;
+        }
+        final long ppm = units / UNITS_PER_PPM_IN_BPS;
+        if (units % UNITS_PER_PPM_IN_BPS != 0 || ppm < 1 || ppm > MAX_PPM) {
+            throw ApiError.badRequest(
+                    "INVALID_TRAILING_OFFSET", "trailing_bps must be 0.01 to 9999.99 with at most 2 decimals");
+        }
+        return (int) ppm;
+    }
+
+    private static void requireTrailing(final ObjectNode json, final OrderType type) {
+        if (!Term.TRAILING_DISTANCE.isOf(type)) {
+            final String why = "trailing_offset and trailing_bps are only for trailing_stop orders";
+            Fields.rejectAmount(json, "trailing_offset", "INVALID_TRAILING_OFFSET", why);
+            Fields.rejectAmount(json, "trailing_bps", "INVALID_TRAILING_OFFSET", why);
+        } else if (Fields.amount(json, "trailing_offset", "INVALID_TRAILING_OFFSET")
+                == 0
+                == (Fields.amount(json, "trailing_bps", "INVALID_TRAILING_OFFSET") == 0)) {
+            throw ApiError.badRequest(
+                    "INVALID_TRAILING_OFFSET", "a trailing_stop order needs either trailing_offset or trailing_bps");
+        }
+    }
+}

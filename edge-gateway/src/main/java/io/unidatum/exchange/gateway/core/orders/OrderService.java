@@ -1,0 +1,238 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.client.view.ProtectionView;
+import io.unidatum.exchange.gateway.core.account.AccountFacts;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.auth.Access;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.sbe.common.ListType;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Handles JSON order requests for REST and WebSocket: checks permissions, parses fields, applies limits and builds the
+ * response. Thread safe; never blocks.
+ */
+public final class OrderService {
+    private final OrderParser parser;
+    private final BatchParser batchParser;
+    private final Admission admission;
+    private final OrderEntry entry;
+    private final AccountCommands commands;
+    private final ConnectionDirectory connections;
+
+    public OrderService(
+            final OrderParser parser,
+            final Admission admission,
+            final OrderEntry entry,
+            final AccountCommands commands,
+            final ConnectionDirectory connections) {
+        this.parser = parser;
+        this.batchParser = new BatchParser(parser);
+        this.admission = admission;
+        this.entry = entry;
+        this.commands = commands;
+        this.connections = connections;
+    }
+
+    /**
+     * The response to a request. It is marked as replayed if it repeats the outcome of an earlier request with the same
+     * id.
+     */
+    public record Response(int status, ObjectNode json, boolean replayed) {}
+
+    /**
+     * Places an order and its exits. As in all methods here, an {@link ApiException} may be thrown directly or fail the
+     * future.
+     */
+    public CompletableFuture<Response> place(final CommandOrigin origin, final ObjectNode order) {
+        admission.permit(origin.caller(), Access.TRADE);
+        final NewOrderRequest request = parser.parseOrder(order);
+        final List<NewOrderRequest> exits = ExitParser.parse(order, request);
+        return withConnection(origin, checked -> place(checked, request, exits));
+    }
+
+    private CompletableFuture<Response> place(
+            final CommandOrigin origin, final NewOrderRequest request, final List<NewOrderRequest> exits) {
+        if (exits.isEmpty()) {
+            return entry.place(origin, request).thenApply(placed -> response(201, placed));
+        }
+        final List<NewOrderRequest> all =
+                Stream.concat(Stream.of(request), exits.stream()).toList();
+        return entry.place(origin, new OrderListRequest(ListType.BRACKET, "", all))
+                .thenApply(placed -> {
+                    final Response response = response(201, placed.get(0));
+                    response.json().set("exits", Json.array(placed.subList(1, placed.size()), OrderService::order));
+                    return response;
+                });
+    }
+
+    /** Previews an order without placing it. */
+    public CompletableFuture<ObjectNode> test(final Caller caller, final ObjectNode order) {
+        final NewOrderRequest request = parser.parseOrder(order);
+        return entry.test(caller, request, ExitParser.parse(order, request));
+    }
+
+    /** Places an OCO pair. */
+    public CompletableFuture<Response> placeOco(final CommandOrigin origin, final ObjectNode pair) {
+        admission.permit(origin.caller(), Access.TRADE);
+        final OcoRequest request = parser.parseOco(pair);
+        return withConnection(origin, checked -> entry.place(checked, request))
+                .thenApply(legs -> new Response(201, pair(legs), legs.get(0).replayed()));
+    }
+
+    /** Places, amends and cancels in one message to the cluster, with a result for each entry. */
+    public CompletableFuture<Response> batch(final CommandOrigin origin, final ObjectNode batch) {
+        admission.permit(origin.caller(), Access.CANCEL);
+        final List<BatchEntry> entries = batchParser.parse(batch);
+        return withConnection(origin, checked -> batch(checked, entries));
+    }
+
+    private CompletableFuture<Response> batch(final CommandOrigin origin, final List<BatchEntry> entries) {
+        final List<CompletableFuture<List<PlacedOrder>>> responses = entry.batch(origin, entries);
+        return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+                .handle((done, failure) -> {
+                    if (origin.isReplayOnly() && responses.stream().anyMatch(OrderService::hasExpired)) {
+                        throw RejectTable.of(RejectReason.EXPIRED_COMMAND).exception();
+                    }
+                    return results(entries, responses);
+                });
+    }
+
+    private static boolean hasExpired(final CompletableFuture<?> completed) {
+        return completed
+                .handle((result, failure) -> failure != null && isExpiry(failure))
+                .join();
+    }
+
+    private static boolean isExpiry(final Throwable failure) {
+        return Failures.hasCode(failure, RejectReason.EXPIRED_COMMAND.name());
+    }
+
+    public CompletableFuture<Response> amend(final CommandOrigin origin, final OrderRef target, final ObjectNode terms) {
+        admission.permit(origin.caller(), Access.TRADE);
+        final AmendRequest request = parser.parseAmend(terms);
+        return entry.amend(origin, target, request).thenApply(placed -> response(200, placed));
+    }
+
+    /** Cancels an order. If a symbol is given, it must match the order's. */
+    public CompletableFuture<Response> cancel(final CommandOrigin origin, final OrderRef target, final String symbol) {
+        admission.permit(origin.caller(), Access.CANCEL);
+        final CompletableFuture<PlacedOrder> cancelled =
+                symbol == null ? entry.cancel(origin, target) : entry.cancel(origin, target, parser.instrument(symbol));
+        return cancelled.thenApply(placed -> response(200, placed));
+    }
+
+    /** Cancels all matching open orders and reports their number. A null symbol or side matches any. */
+    public CompletableFuture<Response> cancelMany(
+            final CommandOrigin origin, final String symbol, final String side, final boolean withSubAccounts) {
+        admission.permit(origin.caller(), Access.CANCEL);
+        return commands.massCancel(
+                        origin,
+                        symbol == null ? 0 : parser.instrument(symbol).instrumentId(),
+                        side == null ? Side.NULL_VAL : AccountRequests.side(side),
+                        withSubAccounts)
+                .thenApply(result -> new Response(
+                        200,
+                        Json.object()
+                                .put("account", Long.toUnsignedString(origin.account()))
+                                .put("cancelled_orders", AccountCommands.cancelledBy(result))
+                                .put("sequence", result.sequence()),
+                        result.replayed()));
+    }
+
+    /** Sets market-maker protection in one market. */
+    public CompletableFuture<Response> protect(final CommandOrigin origin, final ObjectNode json) {
+        admission.permit(origin.caller(), Access.TRADE);
+        BodyFields.PROTECTION.rejectUnknown(json);
+        final Instrument instrument = parser.instrument(Fields.requiredText(json, "symbol"));
+        final ProtectionView protection = AccountRequests.protection(origin.account(), instrument, json);
+        return commands.protect(origin, protection)
+                .thenApply(receipt -> new Response(
+                        200,
+                        AccountFacts.protection(protection, instrument.symbol(), receipt.timeNs())
+                                .put("sequence", receipt.sequence()),
+                        receipt.replayed()));
+    }
+
+    /**
+     * An order that names a connection relies on being cancelled with it, so nothing is placed once that has closed. A
+     * retry still gets its first outcome, because the order may have traded in the meantime.
+     */
+    private <T> CompletableFuture<T> withConnection(
+            final CommandOrigin origin, final Function<CommandOrigin, CompletableFuture<T>> request) {
+        if (origin.connectionId() == 0 || connections.isKnown(origin.account(), origin.connectionId())) {
+            return request.apply(origin);
+        }
+        final ApiException refusal = unknownConnection();
+        return request.apply(origin.replayOnly())
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(isExpiry(failure) ? refusal : failure));
+    }
+
+    private ApiException unknownConnection() {
+        return connections.isComplete()
+                ? RejectTable.of(RejectReason.UNKNOWN_CONNECTION).exception()
+                : ApiError.unavailable(
+                        "STARTING",
+                        "the gateway is still starting and does not know all connections yet: send it again");
+    }
+
+    private static Response results(
+            final List<BatchEntry> entries, final List<CompletableFuture<List<PlacedOrder>>> responses) {
+        final ObjectNode json = Json.object();
+        final ArrayNode results = json.putArray("results");
+        long sequence = 0;
+        for (int i = 0; i < responses.size(); i++) {
+            final ObjectNode result = results.addObject();
+            try {
+                final List<PlacedOrder> orders = responses.get(i).join();
+                final boolean isNew =
+                        entries.get(i) instanceof BatchEntry.Place || entries.get(i) instanceof BatchEntry.PlaceOco;
+                result.put("status", isNew ? 201 : 200);
+                if (orders.get(0).replayed()) {
+                    result.put("replayed", true);
+                }
+                if (orders.size() == 1) {
+                    result.set("order", order(orders.get(0)));
+                } else {
+                    result.set("orders", pair(orders).get("orders"));
+                }
+                sequence = Math.max(sequence, orders.get(0).order().sequence());
+            } catch (final CompletionException ex) {
+                final ApiError error = Failures.errorOr(ex, ApiError.INTERNAL);
+                result.put("status", error.status());
+                result.putObject("error").put("code", error.code()).put("message", error.message());
+            }
+        }
+        return new Response(200, json.put("sequence", sequence), false);
+    }
+
+    private static ObjectNode pair(final List<PlacedOrder> legs) {
+        final ObjectNode json = Json.object();
+        final ArrayNode list = json.putArray("orders");
+        legs.forEach(leg -> list.add(order(leg)));
+        return json.put("sequence", legs.get(0).order().sequence());
+    }
+
+    private static ObjectNode order(final PlacedOrder placed) {
+        final ObjectNode json = placed.order().toJson();
+        return placed.complete() ? json : json.put("fills_pending", true);
+    }
+
+    private static Response response(final int status, final PlacedOrder placed) {
+        return new Response(status, order(placed), placed.replayed());
+    }
+}

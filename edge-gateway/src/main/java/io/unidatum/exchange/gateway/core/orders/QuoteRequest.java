@@ -1,0 +1,23 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.sbe.common.SelfTradePrevention;
+import io.unidatum.exchange.sbe.common.Side;
+import java.util.List;
+
+/**
+ * A mass quote, which replaces all of an account's quotes in an instrument.
+ *
+ * @param postOnly whether nothing is quoted if any level would trade at once.
+ * @param prevention the self-trade prevention mode; NULL_VAL for the default.
+ * @param levels in order of importance; none to withdraw all quotes.
+ */
+public record QuoteRequest(
+        Instrument instrument, boolean postOnly, SelfTradePrevention prevention, List<Level> levels) {
+    /** Maximum levels per mass quote, counting both sides. */
+    public static final int MAX_LEVELS = CommandRules.MAX_QUOTES;
+
+    /** A quoted price and its desired open quantity, in units of 10<sup>-8</sup>. */
+    public record Level(Side side, long price, long quantity) {}
+}

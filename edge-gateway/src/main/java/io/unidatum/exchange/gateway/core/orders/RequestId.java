@@ -1,0 +1,67 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.runtime.Sha256;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.regex.Pattern;
+
+/**
+ * The 128-bit id by which the cluster deduplicates requests. It derives from the Idempotency-Key if there is one, and
+ * otherwise from the signature, so that a replayed request has no second effect. Without either, it is random.
+ */
+public record RequestId(long high, long low) {
+    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** Derives the id of a request. The idempotency key may be null. */
+    public static RequestId of(final Caller caller, final String idempotencyKey) {
+        if (idempotencyKey != null) {
+            final String text = Long.toUnsignedString(caller.account()) + ":" + idempotencyKey;
+            return ofBytes(Sha256.of(text.getBytes(StandardCharsets.US_ASCII)));
+        }
+        return caller.isSigned() ? ofBytes(caller.signature()) : random();
+    }
+
+    /** A new id that no other request has. */
+    public static RequestId random() {
+        final byte[] bytes = new byte[2 * Long.BYTES];
+        RANDOM.nextBytes(bytes);
+        return ofBytes(bytes);
+    }
+
+    /**
+     * Checks an Idempotency-Key.
+     *
+     * @param key the header's value, null if there is none.
+     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if its length or characters are invalid.
+     */
+    public static String checkKey(final String key) {
+        if (key != null && !KEY.matcher(key).matches()) {
+            throw ApiError.badRequest(
+                    "INVALID_IDEMPOTENCY_KEY", "Idempotency-Key must be 1 to 64 letters, digits or . _ : -");
+        }
+        return key;
+    }
+
+    /** Deterministically derives the id of a batch entry. */
+    public RequestId part(final int index) {
+        return ofBytes(Sha256.of(ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
+                .putLong(high)
+                .putLong(low)
+                .putInt(index)
+                .array()));
+    }
+
+    /** A 64-bit digest. The bits of an id are already uniformly distributed. */
+    long fingerprint() {
+        return high ^ low;
+    }
+
+    private static RequestId ofBytes(final byte[] bytes) {
+        final ByteBuffer buffer = ByteBuffer.wrap(bytes);
+        return new RequestId(buffer.getLong(), buffer.getLong());
+    }
+}

@@ -1,0 +1,114 @@
+package io.unidatum.exchange.gateway.core.people;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.runtime.http.BoundedVertxClient;
+import io.unidatum.exchange.runtime.http.NotSentException;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * HTTP client for the accounts service. It prefers the instance that responded last, and fails over to the next
+ * reachable one. Thread safe.
+ */
+public final class AccountsClient {
+    private static final Logger LOGGER = LoggerFactory.getLogger(AccountsClient.class);
+    private static final String PATH = "/internal/people";
+    private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
+    private static final int CONNECTIONS = 8;
+    private static final int WAITING = 64;
+    /** Allows for password hashing and a leader election. */
+    private static final long TIMEOUT_MS = 12_000;
+
+    private final BoundedVertxClient client;
+    private final List<String> addresses;
+    private final BooleanSupplier isHistoryLost;
+    private volatile int preferred;
+
+    /**
+     * Creates a client without connecting. Each address is the host:port of an instance; the list is empty if there is
+     * no accounts service.
+     */
+    public AccountsClient(final Vertx vertx, final List<String> addresses, final BooleanSupplier isHistoryLost) {
+        this.isHistoryLost = isHistoryLost;
+        this.addresses = List.copyOf(addresses);
+        client = new BoundedVertxClient(
+                vertx,
+                new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS),
+                new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING),
+                MAX_RESPONSE_BYTES);
+    }
+
+    /** Whether the exchange has an accounts service. Without one, only the operator can open accounts. */
+    boolean isServed() {
+        return !addresses.isEmpty();
+    }
+
+    /**
+     * Sends a request and returns the response envelope. Fails with an {@link ApiException} if there is no response.
+     */
+    Future<ObjectNode> call(final ObjectNode request) {
+        if (!isServed()) {
+            return Future.failedFuture(
+                    new ApiException(404, "NO_PEOPLE", "accounts on this exchange are opened by its operator"));
+        }
+        if (isHistoryLost.getAsBoolean()) {
+            // New users would get the account numbers and deposit addresses of lost ones.
+            return Future.failedFuture(ApiError.historyLost());
+        }
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
+        return send(Json.text(request), preferred, addresses.size(), deadlineNs)
+                .map(response -> read(response.body()))
+                .recover(failure -> Future.failedFuture(translated(failure)));
+    }
+
+    /** Fails over only if the request was not sent, because a sent request may have been executed. */
+    private Future<BoundedVertxClient.Response> send(
+            final String body, final int instance, final int left, final long deadlineNs) {
+        final RequestOptions request =
+                new RequestOptions().setMethod(HttpMethod.POST).setAbsoluteURI("http://" + addresses.get(instance) + PATH);
+        return client.send(request, body, Duration.ofNanos(deadlineNs - System.nanoTime()))
+                .onSuccess(response -> preferred = instance)
+                .recover(
+                        failure -> left > 1 && failure instanceof NotSentException && System.nanoTime() - deadlineNs < 0
+                                ? send(body, (instance + 1) % addresses.size(), left - 1, deadlineNs)
+                                : Future.failedFuture(failure));
+    }
+
+    private static ObjectNode read(final Buffer body) {
+        try {
+            return Json.parseTrusted(body.getBytes());
+        } catch (final IOException ex) {
+            throw unavailable();
+        }
+    }
+
+    private static ApiException translated(final Throwable failure) {
+        if (failure instanceof ApiException ex) {
+            return ex;
+        }
+        LOGGER.warn("event=people_unavailable reason={}", failure.toString());
+        return unavailable();
+    }
+
+    private static ApiException unavailable() {
+        return ApiError.unavailable(
+                "PEOPLE_UNAVAILABLE",
+                "log-in and sign-up are unavailable: people who are logged in can keep trading; try again soon");
+    }
+}

@@ -1,0 +1,91 @@
+package io.unidatum.exchange.gateway.core.people;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.core.auth.SessionTokens;
+import io.unidatum.exchange.gateway.core.orders.Receipt;
+import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.orders.WithdrawalRequest;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Verifies the second factor for a browser session's withdrawal with the accounts service. The withdrawal is rejected
+ * if the service does not respond. Thread safe.
+ */
+public record WithdrawalGuard(AccountsClient people) {
+    /**
+     * Checks a withdrawal before it is sent to the cluster.
+     *
+     * @param session null for an API key or a test account, which need no second factor.
+     * @param body of the request, with its code or passkey.
+     * @return the receipt of an earlier attempt that was executed; empty if the withdrawal is to be sent. Fails with an
+     *     {@link ApiException} if it must not be.
+     */
+    public CompletableFuture<Optional<Receipt>> check(
+            final SessionTokens.Session session,
+            final RequestId id,
+            final WithdrawalRequest withdrawal,
+            final ObjectNode body) {
+        if (session == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        final ObjectNode fields = body.deepCopy()
+                .retain("code", "passkey")
+                .put("request_id", new UUID(id.high(), id.low()).toString())
+                .put(
+                        "terms",
+                        "%s %s %s %s"
+                                .formatted(
+                                        withdrawal.asset(),
+                                        withdrawal.amount(),
+                                        withdrawal.maxFee(),
+                                        withdrawal.address()));
+        return call(session, "POST withdrawal", fields)
+                .map(WithdrawalGuard::receipt)
+                .recover(failure ->
+                        failure instanceof ApiException ex && ex.error().code().equals("NOT_FOUND")
+                                ? checkWithOlderService(session)
+                                : Future.failedFuture(failure))
+                .toCompletionStage()
+                .toCompletableFuture();
+    }
+
+    /**
+     * During a rolling upgrade the service may be unable to check a code. Users without a second factor can still
+     * withdraw.
+     */
+    private Future<Optional<Receipt>> checkWithOlderService(final SessionTokens.Session session) {
+        return call(session, "GET profile", Json.object()).map(profile -> {
+            if (profile.path("second_factor").asBoolean(true)
+                    || profile.path("account").asLong() != session.key().account()) {
+                throw ApiError.unavailable(
+                        "PEOPLE_UNAVAILABLE", "your second factor cannot be checked during an upgrade: try again soon");
+            }
+            return Optional.empty();
+        });
+    }
+
+    private Future<ObjectNode> call(final SessionTokens.Session session, final String operation, final ObjectNode body) {
+        final ObjectNode request = Json.object().put("operation", operation).set("body", body);
+        PeopleRoutes.putSession(request, session);
+        return people.call(request).map(PeopleRoutes::bodyOf);
+    }
+
+    private static Optional<Receipt> receipt(final JsonNode response) {
+        return Optional.ofNullable(response.get("withdrawal_id"))
+                .map(id -> new Receipt(
+                        id.asLong(),
+                        RejectReason.NONE,
+                        true,
+                        1,
+                        response.path("sequence").asLong(),
+                        response.path("time_ns").asLong()));
+    }
+}

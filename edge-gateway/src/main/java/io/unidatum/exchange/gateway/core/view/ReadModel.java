@@ -1,0 +1,287 @@
+package io.unidatum.exchange.gateway.core.view;
+
+import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.client.view.AssetView;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.InstrumentView;
+import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.sbe.common.Side;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * Gives any thread asynchronous access to the exchange view.
+ *
+ * <p>A query waits a bounded time until the view has reached both the requested sequence and the last one that this
+ * gateway has acknowledged to the account, so clients read their own writes. Futures complete on the read model's
+ * thread; dependent stages must be short or move to another executor.
+ */
+public final class ReadModel {
+    private static final String CUT_OFF = "the cluster does not answer this gateway: recent changes may be missing";
+    private static final String LATE = "this gateway is behind the journal: recent changes arrive late";
+
+    private final ReadModelAgent agent;
+    private final ConcurrentHashMap<Long, Long> expected = new ConcurrentHashMap<>();
+
+    public ReadModel(final ReadModelAgent agent) {
+        this.agent = agent;
+    }
+
+    /**
+     * The result of an order query.
+     *
+     * @param orders in the requested sort order, with one extra if there is a further page.
+     * @param maxMissingSequence 0 if the result is complete. Otherwise closed orders may have been evicted, and the
+     *     ledger has them once it reaches this sequence.
+     */
+    public record Orders(List<OrderRecord> orders, long maxMissingSequence, long sequence) {
+        /** Whether no order is missing. */
+        public boolean isComplete() {
+            return maxMissingSequence == 0;
+        }
+    }
+
+    /** Returns the latest published status. */
+    public ReadModelStatus status() {
+        return agent.status();
+    }
+
+    /** Whether the view has caught up with the journal since it was loaded. */
+    public boolean hasCaughtUp() {
+        return agent.hasCaughtUp();
+    }
+
+    /**
+     * Whether the API keys are up to date. This becomes true before {@link #hasCaughtUp}, which also waits for
+     * PostgreSQL, and is briefly false after a long pause of the process.
+     */
+    public boolean hasCurrentKeys() {
+        return agent.hasCurrentKeys();
+    }
+
+    /** Returns the staleness warning for query responses, or null if the data is current. */
+    public String warning() {
+        return agent.isCutOff() ? CUT_OFF : null;
+    }
+
+    /**
+     * Returns the staleness warning for event streams. Unlike queries, streams do not wait for the view to catch up.
+     *
+     * @return null if events are current; otherwise a constant string per reason.
+     */
+    public String lateness() {
+        return switch (agent.streamState()) {
+            case PRESENT -> null;
+            case CUT_OFF -> CUT_OFF;
+            case CATCHING_UP -> LATE;
+        };
+    }
+
+    /** Makes an account's later reads wait for a sequence that was acknowledged to it. */
+    public void expect(final long account, final long sequence) {
+        expected.merge(account, sequence, Math::max);
+    }
+
+    /** Returns the acknowledged sequence that an account's reads must reflect, or 0 for none. */
+    public long promised(final long account) {
+        return expected.getOrDefault(account, 0L);
+    }
+
+    /**
+     * Runs a query on the view.
+     *
+     * @param minSequence that the view must have reached.
+     * @param wait the maximum time for the view to catch up.
+     * @param query runs on the read model's thread.
+     * @return the result; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 503 on timeout.
+     */
+    public <T> CompletableFuture<T> query(
+            final long account, final long minSequence, final Duration wait, final Function<ExchangeView, T> query) {
+        final Long promised = expected.get(account);
+        if (promised != null && agent.sequence() >= promised) {
+            expected.remove(account, promised);
+        }
+        return agent.query(Math.max(minSequence, promised == null ? 0 : promised), wait, query);
+    }
+
+    /** An account's order, waiting for a sequence as {@link #query} does; null if the view does not have it. */
+    public CompletableFuture<OrderRecord> order(
+            final long account, final long orderId, final long minSequence, final Duration wait) {
+        return query(account, minSequence, wait, view -> record(view, view.order(orderId), account));
+    }
+
+    /** Rereads orders at a later sequence, omitting those that have been evicted. */
+    public CompletableFuture<List<OrderRecord>> later(
+            final long account, final List<OrderRecord> orders, final long minSequence, final Duration wait) {
+        return query(account, minSequence, wait, view -> orders.stream()
+                .map(order -> record(view, view.order(order.orderId()), account))
+                .filter(Objects::nonNull)
+                .toList());
+    }
+
+    /** Finds at most one order, by its id or, if that is 0, by its client order id. */
+    public CompletableFuture<Orders> find(
+            final long account,
+            final long orderId,
+            final String clientOrderId,
+            final long minSequence,
+            final Duration wait) {
+        return query(account, minSequence, wait, view -> {
+            final OrderView order = orderId != 0 ? view.order(orderId) : view.order(account, clientOrderId);
+            final AccountView owner = view.account(account);
+            final boolean mayBeForgotten = order == null
+                    && owner != null
+                    && owner.maxMissingOrderId() > 0
+                    && orderId <= owner.maxMissingOrderId();
+            final OrderRecord found = record(view, order, account);
+            return new Orders(
+                    found == null ? List.of() : List.of(found),
+                    mayBeForgotten ? owner.maxMissingSequence() : 0,
+                    view.sequence());
+        });
+    }
+
+    /** Finds an order without requesting a minimum sequence. Completes with null if the view does not have it. */
+    public CompletableFuture<OrderRecord> orderNow(final long account, final long orderId, final String clientOrderId) {
+        return find(account, orderId, clientOrderId, 0, Duration.ofSeconds(1))
+                .thenApply(known ->
+                        known.orders().isEmpty() ? null : known.orders().get(0));
+    }
+
+    /** Queues a task on the read model's thread. Tasks run in order, even while the view is catching up. */
+    public CompletableFuture<Void> execute(final Runnable task) {
+        final CompletableFuture<Void> done = new CompletableFuture<>();
+        agent.execute(() -> {
+            try {
+                task.run();
+                done.complete(null);
+            } catch (final RuntimeException ex) {
+                done.completeExceptionally(ex);
+            }
+        });
+        return done;
+    }
+
+    /** Queries the cluster for the global sequence that the journal has reached; fails as {@link #query} does. */
+    public CompletableFuture<Long> journalEnd() {
+        return agent.journalEnd();
+    }
+
+    /**
+     * Whether the journal ends before a sequence that a client has seen, as it does after a restore. Waiting for such a
+     * sequence is futile. False if the cluster does not respond.
+     */
+    public CompletableFuture<Boolean> isBeyondJournal(final long sequence) {
+        return sequence <= Math.max(0, agent.sequence())
+                ? CompletableFuture.completedFuture(false)
+                : journalEnd().handle((end, failure) -> failure == null && sequence > end);
+    }
+
+    /** Returns an account's open mass-quote orders in an instrument: bids, then asks, each best first. */
+    public CompletableFuture<List<OrderRecord>> quotes(
+            final long account, final int instrumentId, final long minSequence, final Duration wait) {
+        return query(account, minSequence, wait, view -> requireAccount(view, account).openOrders().stream()
+                .filter(order -> order.massQuote() && order.instrumentId() == instrumentId)
+                .sorted(Comparator.comparing(OrderView::side)
+                        .thenComparingLong(order -> order.side() == Side.BUY ? -order.price() : order.price()))
+                .map(order -> record(view, order, account))
+                .toList());
+    }
+
+    /** Returns an account's matching open and recently closed orders. */
+    public CompletableFuture<Orders> orders(final OrderFilter filter, final long minSequence, final Duration wait) {
+        return query(filter.account(), minSequence, wait, view -> {
+            final AccountView account = requireAccount(view, filter.account());
+            final List<OrderView> found = new ArrayList<>();
+            select(account.openOrders(), filter, found);
+            select(account.closedOrders(), filter, found);
+            final Comparator<OrderView> oldestFirst = Comparator.comparingLong(OrderView::orderId);
+            found.sort(filter.span().oldestFirst() ? oldestFirst : oldestFirst.reversed());
+            // The result is complete if all evicted ids are below the requested range, or below a full newest-first
+            // page.
+            final boolean isComplete = !filter.wantsClosed()
+                    || account.maxMissingOrderId() < Math.max(1, filter.span().fromId())
+                    || !filter.span().oldestFirst()
+                            && found.size() > filter.limit()
+                            && found.get(filter.limit() - 1).orderId() > account.maxMissingOrderId();
+            return new Orders(
+                    found.stream()
+                            .limit(filter.limit() + 1L)
+                            .map(order -> record(view, order, filter.account()))
+                            .toList(),
+                    isComplete ? 0 : account.maxMissingSequence(),
+                    view.sequence());
+        });
+    }
+
+    /**
+     * Looks up an asset's id.
+     *
+     * @param name in upper case.
+     * @param wait the maximum time for the view to reflect the account's own writes.
+     * @return fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 404 if there is no such asset.
+     */
+    public CompletableFuture<Integer> asset(final long account, final String name, final Duration wait) {
+        return query(account, 0, wait, view -> requireAsset(view, name).assetId());
+    }
+
+    /**
+     * Looks up a required asset.
+     *
+     * @throws io.unidatum.exchange.gateway.api.ApiException 404 if there is none.
+     */
+    public static AssetView requireAsset(final ExchangeView view, final String name) {
+        final AssetView asset = view.asset(name);
+        if (asset == null) {
+            throw new ApiException(404, "UNKNOWN_ASSET", "there is no such asset: see /api/v1/market/assets");
+        }
+        return asset;
+    }
+
+    /**
+     * Looks up a required account.
+     *
+     * @param view the view; must be accessed on its own thread.
+     * @throws io.unidatum.exchange.gateway.api.ApiException 404 if there is none.
+     */
+    public static AccountView requireAccount(final ExchangeView view, final long account) {
+        final AccountView found = view.account(account);
+        if (found == null) {
+            throw new ApiException(
+                    404,
+                    "UNKNOWN_ACCOUNT",
+                    "account " + Long.toUnsignedString(account)
+                            + " does not exist: operators create accounts with 'exchange admin "
+                            + "create-account'");
+        }
+        return found;
+    }
+
+    static OrderRecord record(final ExchangeView view, final OrderView order, final long account) {
+        if (order == null || order.account() != account) {
+            return null;
+        }
+        final InstrumentView instrument = view.instrument(order.instrumentId());
+        return OrderRecord.of(order, instrument.symbol());
+    }
+
+    private static void select(
+            final Collection<OrderView> orders, final OrderFilter filter, final List<OrderView> found) {
+        for (final OrderView order : orders) {
+            if (filter.span().contains(order.orderId(), order.acceptedTime())
+                    && filter.statuses().contains(order.status())
+                    && (filter.instrumentId() == 0 || filter.instrumentId() == order.instrumentId())
+                    && (filter.clientOrderId() == null || filter.clientOrderId().equals(order.clientOrderId()))) {
+                found.add(order);
+            }
+        }
+    }
+}

@@ -1,0 +1,355 @@
+package io.unidatum.exchange.gateway.core.view;
+
+import io.unidatum.exchange.client.journal.JournalAccess;
+import io.unidatum.exchange.client.journal.JournalFault;
+import io.unidatum.exchange.client.journal.JournalPoint;
+import io.unidatum.exchange.client.journal.JournalReader;
+import io.unidatum.exchange.client.journal.JournalReaderContext;
+import io.unidatum.exchange.client.journal.JournalReaderStatus;
+import io.unidatum.exchange.client.journal.StateImage;
+import io.unidatum.exchange.client.journal.StateImageContext;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.ExchangeViewListener;
+import io.unidatum.exchange.client.view.PrincipalView;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.sbe.common.Role;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Owns the exchange view: loads a state image, follows the journal from two members at once, and runs queries. All
+ * access to the view happens on this agent's thread.
+ *
+ * <p>If the journal has been trimmed past the view's position, the agent reloads from a newer image. If the histories
+ * diverge, it stops and reports the fault.
+ */
+public final class ReadModelAgent implements Agent {
+    private static final Logger LOGGER = LoggerFactory.getLogger(ReadModelAgent.class);
+    private static final String CATCHING_UP = "is catching up with the journal";
+    private static final int MAX_CLOSED_ORDERS = 1_000;
+    private static final int MAX_QUERIES = 20_000;
+    private static final int QUERIES_PER_STEP = 256;
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long COMPLETION_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long IMAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final JournalAccess journal;
+    private final ExchangeViewListener listener;
+    private final Function<ExchangeView, CompletableFuture<?>> onLoaded;
+    private final Supplier<CompletableFuture<Long>> journalEnd;
+    private final String publicKeyHex;
+    private final ViewAge age;
+    private final ManyToOneConcurrentLinkedQueue<Runnable> tasks = new ManyToOneConcurrentLinkedQueue<>();
+    private final ManyToOneConcurrentLinkedQueue<Query<?>> queue = new ManyToOneConcurrentLinkedQueue<>();
+    private final CompletableFuture<Void> historyLost = new CompletableFuture<>();
+    private final AtomicInteger queries = new AtomicInteger();
+    private final PriorityQueue<Query<?>> waiting =
+            new PriorityQueue<>(Comparator.comparingLong((Query<?> query) -> query.minSequence()));
+
+    private ExchangeView view;
+    private JournalReader reader;
+    private CompletableFuture<?> completion;
+    private long loadedNs;
+    private long nextAttemptNs = System.nanoTime();
+    private long nextCheckNs = nextAttemptNs;
+    private volatile boolean stopped;
+    private volatile Thread thread;
+    private volatile boolean caughtUp;
+    private volatile boolean isCutOff;
+    private volatile long sequence;
+    private volatile ReadModelStatus status = ReadModelStatus.none(0, 0, "looking for a state image");
+
+    /**
+     * Creates the agent, which stays idle until its first duty cycle.
+     *
+     * @param listener receives journal changes on the agent's thread.
+     * @param onLoaded called on the agent's thread after an image is loaded; queries are held back for a bounded time
+     *     until its future completes.
+     * @param journalEnd queries the cluster for the journal's last sequence.
+     * @param publicKeyHex of the gateway's own key.
+     */
+    public ReadModelAgent(
+            final List<MemberEndpoints> members,
+            final String aeronDirectoryName,
+            final String replayHost,
+            final ExchangeViewListener listener,
+            final Function<ExchangeView, CompletableFuture<?>> onLoaded,
+            final Supplier<CompletableFuture<Long>> journalEnd,
+            final String publicKeyHex) {
+        this.journal = new JournalAccess(members, aeronDirectoryName, replayHost);
+        this.listener = listener;
+        this.onLoaded = onLoaded;
+        this.journalEnd = journalEnd;
+        this.publicKeyHex = publicKeyHex;
+        this.age = new ViewAge(
+                () -> journalEnd.get().whenComplete((end, failure) -> LockSupport.unpark(thread)), nextAttemptNs);
+    }
+
+    @Override
+    public void onStart() {
+        thread = Thread.currentThread();
+    }
+
+    @Override
+    public int doWork() {
+        int work = 0;
+        final long nowNs = System.nanoTime();
+        if (reader != null) {
+            work += reader.doWork();
+        } else if (!stopped && nowNs - nextAttemptNs >= 0) {
+            load();
+            work++;
+        }
+        if (nowNs - nextCheckNs >= 0) {
+            nextCheckNs = nowNs + CHECK_NS;
+            check(nowNs);
+        }
+        return work + runQueries();
+    }
+
+    @Override
+    public void onClose() {
+        closeReader();
+        failAll(ApiError.unavailable("SHUTTING_DOWN", "this gateway is closing: try again, or use another one"));
+    }
+
+    @Override
+    public String roleName() {
+        return "read-model";
+    }
+
+    /** Returns the status, which is refreshed every 50 ms. May be called from any thread. */
+    public ReadModelStatus status() {
+        return status;
+    }
+
+    /** Completes on the read model's thread if the cluster's history turns out to contradict the view. */
+    public CompletionStage<Void> historyLost() {
+        return historyLost;
+    }
+
+    long sequence() {
+        return sequence;
+    }
+
+    void execute(final Runnable task) {
+        tasks.offer(task);
+        LockSupport.unpark(thread);
+    }
+
+    boolean hasCaughtUp() {
+        return caughtUp;
+    }
+
+    boolean hasCurrentKeys() {
+        return !stopped && age.hasCaughtUp(System.nanoTime());
+    }
+
+    ViewAge.State streamState() {
+        return age.streamState(System.nanoTime());
+    }
+
+    boolean isCutOff() {
+        return isCutOff;
+    }
+
+    CompletableFuture<Long> journalEnd() {
+        return journalEnd
+                .get()
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        ApiError.unavailable("NO_LEADER", "the cluster does not answer: try again in a moment")));
+    }
+
+    <T> CompletableFuture<T> query(
+            final long minSequence, final Duration wait, final Function<ExchangeView, T> function) {
+        if (!caughtUp) {
+            return CompletableFuture.failedFuture(catchingUp());
+        }
+        if (queries.incrementAndGet() > MAX_QUERIES) {
+            queries.decrementAndGet();
+            return CompletableFuture.failedFuture(
+                    ApiError.unavailable("OVERLOADED", "too many requests at once: try again in a moment"));
+        }
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        result.whenComplete((value, failure) -> queries.decrementAndGet());
+        queue.offer(new Query<>(minSequence, System.nanoTime() + wait.toNanos(), function, result));
+        // Wake the thread only if the query can run now. Other queries are checked after the next journal poll, at most
+        // one idle period later.
+        if (minSequence <= sequence) {
+            LockSupport.unpark(thread);
+        }
+        return result;
+    }
+
+    private void load() {
+        final ExchangeView loaded = new ExchangeView(MAX_CLOSED_ORDERS, MAX_CLOSED_ORDERS, 200);
+        try {
+            final StateImageContext ctx = journal.imageContext();
+            ctx.timeoutNs = IMAGE_TIMEOUT_NS;
+            final Optional<JournalPoint> image = StateImage.load(ctx, loaded);
+            final JournalReaderContext readerContext = journal.readerContext(image.orElse(JournalPoint.START), loaded);
+            readerContext.feeds = Math.min(2, journal.members().size());
+            reader = new JournalReader(readerContext);
+            LOGGER.info("event=read_model_loaded image={} sequence={}", image.isPresent(), loaded.sequence());
+        } catch (final IllegalStateException ex) {
+            LOGGER.debug("event=state_image_not_reached reason={}", ex.getMessage());
+            status = ReadModelStatus.none(sequence, status.timeNs(), "no member's archive answers");
+            nextAttemptNs = System.nanoTime() + RETRY_NS;
+            return;
+        }
+        view = loaded.listener(listener);
+        completion = onLoaded.apply(view);
+        loadedNs = System.nanoTime();
+        sequence = view.sequence();
+        caughtUp = false;
+        age.forget(System.nanoTime());
+        check(System.nanoTime());
+    }
+
+    private void check(final long nowNs) {
+        expire(nowNs);
+        if (reader == null) {
+            return;
+        }
+        final JournalReaderStatus now = reader.status();
+        final JournalFault fault = now.fault();
+        if (fault == null) {
+            final boolean isPast = !caughtUp || age.state(nowNs) == ViewAge.State.CATCHING_UP;
+            status = new ReadModelStatus(
+                    !isPast,
+                    now.connected(),
+                    now.memberIds(),
+                    view.sequence(),
+                    view.time(),
+                    now.lagBytes(),
+                    now.problem().isEmpty() ? problem(isPast) : now.problem(),
+                    caughtUp,
+                    isAuthorised(),
+                    false);
+            return;
+        }
+        closeReader();
+        LOGGER.error(
+                "event=journal_fault kind={} member={} reason={}", fault.kind(), fault.memberId(), fault.message());
+        if (fault.kind() == JournalFault.Kind.TRIMMED) {
+            nextAttemptNs = nowNs;
+        } else {
+            stopped = true;
+        }
+        status = ReadModelStatus.stopped(view.sequence(), view.time(), fault);
+        if (fault.isHistoryLost()) {
+            historyLost.complete(null);
+        }
+    }
+
+    private boolean isAuthorised() {
+        final PrincipalView own = view.principal(publicKeyHex);
+        return own != null && own.enabled() && own.role() == Role.GATEWAY;
+    }
+
+    private String problem(final boolean isPast) {
+        if (isPast) {
+            return CATCHING_UP;
+        }
+        return completion.isDone() ? "" : "fills from before the start have not been read from PostgreSQL yet";
+    }
+
+    private int runQueries() {
+        int count = 0;
+        Runnable task;
+        while ((task = tasks.poll()) != null) {
+            task.run();
+            count++;
+        }
+        if (historyLost.isDone()) {
+            if (queries.get() > 0) {
+                failAll(ApiError.historyLost());
+            }
+            return count;
+        }
+        Query<?> query;
+        while (count < QUERIES_PER_STEP && (query = queue.poll()) != null) {
+            count++;
+            waiting.add(query);
+        }
+        // The reader applies whole frames, but a large command spans several. Queries must not see it partially
+        // applied.
+        if (view == null || !view.isBetweenCommands()) {
+            return count;
+        }
+        sequence = view.sequence();
+        // Read the clock again, because the process may have been paused during this duty cycle.
+        final long nowNs = System.nanoTime();
+        age.step(nowNs, sequence);
+        final ViewAge.State state = age.state(nowNs);
+        final boolean isIncomplete = !caughtUp && !completion.isDone() && nowNs - loadedNs < COMPLETION_NS;
+        if (state == ViewAge.State.CATCHING_UP || isIncomplete) {
+            return count;
+        }
+        caughtUp = true;
+        isCutOff = state == ViewAge.State.CUT_OFF;
+        while (!waiting.isEmpty() && waiting.peek().minSequence() <= sequence) {
+            waiting.poll().run(view);
+            count++;
+        }
+        return count;
+    }
+
+    private void expire(final long nowNs) {
+        for (final Iterator<Query<?>> iterator = waiting.iterator(); iterator.hasNext(); ) {
+            final Query<?> query = iterator.next();
+            if (nowNs - query.deadlineNs() >= 0) {
+                iterator.remove();
+                query.result()
+                        .completeExceptionally(
+                                age.state(nowNs) == ViewAge.State.CATCHING_UP
+                                        ? catchingUp()
+                                        : sequenceNotReached(query.minSequence()));
+            }
+        }
+    }
+
+    private static ApiException catchingUp() {
+        return ApiError.unavailable("STARTING", "this gateway " + CATCHING_UP + ": try again in a moment");
+    }
+
+    private ApiException sequenceNotReached(final long minSequence) {
+        return ApiError.unavailable(
+                "SEQUENCE_NOT_REACHED",
+                "this gateway has seen events up to " + sequence + ", not yet " + minSequence + ": try again");
+    }
+
+    private void failAll(final ApiException failure) {
+        Query<?> query;
+        while ((query = queue.poll()) != null) {
+            waiting.add(query);
+        }
+        waiting.forEach(pending -> pending.result().completeExceptionally(failure));
+        waiting.clear();
+    }
+
+    private void closeReader() {
+        if (reader != null) {
+            reader.close();
+            reader = null;
+        }
+    }
+}

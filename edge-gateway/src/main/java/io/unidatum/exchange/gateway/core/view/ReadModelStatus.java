@@ -1,0 +1,41 @@
+package io.unidatum.exchange.gateway.core.view;
+
+import io.unidatum.exchange.client.journal.JournalFault;
+import java.util.List;
+
+/**
+ * The status of the read model.
+ *
+ * @param ready true if it has caught up with the journal and serves queries.
+ * @param connected true if it is following the journal of at least one live member.
+ * @param sequence of the last event it holds.
+ * @param timeNs cluster time of that event, ns.
+ * @param lagBytes how far behind the recording it is, -1 if not known.
+ * @param problem a description for operators; empty if healthy.
+ * @param loaded true if all accounts and orders are known, though possibly stale.
+ * @param authorised true if the gateway's own key may send clients' commands.
+ * @param historyLost true if it has stopped permanently because the cluster's history contradicts what it holds.
+ */
+public record ReadModelStatus(
+        boolean ready,
+        boolean connected,
+        List<Integer> memberIds,
+        long sequence,
+        long timeNs,
+        long lagBytes,
+        String problem,
+        boolean loaded,
+        boolean authorised,
+        boolean historyLost) {
+    /** Returns the status of a view that is not loaded. */
+    static ReadModelStatus none(final long sequence, final long timeNs, final String problem) {
+        return new ReadModelStatus(false, false, List.of(), sequence, timeNs, -1, problem, false, false, false);
+    }
+
+    /** The status of a view whose reader has stopped. */
+    static ReadModelStatus stopped(final long sequence, final long timeNs, final JournalFault fault) {
+        final String problem = fault.kind() + ": " + fault.message();
+        return new ReadModelStatus(
+                false, false, List.of(), sequence, timeNs, -1, problem, false, false, fault.isHistoryLost());
+    }
+}

@@ -1,0 +1,184 @@
+package io.unidatum.exchange.gateway.core.webhook;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.client.view.WithdrawalView;
+import io.unidatum.exchange.gateway.core.account.AccountChange;
+import io.unidatum.exchange.gateway.core.account.FundFacts;
+import io.unidatum.exchange.gateway.core.account.Funding;
+import io.unidatum.exchange.gateway.core.account.StoredChanges;
+import io.unidatum.exchange.gateway.api.Amounts;
+import io.unidatum.exchange.gateway.core.history.FillRows;
+import io.unidatum.exchange.gateway.core.history.OrderRows;
+import io.unidatum.exchange.gateway.core.history.TransferRow;
+import io.unidatum.exchange.gateway.core.view.AssetNetworks;
+import io.unidatum.exchange.gateway.core.view.Fill;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Reads a webhook's undelivered events from the ledger's tables, in REST's JSON format. Stateless. */
+final class AccountEvents {
+    static final String WRITTEN = "SELECT coalesce(max(sequence), 0) FROM journal_position WHERE consumer = 'ledger'";
+
+    private static final int PAGE = 100;
+
+    /** Written as in {@link FillRows}, so that the account's index is used. */
+    private static final String FILLS = """
+            SELECT t.*, symbol, (SELECT client_order_id FROM orders WHERE order_id = t.$role_order_id)
+            FROM (
+              SELECT $columns, '$role' = 'maker' AS maker FROM trades
+              WHERE $role_account = ANY (?) AND trade_id >= ? AND 2 * sequence + ('$role' = 'taker')::int > ?
+              ORDER BY $role_account, trade_id LIMIT ?) t
+            JOIN instruments USING (instrument_id)""".replace("$columns", FillRows.COLUMNS);
+
+    private static final String DEPOSITS = """
+            SELECT d.*, encode(deposit_id, 'hex') AS id, name FROM deposits d JOIN assets USING (asset_id)
+            WHERE account_id = ? AND d.sequence > ? ORDER BY d.sequence LIMIT ?""";
+
+    /** Selects each withdrawal twice: once for its request and once for its outcome. */
+    private static final String WITHDRAWALS = """
+            SELECT withdrawal_id, account_id, asset_id, name, amount, fee, address, requested_at, step.*
+            FROM withdrawals JOIN assets USING (asset_id) CROSS JOIN LATERAL (VALUES
+              (requested_sequence, 1, '', '', requested_at),
+              (ended_sequence, state, coalesce(encode(transaction_id, 'hex'), ''), coalesce(reason, ''), ended_at))
+              AS step (sequence, state, transaction_id, reason, time)
+            WHERE account_id = ? AND step.sequence > ? ORDER BY step.sequence LIMIT ?""";
+
+    /** The sender's event has the transfer's id as its sequence, and the recipient's the next one. */
+    private static final String TRANSFERS = """
+            SELECT t.*, name, transfer_id + $offset AS sequence FROM transfers t JOIN assets USING (asset_id)
+            WHERE $side_account = ? AND transfer_id > ? - $offset ORDER BY transfer_id LIMIT ?""";
+
+    private AccountEvents() {}
+
+    /** An event to deliver. The position is as in {@link AccountChange}, and the trade id is 0 except for fills. */
+    record Event(String type, long position, long timeNs, long tradeId, ObjectNode data) {
+        long sequence() {
+            return position / 2;
+        }
+    }
+
+    /**
+     * The next events, oldest first.
+     *
+     * @param position up to which there is nothing to send.
+     * @param firstTrade where the search for fills can begin next time.
+     */
+    record Page(List<Event> events, long position, long firstTrade) {}
+
+    static Page read(final Connection connection, final Webhook webhook, final AssetNetworks networks)
+            throws SQLException {
+        // Read the ledger's progress first. The tables grow between statements, and are only known to be complete up to
+        // this point.
+        final long written = Sql.number(connection, WRITTEN);
+        final long account = webhook.account();
+        final long after = AccountChange.sequenceBefore(webhook.position());
+        final List<Event> found = new ArrayList<>();
+        long firstTrade = webhook.firstTrade();
+        if (webhook.events().contains("fill")) {
+            if (firstTrade == 0) {
+                firstTrade = StoredChanges.firstIdAfter(connection, "trades", "trade_id", "sequence", after);
+            }
+            for (final String role : List.of("maker", "taker")) {
+                final String sql = FILLS.replace("$role", role);
+                found.addAll(Sql.list(
+                        connection,
+                        sql,
+                        AccountEvents::fill,
+                        new Long[] {account},
+                        firstTrade,
+                        webhook.position(),
+                        PAGE));
+            }
+            firstTrade = found.stream()
+                    .filter(fill -> fill.sequence() <= written)
+                    .mapToLong(Event::tradeId)
+                    .min()
+                    .orElse(firstTrade);
+        }
+        if (webhook.events().contains("deposit")) {
+            found.addAll(Sql.list(connection, DEPOSITS, AccountEvents::deposit, account, after, PAGE));
+        }
+        if (webhook.events().contains("withdrawal")) {
+            found.addAll(Sql.list(connection, WITHDRAWALS, row -> withdrawal(row, networks), account, after, PAGE));
+        }
+        if (webhook.events().contains("transfer")) {
+            for (final String sql : List.of(transfers("from", 0), transfers("to", 1))) {
+                found.addAll(Sql.list(connection, sql, AccountEvents::transfer, account, after, PAGE));
+            }
+        }
+        final List<Event> events = found.stream()
+                .filter(event -> event.sequence() <= written)
+                .sorted(Comparator.comparingLong(Event::position))
+                .limit(PAGE)
+                .toList();
+        return new Page(
+                events, events.isEmpty() ? AccountChange.positionAfter(written) : webhook.position(), firstTrade);
+    }
+
+    private static Event fill(final ResultSet row) throws SQLException {
+        final Fill fill = Fill.of(FillRows.fill(row, row.getBoolean("maker")));
+        return new Event(
+                "fill",
+                AccountChange.positionAfter(fill.sequence()) - (fill.maker() ? 1 : 0),
+                fill.timeNs(),
+                fill.tradeId(),
+                fill.toJson(row.getString("symbol"))
+                        .put("quote_quantity", Amounts.text(fill.notional()))
+                        .put("client_order_id", row.getString("client_order_id")));
+    }
+
+    private static Event deposit(final ResultSet row) throws SQLException {
+        final Funding deposit = new Funding(
+                Funding.Kind.DEPOSIT,
+                row.getLong("account_id"),
+                row.getString("id"),
+                row.getString("name"),
+                row.getLong("amount"),
+                0,
+                "",
+                "",
+                row.getLong("sequence"),
+                OrderRows.epochNs(row, "credited_at"));
+        return new Event("deposit", deposit.position(), deposit.timeNs(), 0, FundFacts.deposit(deposit));
+    }
+
+    private static String transfers(final String side, final int offset) {
+        return TRANSFERS.replace("$side", side).replace("$offset", Integer.toString(offset));
+    }
+
+    private static Event transfer(final ResultSet row) throws SQLException {
+        final TransferRow transfer = TransferRow.of(row);
+        final long position = AccountChange.positionAfter(row.getLong("sequence"));
+        return new Event("transfer", position, transfer.timeNs(), 0, transfer.toJson());
+    }
+
+    private static Event withdrawal(final ResultSet row, final AssetNetworks networks) throws SQLException {
+        final WithdrawalState state = WithdrawalState.get(row.getShort("state"));
+        final long timeNs = OrderRows.epochNs(row, "time");
+        final WithdrawalView withdrawal = new WithdrawalView(
+                row.getLong("withdrawal_id"),
+                row.getLong("account_id"),
+                row.getInt("asset_id"),
+                row.getLong("amount"),
+                row.getLong("fee"),
+                row.getString("address"),
+                state,
+                row.getString("transaction_id"),
+                row.getString("reason"),
+                OrderRows.epochNs(row, "requested_at"),
+                state == WithdrawalState.HELD ? 0 : timeNs,
+                row.getLong("sequence"));
+        return new Event(
+                "withdrawal",
+                AccountChange.positionAfter(withdrawal.sequence()),
+                timeNs,
+                0,
+                FundFacts.withdrawal(row.getString("name"), withdrawal, networks));
+    }
+}

@@ -1,0 +1,105 @@
+package io.unidatum.exchange.gateway.core.webhook;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.core.history.GatewayPostgres;
+import io.unidatum.exchange.gateway.settings.Neighbours;
+import io.unidatum.exchange.runtime.Daemons;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The schema {@code webhooks}, migrated at first use and read on a few threads of its own. Thread safe. */
+public final class WebhookDatabase implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(WebhookDatabase.class);
+    private static final int THREADS = 3;
+    private static final int MAX_WAITING = 128;
+    private static final long TIMEOUT_MS = 2_000;
+
+    private final DataSource direct;
+    private final HikariDataSource pool;
+    private final ThreadPoolExecutor threads;
+    private final BooleanSupplier isHistoryLost;
+    private volatile boolean isMigrated;
+    private volatile boolean isFailing;
+
+    /** Work on one connection, in auto-commit mode by default. */
+    @FunctionalInterface
+    interface Work<T> {
+        T run(Connection connection) throws SQLException;
+    }
+
+    /**
+     * Creates the pool.
+     *
+     * @param name of its threads and connections.
+     * @param isHistoryLost whether the ledger's tables hold events that the cluster does not have.
+     */
+    public WebhookDatabase(final Neighbours where, final String name, final BooleanSupplier isHistoryLost) {
+        this.isHistoryLost = isHistoryLost;
+        direct = GatewayPostgres.connectTo(where.postgresUrl, where.postgresUser, where.postgresPassword, name);
+        final HikariConfig config = GatewayPostgres.pool(name, direct, THREADS);
+        config.setConnectionInitSql("SET plan_cache_mode = force_custom_plan; SET statement_timeout = '3s'");
+        config.setConnectionTimeout(TIMEOUT_MS);
+        config.setValidationTimeout(TIMEOUT_MS / 2);
+        pool = new HikariDataSource(config);
+        threads = Daemons.pool(name, THREADS, MAX_WAITING);
+        threads.setRejectedExecutionHandler((task, full) -> {
+            throw ApiError.unavailable("OVERLOADED", "too many requests about webhooks at once: try again");
+        });
+    }
+
+    <T> CompletableFuture<T> run(final Work<T> work) {
+        if (isHistoryLost.getAsBoolean()) {
+            return CompletableFuture.failedFuture(ApiError.historyLost());
+        }
+        return CompletableFuture.supplyAsync(() -> runNow(work), threads);
+    }
+
+    private <T> T runNow(final Work<T> work) {
+        try (Connection connection = pool.getConnection()) {
+            if (!isMigrated) {
+                migrate(direct);
+                isMigrated = true;
+            }
+            final T result = work.run(connection);
+            isFailing = false;
+            return result;
+        } catch (final SQLException | FlywayException ex) {
+            throw unavailable(ex);
+        }
+    }
+
+    /** Synchronised within the process, because Flyway can lock only once the schema exists. */
+    private static synchronized void migrate(final DataSource direct) {
+        Flyway.configure()
+                .dataSource(direct)
+                .schemas("webhooks")
+                .locations("classpath:db/webhooks")
+                .load()
+                .migrate();
+    }
+
+    private ApiException unavailable(final Exception cause) {
+        if (!isFailing) {
+            LOGGER.warn("event=webhooks_database_failed reason=\"{}\"", cause.toString());
+            isFailing = true;
+        }
+        return ApiError.unavailable("WEBHOOKS_UNAVAILABLE", "the webhook database is unavailable: try again");
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        pool.close();
+    }
+}

@@ -1,5 +1,0 @@
-/**
- * Probes each component periodically and builds the report for {@code /health}. Start with
- * {@link io.unidatum.exchange.gateway.health.HealthMonitor}.
- */
-package io.unidatum.exchange.gateway.health;

@@ -1,6 +1,0 @@
-package io.unidatum.exchange.gateway.history;
-
-import io.unidatum.exchange.gateway.view.Span;
-
-/** Selects fills of an account. An instrument or order id of 0 matches any. */
-public record FillFilter(long account, boolean withSubAccounts, int instrumentId, long orderId, Span span) {}

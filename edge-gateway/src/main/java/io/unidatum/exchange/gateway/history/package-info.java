@@ -1,6 +1,0 @@
-/**
- * Historical data from PostgreSQL, supplemented by the live feeds.
- * {@link io.unidatum.exchange.gateway.history.TradingHistory} defines the queries, and
- * {@link io.unidatum.exchange.gateway.history.History} handles database access.
- */
-package io.unidatum.exchange.gateway.history;

@@ -1,8 +1,0 @@
-package io.unidatum.exchange.gateway.market;
-
-/** Receives each market-specific feed message, in order, on the hub's event loop. */
-@FunctionalInterface
-public interface FeedListener {
-    /** Called after a message has been applied to its market. */
-    void on(Market market, FeedMessage message);
-}

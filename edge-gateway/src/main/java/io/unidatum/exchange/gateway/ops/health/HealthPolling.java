@@ -1,0 +1,78 @@
+package io.unidatum.exchange.gateway.ops.health;
+
+import io.unidatum.exchange.gateway.core.history.History;
+import io.unidatum.exchange.gateway.settings.Neighbours;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Creates the configured probes and runs them periodically. */
+public final class HealthPolling implements AutoCloseable {
+    private final Vertx vertx;
+    private final RedisPing redis;
+    private final HealthMonitor monitor;
+    private final long timer;
+
+    private HealthPolling(
+            final Vertx vertx, final RedisPing redis, final HealthMonitor monitor, final long intervalMs) {
+        this.vertx = vertx;
+        this.redis = redis;
+        this.monitor = monitor;
+        monitor.poll();
+        this.timer = vertx.setPeriodic(intervalMs, id -> monitor.poll());
+    }
+
+    /** Starts polling. {@code history} is null if no database is configured. */
+    public static HealthPolling launch(
+            final Vertx vertx,
+            final List<MemberEndpoints> members,
+            final Neighbours neighbours,
+            final History history,
+            final HealthMonitor.Sources sources,
+            final boolean developmentMode,
+            final String version) {
+        final HttpHealthChecks http = new HttpHealthChecks(vertx);
+        final List<Probe> nodes = members.stream()
+                .map(member -> new Probe(
+                        "node-" + member.memberId(), http.ownProcess("http://" + member.status() + "/health")))
+                .toList();
+        final RedisPing redis = neighbours.redis == null ? null : new RedisPing(neighbours.redis);
+        final HealthMonitor.Probes probes = new HealthMonitor.Probes(
+                instances("market-data", neighbours.marketDataStatusUrls, http),
+                instances("ledger", neighbours.ledgerStatusUrls, http),
+                instances(
+                        "accounts",
+                        neighbours.accounts.stream()
+                                .map(address -> "http://" + address + "/health")
+                                .toList(),
+                        http),
+                history == null
+                        ? Probe.notConfigured("postgres")
+                        : new Probe("postgres", () -> history.probe()
+                                .thenApply(valid -> valid ? ProbeResult.UP : ProbeResult.down("it does not answer"))),
+                redis == null ? Probe.notConfigured("redis") : new Probe("redis", redis::poll));
+        final HealthMonitor monitor = new HealthMonitor(sources, members, nodes, probes, developmentMode, version);
+        return new HealthPolling(vertx, redis, monitor, neighbours.healthInterval.toMillis());
+    }
+
+    public HealthMonitor monitor() {
+        return monitor;
+    }
+
+    @Override
+    public void close() {
+        vertx.cancelTimer(timer);
+        if (redis != null) {
+            redis.close();
+        }
+    }
+
+    private static Instances instances(final String name, final List<String> urls, final HttpHealthChecks http) {
+        final List<Probe> probes = new ArrayList<>();
+        for (final String url : urls) {
+            probes.add(new Probe(probes.isEmpty() ? name : name + "-" + probes.size(), http.ownProcess(url)));
+        }
+        return new Instances(probes.isEmpty() ? List.of(Probe.notConfigured(name)) : probes);
+    }
+}

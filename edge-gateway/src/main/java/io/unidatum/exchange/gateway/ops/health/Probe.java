@@ -1,0 +1,88 @@
+package io.unidatum.exchange.gateway.ops.health;
+
+import java.net.ConnectException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks the health of one component, with at most one request in flight. A refused connection marks it as down
+ * immediately. Other failures must occur twice in a row, because the host may only be busy. Run by one thread; readable
+ * from any.
+ */
+final class Probe {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Probe.class);
+    private static final long TIMEOUT_MS = 1_500;
+
+    private final String name;
+    private final Supplier<CompletionStage<ProbeResult>> check;
+    private volatile boolean isInFlight;
+    private volatile int consecutiveFailures;
+    private volatile ProbeResult result = ProbeResult.UNKNOWN;
+
+    Probe(final String name, final Supplier<CompletionStage<ProbeResult>> check) {
+        this.name = name;
+        this.check = check;
+    }
+
+    /** Creates a probe that always reports NOT_CONFIGURED. */
+    static Probe notConfigured(final String name) {
+        final Probe probe = new Probe(name, null);
+        probe.result = ProbeResult.NOT_CONFIGURED;
+        return probe;
+    }
+
+    ProbeResult result() {
+        return result;
+    }
+
+    void poll() {
+        if (check == null || isInFlight) {
+            return;
+        }
+        isInFlight = true;
+        try {
+            check.get()
+                    .toCompletableFuture()
+                    .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                    .whenComplete(this::onResponse);
+        } catch (final RuntimeException ex) {
+            onResponse(null, ex);
+        }
+    }
+
+    private void onResponse(final ProbeResult response, final Throwable failure) {
+        if (failure == null) {
+            consecutiveFailures = 0;
+            update(response);
+        } else {
+            final Throwable cause = rootCause(failure);
+            consecutiveFailures++;
+            if (consecutiveFailures > 1 || cause instanceof ConnectException) {
+                update(ProbeResult.down(
+                        cause instanceof TimeoutException
+                                ? "no answer within " + TIMEOUT_MS + " ms"
+                                : String.valueOf(cause.getMessage())));
+            }
+        }
+        isInFlight = false;
+    }
+
+    private void update(final ProbeResult now) {
+        if (!now.status().equals(result.status())) {
+            LOGGER.info("event=component_health component={} status={} reason={}", name, now.status(), now.problem());
+        }
+        result = now;
+    }
+
+    private static Throwable rootCause(final Throwable failure) {
+        Throwable cause = failure;
+        while (cause.getCause() != null && cause.getCause() != cause && !(cause instanceof ConnectException)) {
+            cause = cause.getCause();
+        }
+        return cause;
+    }
+}

@@ -1,0 +1,58 @@
+package io.unidatum.exchange.gateway.ops.health;
+
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.StatefulRedisConnection;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.Delay;
+import io.unidatum.exchange.runtime.RedisAddress;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Pings Redis over a connection that reconnects automatically. Only one thread at a time may use it. */
+final class RedisPing implements AutoCloseable {
+    private static final int MIN_THREADS = 2;
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    /** A TLS handshake can take seconds on a busy machine. The probe applies its own, shorter timeout. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+
+    private final ClientResources resources;
+    private final RedisClient client;
+    private final RedisURI uri;
+    private volatile CompletableFuture<StatefulRedisConnection<String, String>> connection;
+
+    RedisPing(final RedisAddress address) {
+        resources = ClientResources.builder()
+                .ioThreadPoolSize(MIN_THREADS)
+                .computationThreadPoolSize(MIN_THREADS)
+                .reconnectDelay(Delay.constant(Duration.ofMillis(500)))
+                .build();
+        uri = address.uri(CONNECT_TIMEOUT);
+        client = RedisClient.create(resources);
+        client.setOptions(address.options()
+                .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
+                .build());
+    }
+
+    CompletionStage<ProbeResult> poll() {
+        // Allow one attempt at a time, because concurrent handshakes would slow each other down.
+        if (connection == null || connection.isCompletedExceptionally()) {
+            connection = client.connectAsync(StringCodec.UTF8, uri).toCompletableFuture();
+        }
+        return connection.thenCompose(RedisPing::ping);
+    }
+
+    @Override
+    public void close() {
+        client.shutdown(Duration.ZERO, TIMEOUT);
+        resources.shutdown();
+    }
+
+    private static CompletionStage<ProbeResult> ping(final StatefulRedisConnection<String, String> open) {
+        return open.async().ping().thenApply(pong -> ProbeResult.UP);
+    }
+}

@@ -1,0 +1,51 @@
+package io.unidatum.exchange.gateway.ops.status;
+
+import io.unidatum.exchange.gateway.ops.health.HealthMonitor;
+import io.unidatum.exchange.gateway.ops.health.HealthReport;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A customer-facing service, independent of the processes that provide it. */
+enum Service {
+    TRADING,
+    MARKET_DATA,
+    FUNDS,
+    LOG_IN;
+
+    /** Returns the services offered. Login requires an accounts service. */
+    static Set<Service> offered(final HealthMonitor monitor) {
+        return monitor.hasAccountsService() ? EnumSet.allOf(Service.class) : EnumSet.complementOf(EnumSet.of(LOG_IN));
+    }
+
+    /** Returns the services that are up, as seen by this gateway. */
+    static Set<Service> working(final HealthMonitor monitor) {
+        final HealthReport report = monitor.report();
+        final Set<Service> working = EnumSet.noneOf(Service.class);
+        if (report.serving() && report.acceptingOrders()) {
+            working.add(TRADING);
+        }
+        if (noneDown(report, "market_data")) {
+            working.add(MARKET_DATA);
+        }
+        if (noneDown(report, "cluster", "ledger", "postgres", "decoin")) {
+            working.add(FUNDS);
+        }
+        if (monitor.isAccountsServiceUp() && noneDown(report, "cluster", "postgres")) {
+            working.add(LOG_IN);
+        }
+        return working;
+    }
+
+    private static boolean noneDown(final HealthReport report, final String... components) {
+        return Stream.of(components)
+                .map(name -> report.json().at("/components/" + name + "/status").asText())
+                .noneMatch("DOWN"::equals);
+    }
+
+    /** Returns the name used in the API and as the database column. */
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

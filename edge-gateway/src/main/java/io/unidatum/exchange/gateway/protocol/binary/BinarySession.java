@@ -1,0 +1,226 @@
+package io.unidatum.exchange.gateway.protocol.binary;
+
+import io.github.bucket4j.Bucket;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.connection.ConnectionHandle;
+import io.unidatum.exchange.gateway.protocol.socket.ProxyHeader;
+import io.unidatum.exchange.gateway.protocol.socket.Sockets;
+import io.unidatum.exchange.protocol.SimpleOpenFraming;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.session.LogonDecoder;
+import io.unidatum.exchange.sbe.session.LogoutReason;
+import io.unidatum.exchange.sbe.session.RejectCode;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
+
+/** The state and buffers of one client connection. Confined to the binary port's event loop. */
+final class BinarySession {
+    /** Maximum frame length after logon. */
+    static final int MAX_FRAME_LENGTH = SimpleOpenFraming.HEADER_LENGTH + CommandGate.MAX_MESSAGE_LENGTH;
+
+    /** Maximum frame length before logon: a Logon message, with room for future fields. */
+    private static final int MAX_LOGON_LENGTH =
+            SimpleOpenFraming.HEADER_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH + LogonDecoder.BLOCK_LENGTH + 128;
+
+    private static final int FLUSH_LENGTH = 4_096;
+
+    final byte[] serverNonce;
+    final long connectedNs = System.nanoTime();
+    long lastReadNs = connectedNs;
+    long nextHeartbeatNs;
+    int inFlight;
+
+    /** The authenticated caller; null before logon. */
+    Caller caller;
+
+    /** The session's logical connection; null without cancel on disconnect. */
+    ConnectionHandle hold;
+
+    long connectionId;
+    long eventsAfter = -1;
+    int heartbeatMs;
+
+    /** True once the initial snapshot or replay has been sent, so that live events may follow. */
+    boolean isStreaming;
+
+    /** True while the session is in the server's flush list. */
+    boolean isDirty;
+
+    private final BinaryVerticle server;
+    private final NetSocket socket;
+    private final FrameDecoder decoder = new FrameDecoder(MAX_LOGON_LENGTH);
+    private final ProxyHeader proxyHeader;
+    private final int queueBytes;
+    private final Bucket commands;
+    private State state = State.CONNECTED;
+    private Buffer out = Buffer.buffer(FLUSH_LENGTH);
+    private long written;
+    private long drained;
+    private long allowedUntil;
+
+    enum State {
+        CONNECTED,
+        LOGGING_ON,
+        ACTIVE,
+        LOGGING_OUT,
+        /** Reads public market data, and cannot log on. */
+        MARKET_DATA,
+        ENDED
+    }
+
+    BinarySession(
+            final BinaryVerticle server,
+            final NetSocket socket,
+            final byte[] serverNonce,
+            final BinaryContext settings) {
+        this.server = server;
+        this.socket = socket;
+        this.serverNonce = serverNonce;
+        this.proxyHeader = new ProxyHeader(settings.tlsByProxy);
+        this.queueBytes = settings.queueBytes;
+        this.commands = Sockets.perSecond(settings.maxCommandsPerSecond);
+    }
+
+    String address() {
+        return proxyHeader.clientOf(socket);
+    }
+
+    NetSocket socket() {
+        return socket;
+    }
+
+    State state() {
+        return state;
+    }
+
+    void state(final State next) {
+        state = next;
+        if (next == State.ACTIVE) {
+            decoder.maxFrameLength(MAX_FRAME_LENGTH);
+        }
+    }
+
+    boolean isActive() {
+        return state == State.ACTIVE;
+    }
+
+    void onBytes(final Buffer bytes, final FrameDecoder.MessageHandler handler) {
+        lastReadNs = System.nanoTime();
+        if (state == State.ENDED) {
+            return;
+        }
+        final RejectCode wrong = decoder.onBytes(proxyHeader.payload(bytes), handler);
+        if (wrong != RejectCode.NULL_VAL) {
+            refuse(wrong, 0);
+        }
+    }
+
+    /** Charges commands to the session's rate limit. Returns false if they would exceed it. */
+    boolean admit(final int count) {
+        return commands.tryConsume(count);
+    }
+
+    /** Queues a frame for the next flush, and disconnects the client if its backlog exceeds the limit. */
+    void send(final byte[] frame, final int offset, final int length) {
+        if (state == State.ENDED) {
+            return;
+        }
+        out.appendBytes(frame, offset, length);
+        server.dirty(this);
+        if (waiting() > queueBytes && written + out.length() > allowedUntil) {
+            server.counters().onLogout(LogoutReason.SLOW_CONSUMER);
+            out = Buffer.buffer();
+            final int logout = server.messages().logout(LogoutReason.SLOW_CONSUMER, "you read too slowly: read faster");
+            out.appendBytes(server.messages().frame(), 0, logout);
+            finish(0);
+        }
+    }
+
+    /** Sends the frame that the port's encoder has just written. */
+    void sendEncoded(final int length) {
+        send(server.messages().frame(), 0, length);
+    }
+
+    /** Sends a snapshot or replay, which is exempt from the slow-consumer limit. */
+    void sendAll(final byte[] frames) {
+        allowedUntil = written + out.length() + frames.length + queueBytes;
+        send(frames, 0, frames.length);
+    }
+
+    void flush() {
+        isDirty = false;
+        if (out.length() == 0) {
+            return;
+        }
+        final int length = out.length();
+        written += length;
+        socket.write(out).onComplete(done -> drained += length);
+        out = Buffer.buffer(FLUSH_LENGTH);
+    }
+
+    /** Rejects a message and closes the connection. */
+    void refuse(final RejectCode code, final int templateId) {
+        refuse(code, templateId, RejectTexts.of(code));
+    }
+
+    void reject(final RejectCode code, final int templateId, final long requestIdHigh, final long requestIdLow) {
+        reject(code, templateId, requestIdHigh, requestIdLow, RejectTexts.of(code));
+    }
+
+    /** Rejects an order below the minimum value. */
+    void rejectTooSmall(final int templateId, final long requestIdHigh, final long requestIdLow) {
+        reject(RejectCode.COMMAND_NOT_ALLOWED, templateId, requestIdHigh, requestIdLow, RejectTexts.ORDER_TOO_SMALL);
+    }
+
+    void refuse(final RejectCode code, final int templateId, final String text) {
+        if (state == State.ENDED) {
+            return;
+        }
+        reject(code, templateId, 0, 0, text);
+        end(LogoutReason.REJECTED, code.name());
+    }
+
+    private void reject(
+            final RejectCode code,
+            final int templateId,
+            final long requestIdHigh,
+            final long requestIdLow,
+            final String text) {
+        server.counters().onReject(code);
+        sendEncoded(server.messages().reject(code, templateId, requestIdHigh, requestIdLow, text));
+    }
+
+    /** Sends Logout and closes. */
+    void end(final LogoutReason reason, final String text) {
+        if (state == State.ENDED) {
+            return;
+        }
+        server.counters().onLogout(reason);
+        sendEncoded(server.messages().logout(reason, text));
+        finish(BinaryVerticle.LOGOUT_LINGER_MS);
+    }
+
+    void onClosed() {
+        state = State.ENDED;
+    }
+
+    private long waiting() {
+        return written - drained + out.length();
+    }
+
+    private void finish(final long lingerMs) {
+        if (state == State.ENDED) {
+            return;
+        }
+        state = State.ENDED;
+        isStreaming = false;
+        final int length = out.length();
+        if (length > 0) {
+            socket.write(out).onComplete(done -> socket.close());
+            out = Buffer.buffer();
+        } else {
+            socket.close();
+        }
+        Sockets.closeAfter(server.vertx(), socket, lingerMs);
+    }
+}

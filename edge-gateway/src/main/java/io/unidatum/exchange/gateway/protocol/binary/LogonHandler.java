@@ -1,0 +1,143 @@
+package io.unidatum.exchange.gateway.protocol.binary;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.connection.ConnectionHandle;
+import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.session.LogonDecoder;
+import io.unidatum.exchange.sbe.session.LogoutReason;
+import io.unidatum.exchange.sbe.session.RejectCode;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+
+/**
+ * Handles logon and logout: checks credentials, opens the logical connection and starts the private event stream. Runs
+ * on the binary port's event loop; operations on logical connections are handed to their own loop.
+ */
+final class LogonHandler {
+    private final LogonCheck check;
+    private final BinaryVerticle.Parts parts;
+    private final PrivateEvents events;
+    private final BinaryVerticle server;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final LogonDecoder logon = new LogonDecoder();
+
+    LogonHandler(final BinaryVerticle server, final BinaryVerticle.Parts parts, final PrivateEvents events) {
+        this.server = server;
+        this.parts = parts;
+        this.events = events;
+        this.check = new LogonCheck(parts.keys(), parts.testAccounts());
+    }
+
+    /** Handles the client's first message; returns false if the session has ended because of it. */
+    boolean onLogon(final BinarySession session, final DirectBuffer buffer, final int offset, final int length) {
+        header.wrap(buffer, offset);
+        if (header.schemaId() != LogonDecoder.SCHEMA_ID || header.templateId() != LogonDecoder.TEMPLATE_ID) {
+            session.refuse(RejectCode.NOT_LOGGED_ON, header.templateId());
+            return false;
+        }
+        if (header.blockLength() < LogonDecoder.BLOCK_LENGTH
+                || length != MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength()) {
+            session.refuse(RejectCode.BAD_MESSAGE, header.templateId());
+            return false;
+        }
+        if (!parts.readModel().status().ready()
+                || !parts.keys().isComplete()
+                || !parts.sender().isConnected()) {
+            session.refuse(RejectCode.UNAVAILABLE_YET, header.templateId());
+            return false;
+        }
+        logon.wrapAndApplyHeader(buffer, offset, header);
+        final LogonCheck.Result result = check.check(logon, session.serverNonce, session.address());
+        final RejectCode code = result.code() != RejectCode.NULL_VAL
+                ? result.code()
+                : server.hasRoomFor(result.caller().account()) ? RejectCode.NULL_VAL : RejectCode.TOO_MANY_SESSIONS;
+        if (code != RejectCode.NULL_VAL) {
+            session.refuse(code, header.templateId());
+            return false;
+        }
+        session.caller = result.caller();
+        session.heartbeatMs = (int) logon.heartbeatIntervalMs();
+        session.eventsAfter = logon.eventsAfter();
+        session.state(BinarySession.State.LOGGING_ON);
+        server.onCaller(session);
+        if (logon.cancelOnDisconnect() == BooleanType.TRUE) {
+            open(session, logon.connectionId(), logon.gracePeriodNs(), result.proof());
+        } else {
+            accept(session, false, result.proof());
+        }
+        return true;
+    }
+
+    /** Handles a client's Logout. With a logical connection, the response waits for the cluster to close it. */
+    void onLogout(final BinarySession session) {
+        session.state(BinarySession.State.LOGGING_OUT);
+        if (session.hold == null) {
+            session.end(LogoutReason.CLIENT, "");
+        } else {
+            session.hold.logOut(
+                    error -> server.onLoop(() -> session.end(LogoutReason.CLIENT, error == null ? "" : error.code())));
+        }
+    }
+
+    private void open(final BinarySession session, final long wantedId, final long gracePeriodNs, final byte[] proof) {
+        session.hold = new ConnectionHandle(
+                parts.connections(),
+                parts.connectionsLoop(),
+                error -> server.onLoop(
+                        () -> session.end(LogoutReason.SUPERSEDED, "another session has taken over this connection")));
+        session.connectionId = session.hold.open(
+                session.caller,
+                wantedId,
+                gracePeriodNs,
+                (error, resumed) -> server.onLoop(() -> onOpened(session, error, resumed, proof)));
+    }
+
+    private void onOpened(
+            final BinarySession session, final ApiError error, final boolean resumed, final byte[] proof) {
+        if (session.state() != BinarySession.State.LOGGING_ON) {
+            return;
+        }
+        if (error != null) {
+            session.refuse(RejectCode.CONNECTION_REFUSED, LogonDecoder.TEMPLATE_ID, error.code());
+        } else {
+            accept(session, resumed, proof);
+        }
+    }
+
+    private void accept(final BinarySession session, final boolean resumed, final byte[] proof) {
+        session.state(BinarySession.State.ACTIVE);
+        final long nowNs = System.nanoTime();
+        session.nextHeartbeatNs = nowNs + TimeUnit.MILLISECONDS.toNanos(session.heartbeatMs);
+        server.accepted(session, resumed, proof);
+        if (session.eventsAfter >= 0) {
+            beginEvents(session);
+        }
+    }
+
+    /**
+     * Starts the private event stream. The read model's thread builds the initial frames and passes them through the
+     * same event loop queue as live events. Events that the frames already cover therefore arrive before them, and all
+     * others after.
+     */
+    private void beginEvents(final BinarySession session) {
+        final long account = session.caller.account();
+        final long after = session.eventsAfter;
+        events.begin(
+                        parts.readModel(),
+                        account,
+                        after,
+                        frames -> server.onLoop(() -> {
+                            if (session.isActive()) {
+                                session.sendAll(frames);
+                                session.isStreaming = true;
+                            }
+                        }))
+                .whenComplete((nothing, failure) -> {
+                    if (failure != null) {
+                        server.onLoop(() -> session.end(
+                                LogoutReason.EVENTS_UNAVAILABLE, "this gateway is still starting: try another one"));
+                    }
+                });
+    }
+}

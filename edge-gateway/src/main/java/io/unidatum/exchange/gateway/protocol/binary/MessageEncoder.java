@@ -1,0 +1,238 @@
+package io.unidatum.exchange.gateway.protocol.binary;
+
+import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.client.view.BalanceView;
+import io.unidatum.exchange.client.view.FillView;
+import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.client.view.ProtectionView;
+import io.unidatum.exchange.client.view.TransferView;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.SimpleOpenFraming;
+import io.unidatum.exchange.sbe.common.AccountStatus;
+import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.session.AccountUpdateEncoder;
+import io.unidatum.exchange.sbe.session.BalanceUpdateEncoder;
+import io.unidatum.exchange.sbe.session.ChallengeEncoder;
+import io.unidatum.exchange.sbe.session.EventsStartEncoder;
+import io.unidatum.exchange.sbe.session.EventsThroughEncoder;
+import io.unidatum.exchange.sbe.session.FillEncoder;
+import io.unidatum.exchange.sbe.session.FillRole;
+import io.unidatum.exchange.sbe.session.HeartbeatEncoder;
+import io.unidatum.exchange.sbe.session.LogonAcceptedEncoder;
+import io.unidatum.exchange.sbe.session.LogoutEncoder;
+import io.unidatum.exchange.sbe.session.LogoutReason;
+import io.unidatum.exchange.sbe.session.OrderUpdateEncoder;
+import io.unidatum.exchange.sbe.session.ProtectionUpdateEncoder;
+import io.unidatum.exchange.sbe.session.RejectCode;
+import io.unidatum.exchange.sbe.session.RejectEncoder;
+import io.unidatum.exchange.sbe.session.StreamKind;
+import io.unidatum.exchange.sbe.session.TransferUpdateEncoder;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Encodes outbound frames into one reused buffer. Each encoding method returns the frame length. Not thread safe; does
+ * not allocate.
+ */
+final class MessageEncoder {
+    private static final int MESSAGE = SimpleOpenFraming.HEADER_LENGTH;
+    private static final int BLOCK = MESSAGE + MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final int MAX_TEXT = 64;
+
+    private final byte[] frame = new byte[512];
+    private final UnsafeBuffer buffer = new UnsafeBuffer(frame);
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final ChallengeEncoder challenge = new ChallengeEncoder();
+    private final LogonAcceptedEncoder accepted = new LogonAcceptedEncoder();
+    private final HeartbeatEncoder heartbeat = new HeartbeatEncoder();
+    private final LogoutEncoder logout = new LogoutEncoder();
+    private final RejectEncoder reject = new RejectEncoder();
+    private final OrderUpdateEncoder order = new OrderUpdateEncoder();
+    private final FillEncoder fill = new FillEncoder();
+    private final BalanceUpdateEncoder balance = new BalanceUpdateEncoder();
+    private final AccountUpdateEncoder account = new AccountUpdateEncoder();
+    private final TransferUpdateEncoder transfer = new TransferUpdateEncoder();
+    private final ProtectionUpdateEncoder protection = new ProtectionUpdateEncoder();
+    private final EventsStartEncoder start = new EventsStartEncoder();
+    private final EventsThroughEncoder through = new EventsThroughEncoder();
+
+    /** Returns the buffer, which holds the last encoded frame at offset 0. */
+    byte[] frame() {
+        return frame;
+    }
+
+    int challenge(final byte[] serverNonce, final long time, final long logonTimeoutMs) {
+        challenge
+                .wrapAndApplyHeader(buffer, MESSAGE, header)
+                .time(time)
+                .logonTimeoutMs(logonTimeoutMs)
+                .protocolVersion(ProtocolLimits.BINARY_PROTOCOL_VERSION);
+        buffer.putBytes(BLOCK + ChallengeEncoder.serverNonceEncodingOffset(), serverNonce);
+        return framed(challenge.encodedLength());
+    }
+
+    int accepted(
+            final BinarySession session,
+            final boolean isResumed,
+            final byte[] proof,
+            final long time,
+            final long lastSequence,
+            final int maxOrdersPerSecond,
+            final int maxInFlight) {
+        final Caller caller = session.caller;
+        accepted.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .account(caller.account())
+                .apiKeyId(caller.apiKeyId())
+                .time(time)
+                .lastSequence(lastSequence)
+                .connectionId(session.connectionId)
+                .maxOrdersPerSecond(maxOrdersPerSecond)
+                .maxFrameLength(BinarySession.MAX_FRAME_LENGTH)
+                .heartbeatIntervalMs(session.heartbeatMs)
+                .maxInFlight(maxInFlight)
+                .resumed(isResumed ? BooleanType.TRUE : BooleanType.FALSE);
+        accepted.permissions()
+                .clear()
+                .read(caller.mayRead())
+                .trade(caller.mayTrade())
+                .withdraw(caller.mayWithdraw());
+        buffer.putBytes(BLOCK + LogonAcceptedEncoder.proofEncodingOffset(), proof);
+        return framed(accepted.encodedLength());
+    }
+
+    int heartbeat(final long time, final long eventsThrough) {
+        heartbeat.wrapAndApplyHeader(buffer, MESSAGE, header).time(time).eventsThrough(eventsThrough);
+        return framed(heartbeat.encodedLength());
+    }
+
+    int logout(final LogoutReason reason, final String text) {
+        logout.wrapAndApplyHeader(buffer, MESSAGE, header).reason(reason).text(fitting(text));
+        return framed(logout.encodedLength());
+    }
+
+    int reject(
+            final RejectCode code,
+            final int templateId,
+            final long requestIdHigh,
+            final long requestIdLow,
+            final String text) {
+        reject.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .requestIdHigh(requestIdHigh)
+                .requestIdLow(requestIdLow)
+                .code(code)
+                .templateId(templateId)
+                .text(fitting(text));
+        return framed(reject.encodedLength());
+    }
+
+    int order(final OrderView view, final long sequence) {
+        order.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .sequence(sequence)
+                .time(view.updatedTime())
+                .orderId(view.orderId())
+                .acceptedTime(view.acceptedTime())
+                .price(view.price())
+                .stopPrice(view.specialTerms().stopPrice())
+                .quantity(view.quantity())
+                .leavesQuantity(view.leaves())
+                .filledQuantity(view.filledQuantity())
+                .filledNotional(view.filledNotional())
+                .fee(view.fee())
+                .instrumentId(view.instrumentId())
+                .side(view.side())
+                .orderType(view.orderType())
+                .timeInForce(view.timeInForce())
+                .status(view.status())
+                .cancelReason(view.cancelReason())
+                .clientOrderId(view.clientOrderId());
+        order.flags()
+                .clear()
+                .postOnly(view.postOnly())
+                .reduceOnly(view.reduceOnly())
+                .massQuote(view.massQuote())
+                .rejectIfTriggered(view.rejectIfTriggered())
+                .pending(view.isPending());
+        view.exitOptions().encode(order.flags());
+        return framed(order.encodedLength());
+    }
+
+    int fill(final OrderView view, final FillView of) {
+        fill.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .sequence(of.sequence())
+                .time(of.time())
+                .tradeId(of.tradeId())
+                .orderId(of.orderId())
+                .price(of.price())
+                .quantity(of.quantity())
+                .notional(of.notional())
+                .fee(of.fee())
+                .instrumentId(of.instrumentId())
+                .side(of.side())
+                .role(of.maker() ? FillRole.MAKER : FillRole.TAKER)
+                .clientOrderId(view.clientOrderId());
+        return framed(fill.encodedLength());
+    }
+
+    int balance(final BalanceView view, final long sequence) {
+        balance.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .sequence(sequence)
+                .available(view.available())
+                .held(view.held())
+                .assetId(view.assetId());
+        return framed(balance.encodedLength());
+    }
+
+    int account(final AccountView view, final long sequence) {
+        account.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .sequence(sequence)
+                .maxOpenOrders(view.maxOpenOrders())
+                .maxOrdersPerSecond(view.maxOrdersPerSecond())
+                .status(view.isActive() ? AccountStatus.ACTIVE : AccountStatus.BLOCKED)
+                .feeTier((short) view.feeTier());
+        return framed(account.encodedLength());
+    }
+
+    int transfer(final TransferView view) {
+        transfer.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .sequence(view.sequence())
+                .transferId(view.transferId())
+                .amount(view.amount())
+                .assetId(view.assetId());
+        return framed(transfer.encodedLength());
+    }
+
+    int protection(final ProtectionView view, final long sequence) {
+        protection
+                .wrapAndApplyHeader(buffer, MESSAGE, header)
+                .sequence(sequence)
+                .quantity(view.quantity())
+                .windowNs(view.windowNs())
+                .freezeNs(view.freezeNs())
+                .frozenUntil(view.frozenUntil())
+                .instrumentId(view.instrumentId());
+        return framed(protection.encodedLength());
+    }
+
+    /** Encodes the start of a private event stream. */
+    int start(final StreamKind kind, final long sequence) {
+        start.wrapAndApplyHeader(buffer, MESSAGE, header).sequence(sequence).kind(kind);
+        return framed(start.encodedLength());
+    }
+
+    /** Encodes a marker confirming that all private events up to a sequence have been sent. */
+    int through(final long sequence, final long time) {
+        through.wrapAndApplyHeader(buffer, MESSAGE, header).sequence(sequence).time(time);
+        return framed(through.encodedLength());
+    }
+
+    private int framed(final int encodedLength) {
+        final int length = BLOCK + encodedLength;
+        SimpleOpenFraming.put(buffer, 0, length);
+        return length;
+    }
+
+    private static String fitting(final String text) {
+        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT);
+    }
+}

@@ -1,0 +1,71 @@
+package io.unidatum.exchange.gateway.protocol.binary;
+
+import io.unidatum.exchange.client.CommandFailure;
+import io.unidatum.exchange.client.CommandListener;
+import io.unidatum.exchange.protocol.SimpleOpenFraming;
+import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
+import io.unidatum.exchange.sbe.order.CommandOutcomeEncoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.nio.ByteOrder;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Tracks one in-flight command and holds its framed response. Instances are pooled. The event loop passes one to the
+ * cluster client, whose thread writes the response and queues it back.
+ */
+final class PendingResponse implements CommandListener {
+    static final int FRAME_LENGTH =
+            SimpleOpenFraming.HEADER_LENGTH + MessageHeaderEncoder.ENCODED_LENGTH + CommandOutcomeEncoder.BLOCK_LENGTH;
+
+    private static final int BLOCK = SimpleOpenFraming.HEADER_LENGTH + MessageHeaderEncoder.ENCODED_LENGTH;
+
+    final byte[] frame = new byte[FRAME_LENGTH];
+    BinarySession session;
+    long requestIdHigh;
+    long requestIdLow;
+    int templateId;
+    long startedNs;
+
+    /** The failure, or null if the frame holds an outcome. */
+    CommandFailure failure;
+
+    private final UnsafeBuffer buffer = new UnsafeBuffer(frame);
+    private final CommandOutcomeDecoder outcome = new CommandOutcomeDecoder();
+    private final ResponseQueue queue;
+
+    PendingResponse(final ResponseQueue queue) {
+        this.queue = queue;
+        SimpleOpenFraming.put(buffer, 0, FRAME_LENGTH);
+        new CommandOutcomeEncoder()
+                .wrapAndApplyHeader(buffer, SimpleOpenFraming.HEADER_LENGTH, new MessageHeaderEncoder());
+    }
+
+    long account() {
+        return buffer.getLong(BLOCK + CommandOutcomeEncoder.accountEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the reject reason, or NONE if the command was accepted. */
+    RejectReason rejectReason() {
+        return outcome.wrap(buffer, BLOCK, CommandOutcomeEncoder.BLOCK_LENGTH, CommandOutcomeEncoder.SCHEMA_VERSION)
+                .rejectReason();
+    }
+
+    /** Returns the sequence of the command's last event, or 0 if it caused none. */
+    long lastSequence() {
+        return buffer.getLong(BLOCK + CommandOutcomeEncoder.lastSequenceEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
+    }
+
+    @Override
+    public void onOutcome(final CommandOutcomeDecoder outcome) {
+        failure = null;
+        outcome.buffer().getBytes(outcome.offset(), frame, BLOCK, CommandOutcomeEncoder.BLOCK_LENGTH);
+        queue.add(this);
+    }
+
+    @Override
+    public void onFailure(final CommandFailure reason) {
+        failure = reason;
+        queue.add(this);
+    }
+}

@@ -1,0 +1,72 @@
+package io.unidatum.exchange.gateway.protocol.fix.order;
+
+import io.unidatum.exchange.gateway.core.account.Execution;
+import io.unidatum.exchange.gateway.core.orders.AmendRequest;
+import io.unidatum.exchange.gateway.core.orders.OrderRef;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Tracks in-flight cancel and replace requests by MsgSeqNum. Each execution from the journal is matched to the oldest
+ * request that could have caused it. Confined to the connection's event loop.
+ */
+final class Changes {
+    private final Map<Integer, Change> inFlight = new LinkedHashMap<>();
+
+    /** A request to change an order, with its expected effect. The terms are null for a cancel. */
+    record Change(int number, OrderRef order, Execution.Kind effect, String name, AmendRequest terms) {
+        private boolean isCauseOf(final Execution execution) {
+            return effect == execution.kind()
+                    && (order.orderId() == 0
+                            ? order.clientOrderId().equals(execution.order().clientOrderId())
+                            : order.orderId() == execution.order().orderId())
+                    && !isResizeByExchange(execution.order());
+        }
+
+        /** The exchange amends exits and persistent stops too, which must not acknowledge a pending replacement. */
+        private boolean isResizeByExchange(final OrderRecord amended) {
+            return terms != null && (amended.list().id() != 0 || amended.isPersistentStop()) && !hasNewTerms(amended);
+        }
+
+        private boolean hasNewTerms(final OrderRecord amended) {
+            return (terms.price() == 0 || terms.price() == amended.price())
+                    && (terms.quantity() == 0 || terms.quantity() == amended.quantity())
+                    && (terms.stopPrice() == 0
+                            || terms.stopPrice() == amended.terms().stopPrice());
+        }
+    }
+
+    void add(final Change change) {
+        inFlight.put(change.number(), change);
+    }
+
+    boolean contains(final int number) {
+        return inFlight.containsKey(number);
+    }
+
+    void remove(final int number) {
+        inFlight.remove(number);
+    }
+
+    /** Whether an in-flight replace assigns this ClOrdID. */
+    boolean isNaming(final String name) {
+        return inFlight.values().stream()
+                .anyMatch(change -> change.effect() == Execution.Kind.REPLACED
+                        && change.name().equals(name));
+    }
+
+    /** Removes and returns the request that caused an execution, or null if none of this session did. */
+    Change take(final Execution execution) {
+        // The first entry nearly always matches, because the cluster executes requests in order.
+        for (final Iterator<Change> changes = inFlight.values().iterator(); changes.hasNext(); ) {
+            final Change change = changes.next();
+            if (change.isCauseOf(execution)) {
+                changes.remove();
+                return change;
+            }
+        }
+        return null;
+    }
+}

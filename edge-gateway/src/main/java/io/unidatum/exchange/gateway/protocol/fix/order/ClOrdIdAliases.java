@@ -1,0 +1,50 @@
+package io.unidatum.exchange.gateway.protocol.fix.order;
+
+import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Maps client-assigned ids that the cluster does not store, such as the new ClOrdID of a replaced order, to order or
+ * list ids. An alias is persisted with the session until the order closes. Confined to the connection's event loop.
+ */
+final class ClOrdIdAliases {
+    private final FixClient client;
+    private final String kind;
+    private final Map<String, Long> ids = new HashMap<>();
+
+    /** Restores the aliases from the session notes whose names start with {@code kind}. */
+    ClOrdIdAliases(final FixClient client, final String kind) {
+        this.client = client;
+        this.kind = kind;
+        client.notes().forEach((note, name) -> {
+            if (note.startsWith(kind)) {
+                ids.put(name, Long.parseLong(note.substring(kind.length())));
+            }
+        });
+    }
+
+    /** Returns the order or list id for an alias, or null. */
+    Long find(final String name) {
+        return ids.get(name);
+    }
+
+    /** Returns the alias of an order or list, or null. */
+    String of(final long id) {
+        return client.notes().get(kind + id);
+    }
+
+    void assign(final long id, final String name) {
+        forget(id);
+        client.note(kind + id, name);
+        ids.put(name, id);
+    }
+
+    void forget(final long id) {
+        final String name = of(id);
+        if (name != null) {
+            client.note(kind + id, null);
+            ids.remove(name, id);
+        }
+    }
+}

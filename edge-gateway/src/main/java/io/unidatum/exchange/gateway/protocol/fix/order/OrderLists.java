@@ -1,0 +1,192 @@
+package io.unidatum.exchange.gateway.protocol.fix.order;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
+import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
+import io.unidatum.exchange.gateway.core.orders.OrderEntry;
+import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
+import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.core.orders.Placement;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.sbe.common.ListType;
+import io.unidatum.exchange.sbe.common.OrderType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import quickfix.FieldNotFound;
+import quickfix.Group;
+import quickfix.IncorrectTagValue;
+import quickfix.Message;
+import quickfix.field.NoOrders;
+import quickfix.field.OrderQty;
+
+/** Places order lists: a pair of which one cancels the other, or an entry that triggers an order or a pair. */
+final class OrderLists {
+    private static final String KEY = "list";
+    private static final int OPO = 25046;
+    private static final String FILLED = "3";
+    private static final String CANCEL = "2";
+
+    private final Core core;
+    private final IdempotentOrders once;
+    private final OrderReader reader;
+
+    OrderLists(final Core core, final IdempotentOrders once) {
+        this.core = core;
+        this.once = once;
+        this.reader = new OrderReader(core.instruments());
+    }
+
+    void place(final OrderSession session, final int number, final Message message)
+            throws FieldNotFound, IncorrectTagValue {
+        final List<Group> entries = message.getGroups(NoOrders.FIELD);
+        final String name = message.getString(Tags.CLIENT_LIST_ID);
+        final OrderListRequest list;
+        try {
+            list = read(message, entries, name);
+        } catch (final ApiException ex) {
+            session.respond(number, ListReports.rejected(session, message, ex.error()));
+            return;
+        }
+        session.lists().begin();
+        final Placement placement = once.placement(list);
+        final NewList handler = new NewList(core.entry(), once, session, number, message, name, placement);
+        new PendingPlacement(session, message, placement, handler).start(number);
+    }
+
+    private record NewList(
+            OrderEntry entry,
+            IdempotentOrders once,
+            OrderSession session,
+            int number,
+            Message message,
+            String name,
+            Placement placement)
+            implements PendingPlacement.Handler, IdempotentOrders.Request {
+        @Override
+        public Caller caller() {
+            return session.client().caller();
+        }
+
+        /** Sequence numbers keep a third party from replaying a message. */
+        @Override
+        public boolean isNewerThan(final long timeNs) {
+            return true;
+        }
+
+        /** Keys derived for a reused id are kept apart from the ids that a client can choose. */
+        @Override
+        public CommandOrigin origin(final String key) {
+            return session.origin(key, name);
+        }
+
+        @Override
+        public CompletableFuture<IdempotentOrders.Outcome> send() {
+            return once.place(this, KEY, placement);
+        }
+
+        @Override
+        public boolean mayBeDelayed() {
+            return entry.hasSent(origin(KEY));
+        }
+
+        @Override
+        public void onAccepted(final IdempotentOrders.Outcome outcome) {
+            session.withOrders(outcome, outcome.isRepeated() ? this::onResolved : this::onStarted);
+        }
+
+        private void onStarted(final List<OrderRecord> orders) {
+            final boolean hasEnded = session.lists().placed(orders.get(0).list(), name);
+            session.respond(number, ListReports.accepted(message, name, orders, false));
+            if (hasEnded) {
+                session.client().send(ListReports.ended(name, orders.get(0)), 0);
+            }
+        }
+
+        @Override
+        public void onResolved(final List<OrderRecord> orders) {
+            final boolean hasEnded = session.lists().found(orders, name);
+            session.respond(number, ListReports.accepted(message, name, orders, hasEnded));
+        }
+
+        @Override
+        public void onRejected(final ApiError error) {
+            session.lists().answered();
+            session.respond(number, ListReports.rejected(session, message, error));
+        }
+    }
+
+    /**
+     * Parses a list. Exits without a quantity are activated by each fill of the entry; exits with one, only when it is
+     * fully filled.
+     */
+    private OrderListRequest read(final Message message, final List<Group> entries, final String name)
+            throws FieldNotFound, IncorrectTagValue {
+        final boolean isPair = message.getString(Tags.CONTINGENCY_TYPE).equals(ListReports.ONE_CANCELS_THE_OTHER);
+        if (FixValues.isYes(message, OPO) || entries.size() != 2 && (isPair || entries.size() != 3)) {
+            throw ApiError.unsupported(
+                    "ContingencyType (1385): a list is 2 orders of which one cancels the other (1), or an order that "
+                            + "triggers 1 or 2 more (2)");
+        }
+        final boolean isBracket =
+                !isPair && entries.stream().skip(1).noneMatch(exit -> exit.isSetField(OrderQty.FIELD));
+        final List<NewOrderRequest> orders = new ArrayList<>();
+        for (int i = 0; i < entries.size(); i++) {
+            requireInstructions(entries, i, isPair);
+            orders.add(reader.read(entries.get(i), i == 0 || !isBracket));
+        }
+        // A list id that does not fit the cluster's field is stored only in this session.
+        final boolean fits = name.matches("[ -~]{1,36}");
+        final OrderListRequest list = new OrderListRequest(
+                isPair ? ListType.OCO : isBracket ? ListType.BRACKET : ListType.OTO, fits ? name : "", orders);
+        if (isPair || orders.size() == 3) {
+            requirePair(list.orders().get(orders.size() - 2), list.last());
+        }
+        return list;
+    }
+
+    /** Triggering instructions are optional, but must match the list's fixed behaviour if present. */
+    private static void requireInstructions(final List<Group> entries, final int index, final boolean isPair)
+            throws FieldNotFound {
+        final boolean isLeg = isPair || entries.size() == 3 && index > 0;
+        final String otherLeg = String.valueOf((isPair ? 1 : 3) - index);
+        for (final Group instruction : entries.get(index).getGroups(Tags.LIST_INSTRUCTIONS)) {
+            final String cause = instruction.getString(Tags.LIST_TRIGGER_INDEX);
+            final boolean isRight = instruction.getString(Tags.LIST_TRIGGER).equals(FILLED)
+                    ? !isPair && index > 0 && cause.equals("0")
+                    : isLeg
+                            && cause.equals(otherLeg)
+                            && instruction.getString(Tags.LIST_ACTION).equals(CANCEL);
+            if (!isRight) {
+                throw ApiError.unsupported("NoListTriggeringInstructions (25010): an order of a pair is cancelled (2) "
+                        + "when the other is activated (1) or partially filled (2); a pending order waits for the "
+                        + "first to be filled (3)");
+            }
+        }
+    }
+
+    private static void requirePair(final NewOrderRequest first, final NewOrderRequest stop) {
+        if (first.type() != OrderType.LIMIT && !OrderTypes.takesProfit(first.type())
+                || !OrderTypes.stopsLoss(stop.type())) {
+            throw refused("OrdType (40): a pair is a limit or take-profit order, and a stop order");
+        }
+        if (first.side() != stop.side()
+                || first.quantity() != stop.quantity()
+                || first.instrument().instrumentId() != stop.instrument().instrumentId()) {
+            throw refused("both orders of a pair must have the same Symbol (55), Side (54) and OrderQty (38)");
+        }
+        if (first.terms().displayQuantity() != 0) {
+            throw refused("an order of a pair cannot have MaxFloor (111)");
+        }
+    }
+
+    private static ApiException refused(final String message) {
+        return ApiError.badRequest("INVALID_LIST", message);
+    }
+}

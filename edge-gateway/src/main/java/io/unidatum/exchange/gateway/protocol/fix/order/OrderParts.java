@@ -1,0 +1,11 @@
+package io.unidatum.exchange.gateway.protocol.fix.order;
+
+import io.unidatum.exchange.gateway.core.account.Executions;
+import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
+import io.unidatum.exchange.gateway.core.Core;
+import io.vertx.core.Context;
+import java.util.function.Supplier;
+
+/** Dependencies of FIX order entry. */
+public record OrderParts(
+        Core core, Executions executions, LogicalConnections connections, Supplier<Context> connectionsLoop) {}

@@ -1,0 +1,250 @@
+package io.unidatum.exchange.gateway.protocol.fix.order;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
+import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.core.orders.AmendRequest;
+import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
+import io.unidatum.exchange.gateway.core.orders.OrderParser;
+import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.protocol.ExitOptions;
+import io.unidatum.exchange.protocol.OrderTerms;
+import io.unidatum.exchange.protocol.OrderTerms.Term;
+import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.protocol.SpecialTerms;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.SelfTradePrevention;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.common.TimeInForce;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import quickfix.FieldMap;
+import quickfix.FieldNotFound;
+import quickfix.IncorrectTagValue;
+import quickfix.field.CashOrderQty;
+import quickfix.field.ClOrdID;
+import quickfix.field.ExecInst;
+import quickfix.field.ExpireTime;
+import quickfix.field.MaxFloor;
+import quickfix.field.OrdType;
+import quickfix.field.OrderQty;
+import quickfix.field.PegMoveType;
+import quickfix.field.PegOffsetType;
+import quickfix.field.PegOffsetValue;
+import quickfix.field.Price;
+import quickfix.field.StopPx;
+import quickfix.field.Symbol;
+
+/** Reads orders from the fields of a message, or of an entry in a list. Thread safe. */
+record OrderReader(InstrumentDirectory instruments) {
+    private static final int PEG_PRICE_TYPE = 1094;
+    private static final int SOR = 25032;
+    private static final int MAX_BIPS = 9_999;
+
+    /** Fields of unsupported features. Any value other than N is rejected. */
+    private static final Map<Integer, String> UNSUPPORTED = new TreeMap<>(Map.of(
+            PegOffsetValue.FIELD,
+            "PegOffsetValue",
+            PegMoveType.FIELD,
+            "PegMoveType",
+            PegOffsetType.FIELD,
+            "PegOffsetType",
+            PEG_PRICE_TYPE,
+            "PegPriceType",
+            SOR,
+            "SOR"));
+
+    NewOrderRequest read(final FieldMap fields) throws FieldNotFound, IncorrectTagValue {
+        return read(fields, true);
+    }
+
+    /** Parses an order. {@code isSized} is false for an exit that takes its quantity from its entry. */
+    NewOrderRequest read(final FieldMap fields, final boolean isSized) throws FieldNotFound, IncorrectTagValue {
+        UNSUPPORTED.forEach((field, name) -> {
+            if (!fields.getOptionalString(field).orElse("N").equals("N")) {
+                throw ApiError.unsupported(name + " (" + field + "): is not supported, leave it out");
+            }
+        });
+        final String name = OrderParser.checkClientOrderId(fields.getString(ClOrdID.FIELD));
+        final var instrument = instruments.require(fields.getString(Symbol.FIELD));
+        final Side side = side(fields);
+        final int bips = bips(fields);
+        final OrderType type = type(fields, side, bips != 0);
+        final TimeInForce timeInForce = timeInForce(fields, type);
+        final long quoteAmount = Term.QUOTE_AMOUNT.isOf(type) ? amount(fields, CashOrderQty.FIELD) : 0;
+        if (quoteAmount == 0) {
+            refuse(fields, CashOrderQty.FIELD, "only a market order can have one");
+        } else {
+            refuse(fields, OrderQty.FIELD, "give either OrderQty or CashOrderQty (152)");
+        }
+        final boolean hasLimit = Term.PRICE.isOf(type);
+        if (!hasLimit) {
+            refuse(fields, Price.FIELD, "orders of this OrdType (40) have none");
+        }
+        if (!Term.DISPLAY_QUANTITY.isOf(type)) {
+            refuse(fields, MaxFloor.FIELD, "only a limit order can hide some of its quantity");
+        }
+        final boolean hasTrigger = Term.STOP_PRICE.isOf(type);
+        if (!hasTrigger) {
+            final String why = bips != 0
+                    ? "a trailing order starts from the last price"
+                    : "only orders that wait for a trigger price have one";
+            refuse(fields, Tags.TRIGGER_PRICE, why);
+            refuse(fields, StopPx.FIELD, why);
+        }
+        final String instructions = fields.getOptionalString(ExecInst.FIELD).orElse("");
+        if (!instructions.matches("[6E]?( [6E])?")) {
+            throw new IncorrectTagValue(ExecInst.FIELD, instructions, "must be 6 (post only), E (reduce only) or both");
+        }
+        return new NewOrderRequest(
+                        instrument,
+                        side,
+                        type,
+                        timeInForce,
+                        prevention(fields),
+                        instructions.indexOf('6') >= 0,
+                        instructions.indexOf('E') >= 0,
+                        hasLimit ? required(fields, Price.FIELD) : 0,
+                        quoteAmount == 0 && isSized ? required(fields, OrderQty.FIELD) : 0,
+                        new SpecialTerms(
+                                hasTrigger ? requiredTrigger(fields) : 0,
+                                amount(fields, MaxFloor.FIELD),
+                                expireTime(fields, timeInForce),
+                                quoteAmount,
+                                0,
+                                bips * SpecialTerms.PPM_PER_BIP,
+                                0),
+                        name)
+                .rejectingIfTriggered(FixValues.isYes(fields, Tags.REJECT_IF_TRIGGERED))
+                .with(new ExitOptions(
+                        FixValues.isYes(fields, Tags.PERSISTENT), FixValues.isYes(fields, Tags.KEEP_ON_DISCONNECT)));
+    }
+
+    /** Parses the new terms of an order. Absent fields stay unchanged. */
+    static AmendRequest terms(final FieldMap fields) throws IncorrectTagValue {
+        return new AmendRequest(amount(fields, Price.FIELD), amount(fields, OrderQty.FIELD), trigger(fields));
+    }
+
+    static Side side(final FieldMap fields) throws FieldNotFound, IncorrectTagValue {
+        final String text = fields.getString(quickfix.field.Side.FIELD);
+        return switch (text) {
+            case "1" -> Side.BUY;
+            case "2" -> Side.SELL;
+            default -> throw new IncorrectTagValue(quickfix.field.Side.FIELD, text, "must be 1 or 2");
+        };
+    }
+
+    private static OrderType type(final FieldMap fields, final Side side, final boolean isTrailing)
+            throws FieldNotFound, IncorrectTagValue {
+        final String text = fields.getString(OrdType.FIELD);
+        final String direction =
+                fields.getOptionalString(Tags.TRIGGER_DIRECTION).orElse(side == Side.BUY ? "U" : "D");
+        if (!direction.equals("U") && !direction.equals("D")) {
+            throw new IncorrectTagValue(Tags.TRIGGER_DIRECTION, direction, "must be U or D");
+        }
+        for (final OrderType type : OrderTypes.ALL) {
+            if (text.equals(String.valueOf(FixValues.type(type)))
+                    && Term.TRAILING_DISTANCE.isOf(type) == isTrailing
+                    && (!OrderTypes.isConditional(type) || direction.charAt(0) == FixValues.direction(type, side))) {
+                return type;
+            }
+        }
+        throw isTrailing
+                ? new IncorrectTagValue(
+                        Tags.TRAILING_BIPS, "", "only a stop order that becomes a market order can be trailing")
+                : new IncorrectTagValue(OrdType.FIELD, text, "must be 1, 2, 3 or 4");
+    }
+
+    private static TimeInForce timeInForce(final FieldMap fields, final OrderType type) throws IncorrectTagValue {
+        final String text =
+                fields.getOptionalString(quickfix.field.TimeInForce.FIELD).orElse("1");
+        final TimeInForce requested =
+                switch (text) {
+                    case "0" -> TimeInForce.DAY;
+                    case "1" -> TimeInForce.GTC;
+                    case "3" -> TimeInForce.IOC;
+                    case "4" -> TimeInForce.FOK;
+                    case "6" -> TimeInForce.GTD;
+                    default ->
+                        throw new IncorrectTagValue(quickfix.field.TimeInForce.FIELD, text, "must be 0, 1, 3, 4 or 6");
+                };
+        return OrderTerms.timeInForce(type, requested);
+    }
+
+    private static long expireTime(final FieldMap fields, final TimeInForce timeInForce)
+            throws FieldNotFound, IncorrectTagValue {
+        if (timeInForce != TimeInForce.GTD) {
+            refuse(fields, ExpireTime.FIELD, "only an order with TimeInForce (59) = 6 can have one");
+            return 0;
+        }
+        final var time = fields.getUtcTimeStamp(ExpireTime.FIELD).toInstant(ZoneOffset.UTC);
+        return TimeUnit.SECONDS.toNanos(time.getEpochSecond()) + time.getNano();
+    }
+
+    private static SelfTradePrevention prevention(final FieldMap fields) throws IncorrectTagValue {
+        final String text = fields.getOptionalString(Tags.SELF_TRADE_PREVENTION).orElse("");
+        return switch (text) {
+            case "" -> SelfTradePrevention.NULL_VAL;
+            case "1", "6" ->
+                throw ApiError.unsupported(
+                        "SelfTradePreventionMode (25001): self-trades are always prevented, choose 2, 3, 4 or 5");
+            case "2" -> SelfTradePrevention.CANCEL_NEWEST;
+            case "3" -> SelfTradePrevention.CANCEL_OLDEST;
+            case "4" -> SelfTradePrevention.CANCEL_BOTH;
+            case "5" -> SelfTradePrevention.DECREMENT_AND_CANCEL;
+            default -> throw new IncorrectTagValue(Tags.SELF_TRADE_PREVENTION, text, "must be 2, 3, 4 or 5");
+        };
+    }
+
+    private static int bips(final FieldMap fields) throws IncorrectTagValue {
+        final String text = fields.getOptionalString(Tags.TRAILING_BIPS).orElse("");
+        if (text.isEmpty()) {
+            return 0;
+        }
+        if (!text.matches("[1-9][0-9]{0,3}")) {
+            throw new IncorrectTagValue(Tags.TRAILING_BIPS, text, "must be 1 to " + MAX_BIPS);
+        }
+        return Integer.parseInt(text);
+    }
+
+    private static long requiredTrigger(final FieldMap fields) throws FieldNotFound, IncorrectTagValue {
+        return required(fields, fields.isSetField(StopPx.FIELD) ? StopPx.FIELD : Tags.TRIGGER_PRICE);
+    }
+
+    private static long trigger(final FieldMap fields) throws IncorrectTagValue {
+        return amount(fields, fields.isSetField(StopPx.FIELD) ? StopPx.FIELD : Tags.TRIGGER_PRICE);
+    }
+
+    private static long required(final FieldMap fields, final int field) throws FieldNotFound, IncorrectTagValue {
+        if (!fields.isSetField(field)) {
+            throw new FieldNotFound(field);
+        }
+        return amount(fields, field);
+    }
+
+    /** Reads an amount; 0 if there is none. */
+    private static long amount(final FieldMap fields, final int field) throws IncorrectTagValue {
+        final String text = fields.getOptionalString(field).orElse(null);
+        if (text == null) {
+            return 0;
+        }
+        try {
+            final long value = Decimal8.parse(text);
+            if (value > 0) {
+                return value;
+            }
+        } catch (final NumberFormatException | ArithmeticException ex) {
+            // Rejected below.
+        }
+        throw new IncorrectTagValue(field, text, "must be above 0, with at most 8 decimals");
+    }
+
+    private static void refuse(final FieldMap fields, final int field, final String why) throws IncorrectTagValue {
+        if (fields.isSetField(field)) {
+            throw new IncorrectTagValue(field, fields.getOptionalString(field).orElse(""), why);
+        }
+    }
+}

@@ -1,0 +1,246 @@
+package io.unidatum.exchange.gateway.protocol.fix.order;
+
+import io.unidatum.exchange.gateway.core.account.Execution;
+import io.unidatum.exchange.gateway.core.account.Following;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Failures;
+import io.unidatum.exchange.gateway.protocol.fix.message.ReportWriter;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.EarlierOrders;
+import io.unidatum.exchange.gateway.core.orders.OrderRef;
+import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.core.orders.Placement;
+import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import quickfix.Message;
+
+/**
+ * The order entry state of one FIX client. Sequences its requests and sends execution reports for its account. Confined
+ * to the connection's event loop.
+ */
+final class OrderSession {
+    private static final Logger LOGGER = LoggerFactory.getLogger(OrderSession.class);
+
+    private static final String ORDER = "order ";
+    private static final int MAX_LOOKUPS = 16;
+
+    private final FixClient client;
+    private final OrderParts parts;
+    private final EarlierOrders earlier;
+    private final ClOrdIdAliases names;
+    private final OpenLists lists;
+    private final Changes changes = new Changes();
+    private final ConnectionWatch watch;
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
+    /** Recent lookups of earlier orders. Each future completes only after all previous ones. */
+    private final Deque<CompletableFuture<?>> lookups = new ArrayDeque<>();
+
+    private boolean isReady;
+    private Following following;
+    private boolean isEnded;
+
+    OrderSession(final FixClient client, final OrderParts parts, final EarlierOrders earlier) {
+        this.client = client;
+        this.parts = parts;
+        this.earlier = earlier;
+        this.names = new ClOrdIdAliases(client, ORDER);
+        this.lists = new OpenLists(client);
+        this.watch = new ConnectionWatch(client, parts);
+    }
+
+    FixClient client() {
+        return client;
+    }
+
+    /** Resolves a current or original ClOrdID to an order reference. */
+    OrderRef named(final String name) {
+        final Long id = names.find(name);
+        return id == null ? OrderRef.of(name) : OrderRef.of(id);
+    }
+
+    private String nameOf(final OrderRecord order) {
+        final String given = names.of(order.orderId());
+        return given == null ? order.clientOrderId() : given;
+    }
+
+    /** Whether any session of the account has assigned this ClOrdID to the order. */
+    CompletableFuture<Boolean> isGiven(final OrderRecord order, final String name) {
+        return client.isNoted(ORDER + order.orderId(), name);
+    }
+
+    /** Builds a status report with the order's ClOrdID in this session. */
+    Message statusOf(final OrderRecord order) {
+        return ReportWriter.ofStatus(order, nameOf(order));
+    }
+
+    OpenLists lists() {
+        return lists;
+    }
+
+    Changes changes() {
+        return changes;
+    }
+
+    /** Starts the session. With cancel on disconnect, requests are queued until the logical connection is open. */
+    void start() {
+        watch.open(this::proceed);
+    }
+
+    private void proceed() {
+        isReady = true;
+        while (isReady && !waiting.isEmpty()) {
+            waiting.poll().run();
+        }
+    }
+
+    /** Streams executions from the session's stored position, first missed ones and then live ones. */
+    void follow() {
+        following = parts.executions()
+                .followAll(
+                        Set.of(client.caller().account()),
+                        false,
+                        client.position(),
+                        change -> {
+                            if (change instanceof Execution execution) {
+                                client.execute(() -> onExecution(execution));
+                            }
+                        },
+                        client::hasRoom);
+    }
+
+    void end() {
+        isEnded = true;
+        watch.close();
+        if (following != null) {
+            following.close();
+        }
+    }
+
+    /**
+     * Starts a request after all earlier ones have been started.
+     *
+     * @param number the request's MsgSeqNum, which stays pending until it is settled.
+     * @param response receives the result or the error on the connection's event loop.
+     */
+    <T> void submit(
+            final int number, final Supplier<CompletableFuture<T>> request, final BiConsumer<T, ApiError> response) {
+        client.markPending(number);
+        final Runnable task = () -> Failures.attempt(request)
+                .whenComplete((result, failure) ->
+                        client.execute(() -> response.accept(result, failure == null ? null : errorOf(failure))));
+        if (isReady) {
+            task.run();
+        } else {
+            waiting.add(task);
+        }
+    }
+
+    /**
+     * Delays the current request until a lookup completes. Later requests are queued meanwhile to preserve their order.
+     * Call only from a request started by {@link #submit}.
+     *
+     * @param request receives the lookup result and sends the request.
+     */
+    <T, R> CompletableFuture<R> lookUp(
+            final CompletableFuture<T> lookup, final Function<T, CompletableFuture<R>> request) {
+        isReady = false;
+        return lookup.handle((found, failure) -> {
+                    try {
+                        return failure == null ? request.apply(found) : CompletableFuture.<R>failedFuture(failure);
+                    } finally {
+                        client.execute(this::proceed);
+                    }
+                })
+                .thenCompose(Function.identity());
+    }
+
+    /** Returns a command origin whose request id is the same for every retry. */
+    CommandOrigin origin(final String kind, final String name) {
+        // An Idempotency-Key cannot contain a line feed, so these ids never collide with REST's.
+        return new CommandOrigin(
+                client.caller(), RequestId.of(client.caller(), "fix " + kind + '\n' + name), watch.connectionId());
+    }
+
+    /** Sends a response and marks its request as settled. */
+    void respond(final int number, final Message response) {
+        client.settle(number);
+        client.send(response, 0);
+    }
+
+    /**
+     * Prefetches the lookup for a resent order, with bounded concurrency. Sequential lookups could outlast the validity
+     * of resent orders, whereas unbounded prefetching would leave results stale by the time they are used.
+     */
+    <T> CompletableFuture<T> findAhead(final Supplier<CompletableFuture<T>> lookup) {
+        final CompletableFuture<?> room =
+                lookups.size() < MAX_LOOKUPS ? CompletableFuture.completedFuture(null) : lookups.poll();
+        final CompletableFuture<T> found = room.thenCompose(free -> lookup.get());
+        final CompletableFuture<?> before = lookups.isEmpty() ? room : lookups.getLast();
+        lookups.add(CompletableFuture.allOf(before, found).exceptionally(failure -> null));
+        return found;
+    }
+
+    /** Finds the orders with a request's client ids, open or closed; empty if there are certainly none. */
+    CompletableFuture<List<OrderRecord>> find(final Placement placement) {
+        return earlier.find(client.caller().account(), placement);
+    }
+
+    /** Passes the orders of an accepted request to the consumer, on the connection's event loop. */
+    void withOrders(final IdempotentOrders.Outcome outcome, final Consumer<List<OrderRecord>> consumer) {
+        outcome.orders().thenAccept(orders -> client.execute(() -> consumer.accept(orders)));
+    }
+
+    long clusterTimeNs() {
+        return parts.core().entry().clusterTimeNs();
+    }
+
+    private static ApiError errorOf(final Throwable failure) {
+        final ApiError error = Failures.errorOr(failure, null);
+        if (error == null) {
+            LOGGER.error("event=fix_request_failed", failure);
+            return ApiError.INTERNAL;
+        }
+        return error;
+    }
+
+    private void onExecution(final Execution execution) {
+        if (isEnded) {
+            return;
+        }
+        final OrderRecord order = execution.order();
+        final Changes.Change change = changes.take(execution);
+        final String before = nameOf(order);
+        if (change != null) {
+            client.settle(change.number());
+            if (change.effect() == Execution.Kind.REPLACED) {
+                names.assign(order.orderId(), change.name());
+            }
+        }
+        if (!order.isOpen()) {
+            names.forget(order.orderId());
+        }
+        client.send(
+                change == null
+                        ? ReportWriter.of(execution, before, null)
+                        : ReportWriter.of(execution, change.name(), before),
+                execution.position());
+        if (!order.isOpen() && order.list().id() != 0) {
+            final String ended = lists.onClosed(order.list(), order.orderId());
+            if (ended != null) {
+                client.send(ListReports.ended(ended, order), 0);
+            }
+        }
+    }
+}

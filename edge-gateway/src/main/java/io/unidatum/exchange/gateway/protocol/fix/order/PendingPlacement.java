@@ -1,0 +1,172 @@
+package io.unidatum.exchange.gateway.protocol.fix.order;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.orders.OrderEntry;
+import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.core.orders.Placement;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import quickfix.FieldNotFound;
+import quickfix.Message;
+import quickfix.field.OrigSendingTime;
+
+/**
+ * Takes a new order or list from its message to its response. It adds FIX's part of the retry rule to
+ * {@link IdempotentOrders}: a message that is flagged as a possible repetition is looked up first, however old it is,
+ * and an unknown outcome is resolved later instead of being reported as a reject.
+ */
+final class PendingPlacement {
+    /** After this time, a command without an outcome has been executed or never will be. */
+    private static final Duration DOUBT = OrderEntry.DEDUPLICATION_WINDOW.plusSeconds(2);
+
+    private static final Executor NEXT_CLOCK_CHECK = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
+
+    /**
+     * Maximum age of a negative lookup. After that, the order may have been placed meanwhile and be about to leave the
+     * cluster's deduplication window.
+     */
+    private static final long MAX_LOOKUP_AGE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final int MAX_LOOKUPS = 4;
+
+    private static final ApiError TOO_LATE = new ApiError(
+            409, "TOO_LATE", "this order arrived too late and was not placed: send a new one if you still want it");
+    private static final ApiError LOST = new ApiError(
+            503,
+            "LOST",
+            "the cluster did not answer, and the order was not placed: send a new one if you still want it");
+    private static final ApiError IN_DOUBT =
+            new ApiError(504, "IN_DOUBT", "it is not known yet whether the order was placed");
+
+    private final OrderSession session;
+    private final Message message;
+    private final Repetition repetition;
+    private final Placement placement;
+    private final Handler handler;
+    private final long receivedNs;
+
+    /**
+     * The behaviour specific to single orders or lists. Exactly one result callback runs per message, on the
+     * connection's event loop.
+     */
+    interface Handler {
+        CompletableFuture<IdempotentOrders.Outcome> send();
+
+        /** Whether a lookup may precede the command, so that later messages could overtake it. */
+        boolean mayBeDelayed();
+
+        void onAccepted(IdempotentOrders.Outcome outcome);
+
+        /** The outcome was unknown, and the orders turned out to exist. The journal has reported their events. */
+        void onResolved(List<OrderRecord> orders);
+
+        void onRejected(ApiError error);
+    }
+
+    /** The result of a lookup, and when it began by {@link System#nanoTime()}. */
+    private record Lookup(List<OrderRecord> orders, long startNs) {}
+
+    PendingPlacement(
+            final OrderSession session, final Message message, final Placement placement, final Handler handler) {
+        this.session = session;
+        this.message = message;
+        this.repetition = Repetition.of(message);
+        this.placement = placement;
+        this.handler = handler;
+        this.receivedNs = session.clusterTimeNs();
+    }
+
+    void start(final int number) {
+        final CompletableFuture<Lookup> ahead = repetition == Repetition.NONE ? null : session.findAhead(this::lookUp);
+        session.submit(number, () -> execute(ahead), this::onOutcome);
+    }
+
+    private CompletableFuture<IdempotentOrders.Outcome> execute(final CompletableFuture<Lookup> ahead) {
+        final CompletableFuture<List<OrderRecord>> existing = ahead == null
+                ? CompletableFuture.completedFuture(List.of())
+                : ahead.thenCompose(lookup -> refreshed(lookup, 1));
+        if (handler.mayBeDelayed()) {
+            return session.lookUp(existing.thenCompose(this::sendUnless), CompletableFuture::completedFuture);
+        }
+        return ahead == null ? handler.send() : session.lookUp(existing, this::sendUnless);
+    }
+
+    private CompletableFuture<Lookup> lookUp() {
+        final long startNs = System.nanoTime();
+        return session.find(placement).thenApply(orders -> new Lookup(orders, startNs));
+    }
+
+    private CompletableFuture<List<OrderRecord>> refreshed(final Lookup lookup, final int count) {
+        if (!lookup.orders().isEmpty() || System.nanoTime() - lookup.startNs() < MAX_LOOKUP_AGE_NS) {
+            return CompletableFuture.completedFuture(lookup.orders());
+        }
+        return count == MAX_LOOKUPS
+                ? CompletableFuture.failedFuture(IN_DOUBT.exception())
+                : lookUp().thenCompose(next -> refreshed(next, count + 1));
+    }
+
+    private CompletableFuture<IdempotentOrders.Outcome> sendUnless(final List<OrderRecord> existing) {
+        if (!existing.isEmpty()) {
+            return CompletableFuture.completedFuture(IdempotentOrders.Outcome.repeated(existing));
+        }
+        if (repetition == Repetition.POSSIBLE_DUPLICATE && isTooLate()) {
+            throw TOO_LATE.exception();
+        }
+        return handler.send();
+    }
+
+    private boolean isTooLate() {
+        try {
+            final LocalDateTime sent = message.getHeader().getUtcTimeStamp(OrigSendingTime.FIELD);
+            return Duration.between(sent, LocalDateTime.now(ZoneOffset.UTC)).compareTo(OrderEntry.DEDUPLICATION_WINDOW) > 0;
+        } catch (final FieldNotFound ex) {
+            return true;
+        }
+    }
+
+    private void onOutcome(final IdempotentOrders.Outcome outcome, final ApiError error) {
+        if (error == null) {
+            handler.onAccepted(outcome);
+        } else if (error.code().equals(IN_DOUBT.code())) {
+            resolveLater();
+        } else {
+            handler.onRejected(error);
+        }
+    }
+
+    /**
+     * Schedules a lookup of the outcome. If the client disconnects first, the message is requested again at its next
+     * logon.
+     */
+    private void resolveLater() {
+        resolveAt(session.clusterTimeNs() + DOUBT.toNanos());
+    }
+
+    /** Commands expire by the cluster's clock, so a local timer is not enough. */
+    private void resolveAt(final long clusterTimeNs) {
+        if (session.clusterTimeNs() < clusterTimeNs) {
+            NEXT_CLOCK_CHECK.execute(() -> session.client().execute(() -> resolveAt(clusterTimeNs)));
+            return;
+        }
+        session.find(placement)
+                .whenComplete((orders, failure) -> session.client().execute(() -> {
+                    if (failure != null) {
+                        resolveLater();
+                    } else if (orders.isEmpty() || isEarlierUseOfId(orders.get(0))) {
+                        handler.onRejected(LOST);
+                    } else {
+                        handler.onResolved(orders);
+                    }
+                }));
+    }
+
+    private boolean isEarlierUseOfId(final OrderRecord order) {
+        return repetition == Repetition.NONE && order.createdNs() < receivedNs - DOUBT.toNanos();
+    }
+}

@@ -1,0 +1,102 @@
+package io.unidatum.exchange.gateway.protocol.fix.session;
+
+import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
+import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import quickfix.Application;
+import quickfix.FieldNotFound;
+import quickfix.IncorrectTagValue;
+import quickfix.Message;
+import quickfix.SessionID;
+import quickfix.UnsupportedMessageType;
+import quickfix.field.MsgType;
+import quickfix.field.Text;
+
+/** Forwards the QuickFIX/J callbacks of one session to the port's service. */
+final class Callbacks implements Application {
+    /** Matches the Logout text of a FIX engine that expects a higher sequence number. */
+    private static final Pattern TOO_LOW = Pattern.compile("MsgSeqNum too low, expecting ([0-9]{1,9}) but");
+
+    private static final int INVALID_MESSAGE_CODE = -1013;
+
+    private final FixConnection connection;
+    private final FixService service;
+    private final String gateway;
+    private final boolean isPersistent;
+
+    Callbacks(final FixConnection connection, final FixService service, final String gateway) {
+        this.connection = connection;
+        this.service = service;
+        this.gateway = gateway;
+        this.isPersistent = connection.key().purpose().isPersistent();
+    }
+
+    @Override
+    public void onCreate(final SessionID id) {
+        // Nothing happens before the log-on.
+    }
+
+    @Override
+    public void onLogon(final SessionID id) {
+        service.onLogon(connection);
+    }
+
+    @Override
+    public void onLogout(final SessionID id) {
+        service.onLogout(connection);
+    }
+
+    @Override
+    public void toAdmin(final Message message, final SessionID id) {
+        final String type = FixValues.typeOf(message);
+        // Ports without a message store cannot fall back to standard FIX as DictionaryDetector does. They always send
+        // this custom tag, so that a client without the dictionary fails at logon.
+        if (type.equals(MsgType.LOGON) && (!isPersistent || connection.fields().isOwn())) {
+            message.setString(Tags.GATEWAY_UUID, gateway);
+        } else if (type.equals(MsgType.REJECT) && connection.logon().isSetField(Tags.MESSAGE_HANDLING)) {
+            message.setInt(Tags.ERROR_CODE, INVALID_MESSAGE_CODE);
+        }
+    }
+
+    @Override
+    public void fromAdmin(final Message message, final SessionID id) {
+        final String type = FixValues.typeOf(message);
+        if (isPersistent && type.equals(MsgType.REJECT)) {
+            connection.fields().onReject(message);
+        } else if (type.equals(MsgType.LOGOUT)) {
+            final Matcher tooLow =
+                    TOO_LOW.matcher(message.getOptionalString(Text.FIELD).orElse(""));
+            if (tooLow.find()) {
+                // The client has counted an unsequenced Logout from another gateway.
+                connection.store().skipTo(Integer.parseInt(tooLow.group(1)));
+            }
+        }
+    }
+
+    @Override
+    public void toApp(final Message message, final SessionID id) {
+        // Application messages are sent unchanged.
+    }
+
+    @Override
+    public void fromApp(final Message message, final SessionID id)
+            throws FieldNotFound, IncorrectTagValue, UnsupportedMessageType {
+        if (isPersistent) {
+            requireStorable(message.toRawString());
+        }
+        if (!connection.isSettled(message)) {
+            service.onMessage(connection, message);
+        }
+    }
+
+    /** Rejects NUL characters. Responses echo client fields and are stored, and PostgreSQL text cannot contain NUL. */
+    private static void requireStorable(final String text) throws IncorrectTagValue {
+        final int position = text.indexOf('\0');
+        if (position >= 0) {
+            final int start = text.lastIndexOf('\u0001', position) + 1;
+            final int field = Integer.parseInt(text.substring(start, text.indexOf('=', start)));
+            throw new IncorrectTagValue(field, "", "must not have NUL characters");
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.unidatum.exchange.gateway.protocol.fix.session;
+
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import quickfix.Message;
+import quickfix.SessionID;
+
+/** A logged-on FIX counterparty. No method blocks. Thread safe unless a method states otherwise. */
+public interface FixClient {
+    /** Returns the authenticated account and its API key. */
+    Caller caller();
+
+    /** Returns the session id, with the exchange as the sender. */
+    SessionID id();
+
+    /** Returns the client's Logon message, which must not be modified. */
+    Message logon();
+
+    /**
+     * Sends a message. On a port with persistent sessions it is stored first, so that any gateway can resend it.
+     *
+     * @param message the message, whose header is filled in here; the caller must not reuse it.
+     * @param position the event position that the message brings the client to, stored atomically with it; 0 leaves the
+     *     position unchanged.
+     */
+    void send(Message message, long position);
+
+    /**
+     * Returns the client's event position, which survives reconnects to any gateway. A new session starts at the end of
+     * the journal. Call only on the connection's event loop.
+     *
+     * @return the last position sent, or 0 on a port without persistent sessions.
+     */
+    long position();
+
+    /** Whether the client is keeping up. Senders should pause while this is false. */
+    boolean hasRoom();
+
+    /**
+     * Runs a short task on the connection's event loop, serialised with the {@link FixService} callbacks. The task is
+     * dropped if the client has disconnected.
+     */
+    void execute(Runnable task);
+
+    /**
+     * Marks a request as pending. If the client reconnects to any gateway before it is settled, a resend is requested.
+     * Call only on the connection's event loop.
+     */
+    void markPending(int request);
+
+    /**
+     * Marks a request as settled. This is stored atomically with a message sent in the same task, so a request is
+     * settled if and only if its response is durable. Call only on the connection's event loop.
+     */
+    void settle(int request);
+
+    /**
+     * Returns the key-value notes that the service has stored with the session. Call only on the connection's event
+     * loop.
+     */
+    Map<String, String> notes();
+
+    /**
+     * Stores a note with the session's next message. A null value deletes it. Call only on the connection's event loop.
+     */
+    void note(String name, String value);
+
+    /** Whether any session of this account and service, on any gateway, has stored this note. */
+    CompletableFuture<Boolean> isNoted(String name, String value);
+
+    /**
+     * Authenticates an additional API key as if the client had logged on with it.
+     *
+     * @param apiKey the key, in the format of Username (553).
+     * @param signature this key's signature of the Logon; null for a test account.
+     * @throws io.unidatum.exchange.gateway.api.ApiException 401 if it is not valid.
+     */
+    Caller prove(String apiKey, String signature);
+
+    /** Whether the client initiated the logout; false if its connection was lost, or the exchange ended it. */
+    boolean hasLeft();
+
+    /** Ends the session gracefully. */
+    void logout(String reason);
+}

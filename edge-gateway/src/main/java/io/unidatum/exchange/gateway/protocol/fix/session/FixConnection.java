@@ -1,0 +1,454 @@
+package io.unidatum.exchange.gateway.protocol.fix.session;
+
+import io.github.bucket4j.Bucket;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.protocol.socket.ProxyHeader;
+import io.unidatum.exchange.gateway.protocol.socket.Sockets;
+import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import quickfix.InvalidMessage;
+import quickfix.Message;
+import quickfix.MessageUtils;
+import quickfix.Responder;
+import quickfix.Session;
+import quickfix.SessionID;
+import quickfix.field.MsgSeqNum;
+import quickfix.field.MsgType;
+
+/**
+ * Connects a client's socket to a QuickFIX/J session. Confined to the port's event loop, except for the thread-safe
+ * methods of {@link FixClient}.
+ */
+final class FixConnection implements FixClient, Responder {
+    private static final Logger LOGGER = LoggerFactory.getLogger(FixConnection.class);
+    private static final int MESSAGES_PER_SECOND = 10_000;
+
+    /** Maximum size of a gap in inbound sequence numbers. */
+    private static final int MAX_AHEAD = 10_000;
+
+    /** Maximum time to wait for the client's resent messages after it connects. */
+    private static final long RESEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final FixVerticle port;
+    private final Context loop;
+    private final NetSocket socket;
+    private final ProxyHeader proxyHeader;
+    private final MessageFrames frames = new MessageFrames();
+    private final Deque<String> received = new ArrayDeque<>();
+    private final Outbox outbox;
+    private final Bucket messages = Sockets.perSecond(MESSAGES_PER_SECOND);
+    private final long connectedNs = System.nanoTime();
+    private final Thread thread = Thread.currentThread();
+    private SessionState.Key key;
+    private Caller caller;
+    private Message logon;
+    private Session session;
+    private SessionStore store;
+    private DictionaryDetector fields;
+    private boolean isBusy;
+    private boolean isCaughtUp;
+    private boolean isEnded;
+    private volatile boolean hasRoom = true;
+    private volatile boolean isStoreLost;
+
+    FixConnection(final FixVerticle port, final Context loop, final NetSocket socket, final boolean isProxied) {
+        this.port = port;
+        this.loop = loop;
+        this.socket = socket;
+        this.proxyHeader = new ProxyHeader(isProxied);
+        this.outbox = new Outbox(socket);
+    }
+
+    void onBytes(final Buffer bytes) {
+        final Buffer own = proxyHeader.payload(bytes);
+        if (isEnded || own.length() == 0) {
+            return;
+        }
+        if (port.wasPaused()) {
+            end("this gateway did not respond for too long: log on again");
+            return;
+        }
+        if (!frames.onBytes(own, received::add)) {
+            LOGGER.info("event=fix_garbage address={}", address());
+            end(null);
+            return;
+        }
+        proceed();
+    }
+
+    String address() {
+        return proxyHeader.clientOf(socket);
+    }
+
+    SessionState.Key key() {
+        return key;
+    }
+
+    /** Returns the session store, or null before logon. */
+    SessionStore store() {
+        return store;
+    }
+
+    Session session() {
+        return session;
+    }
+
+    Outbox outbox() {
+        return outbox;
+    }
+
+    long connectedNs() {
+        return connectedNs;
+    }
+
+    boolean isEnded() {
+        return isEnded;
+    }
+
+    /** Suspends inbound processing until {@link #proceed} is called. */
+    void pause() {
+        isBusy = true;
+        socket.pause();
+    }
+
+    void proceed() {
+        if (isBusy && !isEnded) {
+            isBusy = false;
+            socket.resume();
+        }
+        while (!isBusy && !isEnded && !received.isEmpty()) {
+            final String text = received.poll();
+            if (session == null) {
+                port.logons().onFirst(this, text);
+            } else {
+                onMessage(text);
+            }
+        }
+        outbox.release();
+    }
+
+    /** Records the result of authentication. */
+    void accepted(final SessionState.Key sessionKey, final Caller authenticated, final Message logonMessage) {
+        key = sessionKey;
+        caller = authenticated;
+        logon = logonMessage;
+    }
+
+    /** Attaches the loaded session and passes it the Logon. */
+    void begin(final Session begun, final SessionStore kept) {
+        session = begun;
+        store = kept;
+        fields = new DictionaryDetector(this, port.sessions());
+        session.setResponder(this);
+        process(logon);
+    }
+
+    DictionaryDetector fields() {
+        return fields;
+    }
+
+    void onTick() {
+        if (session == null || isEnded) {
+            return;
+        }
+        try {
+            session.next();
+        } catch (final IOException | RuntimeException ex) {
+            onFault(ex);
+        }
+        store.storeNumbers();
+        if (System.nanoTime() - connectedNs > RESEND_TIMEOUT_NS) {
+            catchUp();
+        }
+        hasRoom = outbox.size() < Outbox.MAX_BYTES / 2;
+        outbox.release();
+    }
+
+    void process(final Message message) {
+        try {
+            session.next(message);
+        } catch (final Exception ex) {
+            onFault(ex);
+        }
+        if (MsgType.LOGOUT.equals(FixValues.typeOf(message))) {
+            // QuickFIX/J responds to a Logout before counting it. Hold the response until the count is stored, or an
+            // immediate reconnect would trigger a resend request.
+            store.storeNumbers();
+            outbox.holdFor(store.last());
+        }
+        if (session.getExpectedTargetNum() > numberOf(logon) && session.isLoggedOn()) {
+            store.requests().caughtUp();
+            catchUp();
+        }
+    }
+
+    private void catchUp() {
+        if (isCaughtUp || isEnded || !session.isLoggedOn()) {
+            return;
+        }
+        isCaughtUp = true;
+        port.service().onCaughtUp(this);
+    }
+
+    /** Whether the message is a resend of a request that is already settled. */
+    boolean isSettled(final Message message) {
+        return store.requests().isSettled(numberOf(message));
+    }
+
+    static int numberOf(final Message message) {
+        final String text =
+                message.getHeader().getOptionalString(MsgSeqNum.FIELD).orElse("0");
+        try {
+            return Integer.parseInt(text);
+        } catch (final NumberFormatException ex) {
+            return 0;
+        }
+    }
+
+    private void onMessage(final String text) {
+        final Message message;
+        try {
+            message = MessageUtils.parse(session, text);
+        } catch (final InvalidMessage | RuntimeException ex) {
+            // Ignore the garbled message. The resulting sequence gap triggers a resend.
+            LOGGER.debug("event=fix_garbled session={} reason={}", key, ex.toString());
+            return;
+        }
+        if (!messages.tryConsume(1)) {
+            leave("more than " + MESSAGES_PER_SECOND + " messages a second");
+        } else if (numberOf(message) > session.getExpectedTargetNum() + MAX_AHEAD) {
+            leave("more than " + MAX_AHEAD + " messages are missing: send them, or log on with ResetSeqNumFlag (141)");
+        } else if (key.purpose().isPersistent() && MsgType.RESEND_REQUEST.equals(FixValues.typeOf(message))) {
+            new Resend(this, port.sessions(), loop, message).next();
+        } else {
+            process(message);
+        }
+    }
+
+    private void onFault(final Exception fault) {
+        LOGGER.warn("event=fix_session_failed session={}", key, fault);
+        end("an internal error occurred: log on again");
+    }
+
+    @Override
+    public Caller caller() {
+        return caller;
+    }
+
+    @Override
+    public SessionID id() {
+        return session.getSessionID();
+    }
+
+    @Override
+    public Message logon() {
+        return logon;
+    }
+
+    @Override
+    public void send(final Message message, final long newPosition) {
+        if (Thread.currentThread() == thread) {
+            sendNow(message, newPosition);
+        } else {
+            execute(() -> sendNow(message, newPosition));
+        }
+    }
+
+    private void sendNow(final Message message, final long newPosition) {
+        if (isEnded || !session.isLoggedOn()) {
+            return;
+        }
+        store.position(newPosition);
+        fields.fit(message);
+        session.send(message);
+        if (outbox.size() > Outbox.MAX_BYTES) {
+            end("you read too slowly: read faster, and log on again");
+        }
+    }
+
+    @Override
+    public long position() {
+        return store.position();
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return hasRoom;
+    }
+
+    @Override
+    public void execute(final Runnable task) {
+        loop.runOnContext(turn -> {
+            // QuickFIX/J logs a silent client out shortly before the connection ends. A response in that interval would
+            // be dropped, yet its request would count as settled.
+            if (!isEnded && session.isLoggedOn()) {
+                task.run();
+                outbox.release();
+            }
+        });
+    }
+
+    @Override
+    public void markPending(final int request) {
+        store.requests().markPending(request);
+    }
+
+    @Override
+    public void settle(final int request) {
+        store.requests().settle(request);
+    }
+
+    @Override
+    public Map<String, String> notes() {
+        return store.notes();
+    }
+
+    @Override
+    public void note(final String name, final String value) {
+        store.note(name, value);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isNoted(final String name, final String value) {
+        return port.sessions().isNoted(key, name, value);
+    }
+
+    @Override
+    public Caller prove(final String apiKey, final String signature) {
+        return port.logons().check(this, apiKey, signature);
+    }
+
+    @Override
+    public boolean hasLeft() {
+        return session.receivedLogout() && session.isEnabled();
+    }
+
+    @Override
+    public void logout(final String reason) {
+        loop.runOnContext(turn -> {
+            if (!isEnded) {
+                leave(reason);
+                outbox.release();
+            }
+        });
+    }
+
+    /** Sends a Logout and allows the client a short time to confirm it. */
+    void leave(final String reason) {
+        if (session == null || !session.isLoggedOn()) {
+            end(reason);
+            return;
+        }
+        if (session.isEnabled()) {
+            LOGGER.info("event=fix_logout session={} reason=\"{}\"", key, printable(reason));
+            session.logout(reason);
+        }
+        onTick();
+    }
+
+    /** Called from any thread when outbound messages have been stored. */
+    void onStored() {
+        loop.runOnContext(turn -> outbox.release());
+    }
+
+    /** Called from any thread when another connection has taken over the session. */
+    void onTakenOver() {
+        loop.runOnContext(turn -> {
+            outbox.clear();
+            end("another connection has logged on to this session");
+        });
+    }
+
+    /** Whether a message of this connection could not be stored. May be called from any thread. */
+    boolean isStoreLost() {
+        return isStoreLost;
+    }
+
+    /** Called from any thread when outbound messages cannot be stored. */
+    void onStoreLost() {
+        isStoreLost = true;
+        loop.runOnContext(turn -> {
+            outbox.clear();
+            end("the exchange cannot store your messages right now: log on again in a moment");
+        });
+    }
+
+    /** Closes the connection. A non-null reason is sent in a Logout that consumes no sequence number. */
+    void end(final String reason) {
+        if (isEnded) {
+            return;
+        }
+        if (reason != null) {
+            LOGGER.info("event=fix_ended session={} address={} reason=\"{}\"", key, address(), printable(reason));
+            outbox.add(UnsequencedLogout.text(logon, reason), null);
+            if (key != null) {
+                port.logons().onUnsequencedLogout(key);
+            }
+        }
+        finish();
+        outbox.release();
+        port.closeLater(socket);
+    }
+
+    /** Replaces unprintable characters to prevent log injection, since a reason may contain client input. */
+    private static String printable(final String reason) {
+        return reason.replaceAll("[^ -~]", "?");
+    }
+
+    /** Called when either side has closed the socket. */
+    void onClosed() {
+        finish();
+        port.forget(this);
+    }
+
+    private void finish() {
+        if (isEnded) {
+            return;
+        }
+        isEnded = true;
+        received.clear();
+        if (session != null) {
+            try {
+                session.disconnect("connection ended", false);
+                session.close();
+            } catch (final IOException | RuntimeException ex) {
+                LOGGER.warn("event=fix_session_failed session={}", key, ex);
+            }
+            store.storeNumbers();
+        }
+        outbox.close();
+    }
+
+    @Override
+    public boolean send(final String text) {
+        outbox.add(text, store.last());
+        return true;
+    }
+
+    @Override
+    public void disconnect() {
+        // QuickFIX/J calls this after its final message, which must be sent before the socket closes.
+        if (!isEnded) {
+            loop.runOnContext(turn -> {
+                finish();
+                outbox.release();
+                port.closeLater(socket);
+            });
+        }
+    }
+
+    @Override
+    public String getRemoteAddress() {
+        return address();
+    }
+}

@@ -1,0 +1,197 @@
+package io.unidatum.exchange.gateway.protocol.fix.session;
+
+import io.unidatum.exchange.gateway.core.auth.KeyCheck;
+import io.unidatum.exchange.gateway.core.auth.TestAccounts;
+import io.unidatum.exchange.gateway.protocol.socket.Sockets;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetSocket;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves one FIX port: accepts connections up to the limits and drives their timers. */
+public final class FixVerticle extends VerticleBase {
+    private static final Logger LOGGER = LoggerFactory.getLogger(FixVerticle.class);
+    private static final int MAX_SESSIONS_OF_ACCOUNT = 20;
+    private static final long TICK_MS = 250;
+    private static final long LOGON_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Time allowed for a client to read the Logout message before its socket is closed. */
+    private static final long LOGOUT_LINGER_MS = 2_000;
+
+    /**
+     * Shorter than the deduplication window, because another gateway may have processed the client's orders during the
+     * stall.
+     */
+    private static final long MAX_STALL_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final String host;
+    private final FixContext settings;
+    private final FixPurpose purpose;
+    private final FixService service;
+    private final Parts parts;
+    private final Set<FixConnection> connections = new HashSet<>();
+    private LogonHandler logons;
+    private NetServer server;
+    private long tickNs;
+    private volatile int port;
+    private int sessions;
+
+    /** Dependencies shared by all sessions. */
+    public record Parts(Sessions sessions, KeyCheck keys, TestAccounts testAccounts) {}
+
+    /** Constructs a port; it is opened when the verticle is deployed. */
+    public FixVerticle(
+            final String host,
+            final FixContext settings,
+            final FixPurpose purpose,
+            final FixService service,
+            final Parts parts) {
+        this.host = host;
+        this.settings = settings;
+        this.purpose = purpose;
+        this.service = service;
+        this.parts = parts;
+    }
+
+    public int port() {
+        return port;
+    }
+
+    @Override
+    public Future<?> start() {
+        // Load the dictionary on a worker thread, so that the event loop can serve other ports.
+        return vertx.executeBlocking(() -> new FixSessionFactory(purpose)).compose(this::open);
+    }
+
+    private Future<?> open(final FixSessionFactory maker) {
+        logons = new LogonHandler(this, purpose, parts, maker, context);
+        final int wanted = settings.port == 0 ? 0 : settings.port + purpose.ordinal();
+        server = Sockets.server(vertx, host, wanted, settings.tls, Duration.ofNanos(LOGON_NS));
+        server.connectHandler(this::onConnected);
+        server.exceptionHandler(ex -> LOGGER.debug("event=fix_not_connected reason={}", ex.toString()));
+        tickNs = System.nanoTime();
+        vertx.setPeriodic(TICK_MS, timer -> onTick());
+        return server.listen().onSuccess(listening -> port = listening.actualPort());
+    }
+
+    @Override
+    public Future<?> stop() {
+        List.copyOf(connections)
+                .forEach(connection -> connection.leave("this gateway is stopping: log on to another one"));
+        return vertx.timer(connections.isEmpty() ? 1 : LOGOUT_LINGER_MS / 2, TimeUnit.MILLISECONDS)
+                .compose(waited -> server == null ? Future.succeededFuture() : server.close());
+    }
+
+    /** Whether the process has just resumed from a long pause, so that buffered input may be stale. */
+    boolean wasPaused() {
+        return System.nanoTime() - tickNs > MAX_STALL_NS;
+    }
+
+    FixService service() {
+        return service;
+    }
+
+    Sessions sessions() {
+        return parts.sessions();
+    }
+
+    LogonHandler logons() {
+        return logons;
+    }
+
+    /** Whether the limits allow another session. Taking over an existing session is always allowed. */
+    boolean hasRoomFor(final FixConnection connection) {
+        int all = 0;
+        int own = 0;
+        for (final FixConnection other : connections) {
+            if (other == connection || other.key() == null) {
+                continue;
+            }
+            if (other.key().equals(connection.key())) {
+                return true;
+            }
+            all++;
+            own += other.key().account() == connection.key().account() ? 1 : 0;
+        }
+        return all < settings.maxSessions
+                && own < MAX_SESSIONS_OF_ACCOUNT
+                && parts.keys()
+                        .hasRoomInFirm(
+                                connection.key().account(),
+                                connections.stream()
+                                        .filter(other -> other != connection && other.key() != null)
+                                        .mapToLong(other -> other.key().account()),
+                                MAX_SESSIONS_OF_ACCOUNT);
+    }
+
+    /** Returns the other connections that are logged on to the same session. */
+    List<FixConnection> othersOf(final FixConnection connection) {
+        return connections.stream()
+                .filter(other -> other != connection && connection.key().equals(other.key()) && other.session() != null)
+                .toList();
+    }
+
+    void onBegun(final FixConnection connection) {
+        LOGGER.info(
+                "event=fix_logon service={} account={} client={} key={} in={} out={}",
+                purpose.text(),
+                Long.toUnsignedString(connection.caller().account()),
+                connection.key().compId(),
+                Long.toUnsignedString(connection.caller().apiKeyId()),
+                connection.session().getExpectedTargetNum(),
+                connection.session().getExpectedSenderNum());
+        count();
+    }
+
+    void forget(final FixConnection connection) {
+        connections.remove(connection);
+        count();
+    }
+
+    /** Closes a socket after a delay, even if the client has not read everything. */
+    void closeLater(final NetSocket socket) {
+        Sockets.closeAfter(vertx, socket, LOGOUT_LINGER_MS);
+    }
+
+    private void count() {
+        sessions = (int) connections.stream()
+                .filter(connection -> connection.session() != null && !connection.isEnded())
+                .count();
+    }
+
+    private void onConnected(final NetSocket socket) {
+        // Pending logons are limited separately, so that they do not compete with established sessions.
+        if (connections.size() - sessions >= settings.maxSessions) {
+            socket.close();
+            return;
+        }
+        final FixConnection connection = new FixConnection(this, context, socket, settings.tlsByProxy);
+        connections.add(connection);
+        socket.exceptionHandler(ex -> LOGGER.debug("event=fix_error reason={}", ex.toString()));
+        socket.closeHandler(closed -> connection.onClosed());
+        socket.handler(connection::onBytes);
+    }
+
+    private void onTick() {
+        final long nowNs = System.nanoTime();
+        tickNs = nowNs;
+        for (final FixConnection connection : List.copyOf(connections)) {
+            if (connection.session() == null) {
+                if (nowNs - connection.connectedNs() > LOGON_NS) {
+                    connection.end(null);
+                }
+            } else if (!parts.keys().isUnchanged(connection.caller())) {
+                connection.leave("the API key was changed: log on again");
+            } else {
+                connection.onTick();
+            }
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.unidatum.exchange.gateway.protocol.fix.session;
+
+import io.vertx.core.Context;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import quickfix.FieldNotFound;
+import quickfix.InvalidMessage;
+import quickfix.Message;
+import quickfix.MessageUtils;
+import quickfix.Session;
+import quickfix.UtcTimestampPrecision;
+import quickfix.field.BeginSeqNo;
+import quickfix.field.EndSeqNo;
+import quickfix.field.GapFillFlag;
+import quickfix.field.MsgSeqNum;
+import quickfix.field.MsgType;
+import quickfix.field.NewSeqNo;
+import quickfix.field.OrigSendingTime;
+import quickfix.field.PossDupFlag;
+import quickfix.field.SenderCompID;
+import quickfix.field.SendingTime;
+import quickfix.field.TargetCompID;
+
+/**
+ * Serves a ResendRequest. Messages are read from PostgreSQL in chunks, so that a large range does not delay other
+ * sessions. QuickFIX/J handles the last chunk and counts the request itself. Confined to the connection's event loop.
+ */
+final class Resend {
+    private static final int CHUNK = 200;
+    private static final long NO_ROOM_MS = 20;
+
+    private final FixConnection connection;
+    private final Sessions sessions;
+    private final Context loop;
+    private final Message request;
+    private int next;
+    private int last;
+
+    Resend(final FixConnection connection, final Sessions sessions, final Context loop, final Message request) {
+        this.connection = connection;
+        this.sessions = sessions;
+        this.loop = loop;
+        this.request = request;
+        final int sent = connection.session().getExpectedSenderNum() - 1;
+        try {
+            next = Math.max(1, request.getInt(BeginSeqNo.FIELD));
+            last = request.getInt(EndSeqNo.FIELD);
+        } catch (final FieldNotFound | RuntimeException ex) {
+            // Leave the malformed request for QuickFIX/J to reject.
+            last = -1;
+        }
+        if (last == 0 || last > sent) {
+            last = sent;
+        }
+    }
+
+    void next() {
+        if (connection.isEnded()) {
+            return;
+        }
+        if (last < next) {
+            connection.process(request);
+            connection.proceed();
+            return;
+        }
+        connection.pause();
+        if (!connection.hasRoom()) {
+            loop.owner().setTimer(NO_ROOM_MS, timer -> loop.runOnContext(turn -> next()));
+            return;
+        }
+        final int end = Math.min(last, next + CHUNK - 1);
+        sessions.messages(connection.store(), next, end)
+                .whenComplete((messages, failure) -> loop.runOnContext(turn -> {
+                    if (connection.isEnded()) {
+                        return;
+                    }
+                    if (failure != null) {
+                        connection.end("your messages cannot be read right now: log on again in a moment");
+                    } else if (end == last) {
+                        finish(messages);
+                    } else {
+                        send(messages, end);
+                        next();
+                    }
+                }));
+    }
+
+    private void finish(final List<String> messages) {
+        request.setInt(BeginSeqNo.FIELD, next);
+        request.setInt(EndSeqNo.FIELD, last);
+        connection.store().load(messages);
+        connection.process(request);
+        connection.proceed();
+    }
+
+    private void send(final List<String> messages, final int end) {
+        final Session session = connection.session();
+        for (final String text : messages) {
+            try {
+                final Message message = MessageUtils.parse(session, text);
+                fillTo(FixConnection.numberOf(message));
+                final Message.Header header = message.getHeader();
+                header.setString(OrigSendingTime.FIELD, header.getString(SendingTime.FIELD));
+                stamp(header);
+                connection.send(message.toString());
+                next++;
+            } catch (final InvalidMessage | FieldNotFound ex) {
+                throw new IllegalStateException("a stored message cannot be read", ex);
+            }
+        }
+        fillTo(end + 1);
+        connection.outbox().release();
+    }
+
+    /** Sends a gap fill in place of session-level messages, which are never resent. */
+    private void fillTo(final int number) {
+        if (next == number) {
+            return;
+        }
+        final Message fill = connection
+                .session()
+                .getMessageFactory()
+                .create(connection.id().getBeginString(), MsgType.SEQUENCE_RESET);
+        final Message.Header header = fill.getHeader();
+        header.setString(SenderCompID.FIELD, connection.id().getSenderCompID());
+        header.setString(TargetCompID.FIELD, connection.id().getTargetCompID());
+        header.setInt(MsgSeqNum.FIELD, next);
+        stamp(header);
+        header.setUtcTimeStamp(OrigSendingTime.FIELD, now(), UtcTimestampPrecision.MICROS);
+        fill.setBoolean(GapFillFlag.FIELD, true);
+        fill.setInt(NewSeqNo.FIELD, number);
+        connection.send(fill.toString());
+        next = number;
+    }
+
+    private static void stamp(final Message.Header header) {
+        header.setBoolean(PossDupFlag.FIELD, true);
+        header.setUtcTimeStamp(SendingTime.FIELD, now(), UtcTimestampPrecision.MICROS);
+    }
+
+    private static LocalDateTime now() {
+        return LocalDateTime.now(ZoneOffset.UTC);
+    }
+}

@@ -1,0 +1,213 @@
+package io.unidatum.exchange.gateway.protocol.fix.session;
+
+import io.unidatum.exchange.runtime.Daemons;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.agrona.concurrent.NanoClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the messages of all sessions on one thread, using group commit: writes that arrive during one transaction form
+ * the next. Thread safe.
+ */
+final class SessionWriter implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(SessionWriter.class);
+    private static final int CAPACITY = 100_000;
+    private static final int MAX_BATCH = 1_000;
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long FIRST_PAUSE_MS = 100;
+    private static final long MAX_PAUSE_MS = 2_000;
+
+    /**
+     * Maximum delay for collecting a batch. Commits dominate the cost, so if writes arrived during a commit, the next
+     * one waits for as long as that commit took, up to this limit.
+     */
+    private static final long MAX_BATCH_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** The interval at which an idle writer checks for shutdown. */
+    private static final long IDLE_MS = 100;
+
+    private static final long CLEANING_NS = TimeUnit.MINUTES.toNanos(10);
+    private static final long CLOSE_MS = 5_000;
+
+    private final BlockingQueue<SessionWrite> queue = new ArrayBlockingQueue<>(CAPACITY);
+    private final SessionDatabase database;
+    private final NanoClock clock;
+    private final Runnable cleaning;
+    private final AtomicLong added = new AtomicLong();
+    private final Thread thread;
+    /** The number of writes stored or abandoned; -1 until the migration has run. Updated only by the writer thread. */
+    private long settled = -1;
+
+    private volatile boolean isClosing;
+    private boolean isFailing;
+    private long failingSinceNs;
+    private long pauseMs;
+    private long cleanedNs = System.nanoTime();
+
+    /** Starts the writer thread. {@code cleaning} is called periodically and must not block. */
+    SessionWriter(final SessionDatabase database, final NanoClock clock, final Runnable cleaning) {
+        this.database = database;
+        this.clock = clock;
+        this.cleaning = cleaning;
+        thread = Daemons.start("fix-sessions", this::run);
+    }
+
+    /** Waits until the tables exist and all earlier writes are stored or abandoned. Returns false on timeout. */
+    synchronized boolean awaitSettled(final long atMostMs) throws InterruptedException {
+        final long until = added.get();
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(atMostMs);
+        while (settled < until && System.nanoTime() - deadlineNs < 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadlineNs - System.nanoTime());
+        }
+        return settled >= until;
+    }
+
+    private synchronized void settle(final int count) {
+        settled += count;
+        notifyAll();
+    }
+
+    /** Queues a write. Its connection is notified of the result. */
+    void add(final SessionWrite write) {
+        added.incrementAndGet();
+        if (!queue.offer(write)) {
+            added.decrementAndGet();
+            write.connection().onStoreLost();
+        }
+    }
+
+    /** Flushes the queued writes, waiting for a bounded time. */
+    @Override
+    public void close() {
+        isClosing = true;
+        try {
+            thread.join(CLOSE_MS);
+            thread.interrupt();
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        try {
+            while (settled < 0 && !isClosing) {
+                migrate();
+            }
+            final List<SessionWrite> batch = new ArrayList<>(MAX_BATCH);
+            long batchDelayNs = 0;
+            while (!isClosing || !queue.isEmpty()) {
+                final SessionWrite first = queue.poll(IDLE_MS, TimeUnit.MILLISECONDS);
+                if (first != null) {
+                    LockSupport.parkNanos(batchDelayNs);
+                    batch.add(first);
+                    queue.drainTo(batch, MAX_BATCH - 1);
+                    final int count = batch.size();
+                    // After a lost write, drop the connection's later writes too. Storing them would hide the gap.
+                    batch.removeIf(write -> write.connection().isStoreLost());
+                    final long startNs = System.nanoTime();
+                    store(batch);
+                    settle(count);
+                    batch.clear();
+                    batchDelayNs = queue.isEmpty() ? 0 : Math.min(System.nanoTime() - startNs, MAX_BATCH_DELAY_NS);
+                } else {
+                    batchDelayNs = 0;
+                }
+                clean();
+            }
+        } catch (final InterruptedException ex) {
+            LOGGER.info("event=fix_writer_stopped waiting={}", queue.size());
+        }
+    }
+
+    private void migrate() throws InterruptedException {
+        try {
+            database.migrate();
+            settle(1);
+            isFailing = false;
+        } catch (final RuntimeException ex) {
+            onFailure(ex);
+        }
+    }
+
+    private void store(final List<SessionWrite> batch) throws InterruptedException {
+        boolean isDone = batch.isEmpty();
+        while (!isDone) {
+            try {
+                database.write(batch);
+                isFailing = false;
+                isDone = true;
+            } catch (final SQLException | RuntimeException ex) {
+                if (isRefused(ex)) {
+                    storeSeparately(batch, ex);
+                    return;
+                }
+                onFailure(ex);
+                isDone = clock.nanoTime() - failingSinceNs > TIMEOUT_NS;
+            }
+        }
+        final Map<FixConnection, Boolean> connections = new LinkedHashMap<>();
+        batch.forEach(
+                write -> connections.put(write.connection(), write.isStored().get()));
+        connections.forEach((connection, isStored) -> {
+            if (isStored) {
+                connection.onStored();
+            } else if (!isFailing) {
+                connection.onTakenOver();
+            } else {
+                connection.onStoreLost();
+            }
+        });
+    }
+
+    /** Whether PostgreSQL rejected the data itself, so that a retry cannot succeed. */
+    private static boolean isRefused(final Exception failure) {
+        final String state = failure instanceof SQLException refusal ? refusal.getSQLState() : null;
+        return state != null && state.matches("(22|23|54).*");
+    }
+
+    /** Retries a rejected batch per connection, so that one bad message does not block other sessions. */
+    private void storeSeparately(final List<SessionWrite> batch, final Exception refusal) throws InterruptedException {
+        final Map<FixConnection, List<SessionWrite>> parts = batch.stream()
+                .collect(Collectors.groupingBy(SessionWrite::connection, LinkedHashMap::new, Collectors.toList()));
+        if (parts.size() > 1) {
+            for (final List<SessionWrite> part : parts.values()) {
+                store(part);
+            }
+        } else {
+            LOGGER.error(
+                    "event=fix_message_refused session={}",
+                    batch.get(0).connection().key(),
+                    refusal);
+            batch.get(0).connection().onStoreLost();
+        }
+    }
+
+    private void onFailure(final Exception failure) throws InterruptedException {
+        if (!isFailing) {
+            isFailing = true;
+            failingSinceNs = clock.nanoTime();
+            pauseMs = FIRST_PAUSE_MS;
+            LOGGER.warn("event=fix_database_unavailable reason={}", failure.toString());
+        }
+        Thread.sleep(pauseMs);
+        pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
+    }
+
+    private void clean() {
+        if (System.nanoTime() - cleanedNs > CLEANING_NS) {
+            cleanedNs = System.nanoTime();
+            cleaning.run();
+        }
+    }
+}

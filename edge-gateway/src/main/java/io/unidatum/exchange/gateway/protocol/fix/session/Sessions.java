@@ -1,0 +1,108 @@
+package io.unidatum.exchange.gateway.protocol.fix.session;
+
+import io.unidatum.exchange.runtime.Daemons;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.agrona.concurrent.NanoClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asynchronous access to the FIX sessions in PostgreSQL. While the database is unavailable, the gateway keeps running
+ * and logons fail after a bounded time. Thread safe; never blocks.
+ */
+public final class Sessions implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Sessions.class);
+    private static final int THREADS = 2;
+    private static final int MAX_WAITING = 256;
+    private static final long PRESENT_SECONDS = 3;
+
+    /** Maximum wait for the writer at logon. A newly started gateway may still be creating the tables. */
+    private static final long START_MS = 3_000;
+
+    private static final int MAX_MESSAGES = 100_000;
+    private static final int MAX_DAYS = 7;
+
+    private final SessionDatabase database;
+    private final SessionWriter writer;
+    private final Supplier<CompletableFuture<Long>> present;
+    private final ThreadPoolExecutor executor;
+
+    /** Creates the store. The database need not be available yet; the clock times its outages. */
+    public Sessions(final DataSource source, final NanoClock clock, final Supplier<CompletableFuture<Long>> present) {
+        this.database = new SessionDatabase(source);
+        this.present = present;
+        this.executor = Daemons.pool("fix-log-ons", THREADS, MAX_WAITING);
+        this.writer = new SessionWriter(database, clock, () -> run(() -> database.forget(MAX_MESSAGES, MAX_DAYS)));
+    }
+
+    /** Creates a session or takes it over from any gateway. Non-persistent services always get a new one. */
+    CompletableFuture<SessionState> open(final SessionState.Key key) {
+        if (!key.purpose().isPersistent()) {
+            return CompletableFuture.completedFuture(SessionState.NEW);
+        }
+        return run(() -> {
+            // The final sequence numbers of the client's previous connection may not be stored yet.
+            if (!writer.awaitSettled(START_MS)) {
+                throw new SQLException("timed out waiting for the migration or for earlier writes");
+            }
+            final SessionState known = database.takeOver(key);
+            return known != null ? known : database.begin(key, presentPosition());
+        });
+    }
+
+    /** Loads stored messages for a resend. */
+    CompletableFuture<List<String>> messages(final SessionStore store, final int first, final int last) {
+        final int epoch = store.epoch();
+        return run(() -> database.messages(store.sessionId(), epoch, first, last));
+    }
+
+    CompletableFuture<Boolean> isNoted(final SessionState.Key one, final String name, final String value) {
+        return run(() -> database.isNoted(one, name, value));
+    }
+
+    void write(final SessionWrite write) {
+        if (write.connection().key().purpose().isPersistent()) {
+            writer.add(write);
+        } else {
+            write.isStored().set(true);
+        }
+    }
+
+    @Override
+    public void close() {
+        executor.shutdownNow();
+        writer.close();
+        database.close();
+    }
+
+    private long presentPosition() throws InterruptedException, ExecutionException, TimeoutException {
+        return present.get().get(PRESENT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private <T> CompletableFuture<T> run(final Callable<T> work) {
+        final CompletableFuture<T> future = new CompletableFuture<>();
+        try {
+            executor.execute(() -> {
+                try {
+                    future.complete(work.call());
+                } catch (final Exception ex) {
+                    LOGGER.warn("event=fix_session_unavailable reason={}", ex.toString());
+                    future.completeExceptionally(ex);
+                }
+            });
+        } catch (final RejectedExecutionException ex) {
+            future.completeExceptionally(ex);
+        }
+        return future;
+    }
+}

@@ -1,0 +1,199 @@
+package io.unidatum.exchange.gateway.protocol.rest;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.funds.KnownNetworks;
+import io.unidatum.exchange.gateway.core.history.FillFilter;
+import io.unidatum.exchange.gateway.core.history.FundRow;
+import io.unidatum.exchange.gateway.core.history.LedgerEntry;
+import io.unidatum.exchange.gateway.core.history.Page;
+import io.unidatum.exchange.gateway.core.history.TradingHistory;
+import io.unidatum.exchange.gateway.core.orders.AccountRequests;
+import io.unidatum.exchange.gateway.core.orders.WithdrawalParser;
+import io.unidatum.exchange.gateway.core.view.AssetNetworks;
+import io.unidatum.exchange.gateway.core.view.Fill;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.sbe.common.Side;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** REST endpoints that export an account's history as CSV. Thread safe. */
+record CsvEndpoints(Core core, KnownNetworks networks) {
+    /** Returns the query parameters common to all exports, plus the given ones. */
+    static String[] parametersAnd(final String... others) {
+        return Stream.concat(Stream.of("from", "to", "zone", "firm"), Stream.of(others))
+                .toArray(String[]::new);
+    }
+
+    /** The data source of an export: a page reader, a filter, and accessors for each row's id and account. */
+    private record Rows<T>(
+            Function<Span, CompletableFuture<Page<T>>> read,
+            Predicate<T> isWanted,
+            ToLongFunction<T> id,
+            ToLongFunction<T> account) {}
+
+    CompletableFuture<Reply> statement(final ApiRequest request) {
+        final long account = request.reader().account();
+        final boolean includesFirm = request.flag("firm");
+        final String asset = request.query("asset") == null ? null : WithdrawalParser.assetName(request.query("asset"));
+        final LedgerEntry.Kind kind = request.query("kind") == null ? null : kind(request.query("kind"));
+        return download(
+                request,
+                "statement.csv",
+                "time,utc_time,kind,asset,amount,symbol,reference,reason,sequence",
+                new Rows<>(
+                        span -> core.ledger().ledger(account, includesFirm, asset, span, 0),
+                        entry -> kind == null || entry.kind() == kind,
+                        LedgerEntry::sequence,
+                        LedgerEntry::account),
+                (csv, entry) -> csv.time(entry.timeNs())
+                        .text(entry.kind().text())
+                        .text(entry.asset())
+                        .amount(entry.amount())
+                        .text(entry.cause().symbol())
+                        .text(entry.cause().id())
+                        .text(reason(entry, includesFirm))
+                        .id(entry.sequence()));
+    }
+
+    private static LedgerEntry.Kind kind(final String text) {
+        return Stream.of(LedgerEntry.Kind.values())
+                .filter(kind -> kind.text().equals(text))
+                .findFirst()
+                .orElseThrow(() -> ApiError.badRequest(
+                        "INVALID_PARAMETER", "kind must be trade, fee, deposit, adjustment, withdrawal or transfer"));
+    }
+
+    /** Names the other account of a transfer, unless that account has its own row in the file. */
+    private static String reason(final LedgerEntry entry, final boolean includesFirm) {
+        if (includesFirm || entry.counterAccount() == 0) {
+            return entry.cause().reason();
+        }
+        return (entry.amount() < 0 ? "to account " : "from account ") + entry.counterAccount();
+    }
+
+    CompletableFuture<Reply> fills(final ApiRequest request) {
+        final long account = request.reader().account();
+        final boolean includesFirm = request.flag("firm");
+        final int instrumentId = core.instruments().idOrAll(request.query("symbol"));
+        final Side side = request.query("side") == null ? null : AccountRequests.side(request.query("side"));
+        return download(
+                request,
+                "fills.csv",
+                "time,utc_time,symbol,side,price,quantity,quote_quantity,fee,fee_asset,role,trade_id,order_id",
+                new Rows<>(
+                        span -> core.history().fills(new FillFilter(account, includesFirm, instrumentId, 0, span), 0),
+                        fill -> side == null || fill.side() == side,
+                        Fill::tradeId,
+                        Fill::account),
+                (csv, fill) -> csv.time(fill.timeNs())
+                        .text(core.instruments().find(fill.instrumentId()).symbol())
+                        .text(OrderRecord.name(fill.side()))
+                        .amount(fill.price())
+                        .amount(fill.quantity())
+                        .amount(fill.notional())
+                        .amount(fill.fee())
+                        .text(core.instruments().find(fill.instrumentId()).quote())
+                        .text(fill.role())
+                        .id(fill.tradeId())
+                        .id(fill.orderId()));
+    }
+
+    CompletableFuture<Reply> deposits(final ApiRequest request) {
+        final long account = request.reader().account();
+        final boolean includesFirm = request.flag("firm");
+        return download(
+                request,
+                "deposits.csv",
+                "time,utc_time,asset,amount,deposit_id",
+                fundRows(span -> core.ledger().deposits(account, includesFirm, span)),
+                (csv, row) -> csv.time(row.timeNs())
+                        .text(row.asset())
+                        .amount(row.amount())
+                        .text(row.id()));
+    }
+
+    /** Only a master account withdraws, so its withdrawals are those of its firm. */
+    CompletableFuture<Reply> withdrawals(final ApiRequest request) {
+        final long account = request.reader().account();
+        return networks.get()
+                .thenCompose(known -> download(
+                        request,
+                        "withdrawals.csv",
+                        "requested,utc_requested,asset,amount,fee,status,address,transaction_id,reason,withdrawal_id,"
+                                + "ended,utc_ended,network",
+                        fundRows(span -> core.ledger().withdrawals(account, span)),
+                        (csv, row) -> withdrawal(csv, row, known.target(row.asset(), row.address()))));
+    }
+
+    private static Rows<FundRow> fundRows(final Function<Span, CompletableFuture<Page<FundRow>>> read) {
+        return new Rows<>(read, row -> true, FundRow::cursor, FundRow::account);
+    }
+
+    private static void withdrawal(final CsvText csv, final FundRow row, final AssetNetworks.Target target) {
+        csv.time(row.timeNs())
+                .text(row.asset())
+                .amount(row.amount())
+                .amount(row.fee())
+                .text(row.status())
+                .text(target.address())
+                .text(target.transaction(row.transactionId()))
+                .text(row.reason())
+                .text(row.id())
+                .time(row.endedNs())
+                .text(target.network());
+    }
+
+    private static <T> CompletableFuture<Reply> download(
+            final ApiRequest request,
+            final String fileName,
+            final String columns,
+            final Rows<T> rows,
+            final BiConsumer<CsvText, T> write) {
+        final ZoneId zone = zone(request.query("zone"));
+        final Span span = Span.newest(TradingHistory.MAX_ROWS)
+                .during(time(request, "from", 0, zone), time(request, "to", Long.MAX_VALUE, zone));
+        final boolean includesFirm = request.flag("firm");
+        final CsvText csv = new CsvText(zone).header((includesFirm ? columns + ",account" : columns).split(","));
+        return CompletableFuture.completedFuture(Reply.download(new Download(
+                fileName, from -> rows.read().apply(span.startingAt(from)).thenApply(page -> {
+                    page.rows().stream().filter(rows.isWanted()).forEach(row -> {
+                        write.accept(csv, row);
+                        if (includesFirm) {
+                            csv.id(rows.account().applyAsLong(row));
+                        }
+                        csv.end();
+                    });
+                    final Long last = page.lastId(rows.id()::applyAsLong);
+                    return new Download.Part(csv.take(), last == null ? null : last + 1);
+                }))));
+    }
+
+    private static ZoneId zone(final String name) {
+        try {
+            return name == null ? ZoneOffset.UTC : ZoneId.of(name);
+        } catch (final DateTimeException ex) {
+            throw ApiError.badRequest("INVALID_PARAMETER", "zone must be a time zone such as Europe/Berlin or UTC");
+        }
+    }
+
+    /** Parses a time parameter. A plain date means the start of that day in the given zone. */
+    private static long time(final ApiRequest request, final String name, final long absent, final ZoneId zone) {
+        final long timeNs = request.time(name, absent);
+        final String text = request.query(name);
+        return text != null && text.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}")
+                ? TimeUnit.SECONDS.toNanos(
+                        LocalDate.parse(text).atStartOfDay(zone).toEpochSecond())
+                : timeNs;
+    }
+}

@@ -1,0 +1,78 @@
+package io.unidatum.exchange.gateway.protocol.rest;
+
+import io.unidatum.exchange.gateway.api.Amounts;
+import io.unidatum.exchange.gateway.api.Times;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.commons.csv.CSVFormat;
+
+/** Builds CSV for spreadsheets, escaping text that would be interpreted as a formula. Not thread safe. */
+final class CsvText {
+    private static final String FORMULA_PREFIXES = "=+-@\t\r\n";
+    private static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS");
+
+    private final StringBuilder text = new StringBuilder();
+    private final List<Object> cells = new ArrayList<>();
+    private final ZoneId zone;
+
+    CsvText(final ZoneId zone) {
+        this.zone = zone;
+    }
+
+    /** Appends an untrusted text cell. Null gives an empty cell. */
+    CsvText text(final String value) {
+        final boolean isFormula = value != null && !value.isEmpty() && FORMULA_PREFIXES.indexOf(value.charAt(0)) >= 0;
+        return print(isFormula ? "'" + value : value);
+    }
+
+    CsvText amount(final long units) {
+        return print(Amounts.text(units));
+    }
+
+    CsvText id(final long id) {
+        return print(Long.toUnsignedString(id));
+    }
+
+    /** Appends two cells with the local time and UTC. Both are empty for 0. */
+    CsvText time(final long epochNs) {
+        if (epochNs == 0) {
+            return print(null).print(null);
+        }
+        final Instant instant = Instant.ofEpochSecond(0, epochNs);
+        return print(LOCAL_TIME.format(instant.atZone(zone))).print(Times.text(epochNs));
+    }
+
+    CsvText header(final String... names) {
+        for (final String name : names) {
+            print(name);
+        }
+        return end();
+    }
+
+    CsvText end() {
+        try {
+            CSVFormat.RFC4180.printRecord(text, cells.toArray());
+            cells.clear();
+            return this;
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Returns and clears the completed lines. */
+    String take() {
+        final String lines = text.toString();
+        text.setLength(0);
+        return lines;
+    }
+
+    private CsvText print(final Object value) {
+        cells.add(value);
+        return this;
+    }
+}

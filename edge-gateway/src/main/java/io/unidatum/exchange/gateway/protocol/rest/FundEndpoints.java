@@ -1,0 +1,250 @@
+package io.unidatum.exchange.gateway.protocol.rest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.core.account.FundFacts;
+import io.unidatum.exchange.gateway.api.Amounts;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.gateway.core.auth.Access;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.auth.SessionTokens;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.funds.AccountLedger;
+import io.unidatum.exchange.gateway.core.funds.KnownNetworks;
+import io.unidatum.exchange.gateway.core.funds.LedgerClient;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.Receipt;
+import io.unidatum.exchange.gateway.core.orders.WithdrawalParser;
+import io.unidatum.exchange.gateway.core.orders.WithdrawalRequest;
+import io.unidatum.exchange.gateway.core.people.WithdrawalGuard;
+import io.unidatum.exchange.gateway.core.view.AssetNetworks;
+import io.unidatum.exchange.runtime.QrCodes;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+
+/** REST endpoints for withdrawals, deposits and proofs of settlement. Thread safe. */
+final class FundEndpoints {
+    private static final int DEFAULT_LIMIT = 50;
+    private static final int MAX_LIMIT = 500;
+    private static final Set<String> STATUSES = Set.of("pending", "sent", "completed", "failed");
+    private static final Pattern DEPOSIT_ID = Pattern.compile("[0-9a-f]{64}");
+    private static final Pattern NETWORK = Pattern.compile("[a-z0-9-]{1,32}");
+
+    private final Core core;
+    private final AccountLedger ledger;
+    private final KnownNetworks networks;
+    private final WithdrawalGuard guard;
+
+    FundEndpoints(
+            final Core core, final LedgerClient client, final KnownNetworks networks, final WithdrawalGuard guard) {
+        this.guard = guard;
+        this.core = core;
+        this.ledger = new AccountLedger(client, core.readModel(), core.readWait());
+        this.networks = networks;
+    }
+
+    CompletableFuture<Reply> assets(final ApiRequest request) {
+        return networks.get()
+                .thenCompose(known -> FundFacts.assets(core.readModel(), request.minSequence(), core.readWait(), known))
+                .thenApply(assets -> Reply.ok(Json.object().set("assets", assets)));
+    }
+
+    CompletableFuture<Reply> withdraw(final ApiRequest request) {
+        final CommandOrigin origin = request.origin(Access.WITHDRAW);
+        final SessionTokens.Session session = request.session();
+        final ObjectNode body = request.json();
+        return networks.get().thenCompose(known -> {
+            final WithdrawalRequest withdrawal = WithdrawalParser.parse(body, known);
+            return core.readModel()
+                    .asset(origin.account(), withdrawal.asset(), core.readWait())
+                    .thenCompose(assetId -> guard.check(session, origin.requestId(), withdrawal, body)
+                            .thenCompose(earlier -> earlier.map(CompletableFuture::completedFuture)
+                                    .orElseGet(() -> core.commands().withdraw(origin, assetId, withdrawal))))
+                    .thenCompose(receipt -> created(origin.account(), withdrawal, receipt));
+        });
+    }
+
+    /** Builds the response to a committed withdrawal, which must succeed even if the read model lags. */
+    private CompletableFuture<Reply> created(
+            final long account, final WithdrawalRequest withdrawal, final Receipt receipt) {
+        return core.account(account, receipt.sequence(), facts -> facts.withdrawal(receipt.id(), networks.now()))
+                .exceptionally(failure -> null)
+                .thenApply(json -> new Reply(
+                        201, json == null ? pending(account, withdrawal, receipt) : json, receipt.replayed(), 0));
+    }
+
+    /** Renders a withdrawal from its request and receipt, which do not include the fee. */
+    private ObjectNode pending(final long account, final WithdrawalRequest withdrawal, final Receipt receipt) {
+        final AssetNetworks.Target target = networks.now().target(withdrawal.asset(), withdrawal.address());
+        return Json.object()
+                .put("withdrawal_id", Long.toUnsignedString(receipt.id()))
+                .put("account", Long.toUnsignedString(account))
+                .put("asset", withdrawal.asset())
+                .put("amount", Amounts.text(withdrawal.amount()))
+                .put("address", target.address())
+                .put("network", target.network())
+                .put("status", "pending")
+                .put("requested_at", Times.text(receipt.timeNs()))
+                .put("sequence", receipt.sequence());
+    }
+
+    CompletableFuture<Reply> withdrawals(final ApiRequest request) {
+        final Caller caller = request.reader();
+        final long before = request.number("before", 0, 1, Long.MAX_VALUE);
+        final StringBuilder path =
+                list(request, caller, "/internal/withdrawals", before == 0 ? null : Long.toString(before));
+        final String asset = request.query("asset");
+        final String status = request.query("status");
+        if (status != null && !STATUSES.contains(status)) {
+            throw ApiError.badRequest("INVALID_PARAMETER", "status must be pending, sent, completed or failed");
+        }
+        if (status != null) {
+            path.append("&status=").append(status);
+        }
+        if (asset == null) {
+            return page(request, caller, path, "withdrawals", "withdrawal_id");
+        }
+        final String name = WithdrawalParser.assetName(asset);
+        return core.readModel()
+                .asset(caller.account(), name, core.readWait())
+                .thenCompose(known ->
+                        page(request, caller, path.append("&asset=").append(name), "withdrawals", "withdrawal_id"));
+    }
+
+    CompletableFuture<Reply> withdrawal(final ApiRequest request) {
+        final Caller caller = request.reader();
+        final long id = request.idInPath("id", "INVALID_WITHDRAWAL_ID", "a withdrawal id");
+        return ledger.get(
+                        caller.account(),
+                        request.minSequence(),
+                        "/internal/withdrawals/" + id + "?account=" + account(caller))
+                .thenApply(json -> {
+                    final JsonNode list = json.path("withdrawals");
+                    if (list.size() != 1 || !(list.get(0) instanceof ObjectNode found)) {
+                        throw new ApiException(
+                                404, "UNKNOWN_WITHDRAWAL", "your account has no withdrawal with this id");
+                    }
+                    return Reply.ok(found.put("account", account(caller)));
+                });
+    }
+
+    CompletableFuture<Reply> deposits(final ApiRequest request) {
+        final Caller caller = request.reader();
+        final String before = request.query("before");
+        if (before != null && !DEPOSIT_ID.matcher(before).matches()) {
+            throw ApiError.badRequest("INVALID_PARAMETER", "before must be the deposit_id of a deposit");
+        }
+        return page(request, caller, list(request, caller, "/internal/deposits", before), "deposits", "deposit_id");
+    }
+
+    CompletableFuture<Reply> depositAddress(final ApiRequest request) {
+        final Caller caller = request.reader();
+        final String asset = request.query("asset");
+        if (asset == null) {
+            throw ApiError.badRequest("MISSING_FIELD", "give the asset: ?asset=DEC");
+        }
+        final String name = WithdrawalParser.assetName(asset);
+        final String named = request.query("network");
+        final String network = named == null ? null : named.toLowerCase(Locale.ROOT);
+        if (network != null && !NETWORK.matcher(network).matches()) {
+            throw ApiError.badRequest("INVALID_PARAMETER", "network must be one of those in /api/v1/market/assets");
+        }
+        final boolean withCode = "true".equals(request.query("qr"));
+        return core.account(caller.account(), request.minSequence(), account -> {
+                    account.requireMaster().requireAsset(name);
+                    return null;
+                })
+                .thenCompose(exists -> networks.get())
+                .thenCompose(known -> {
+                    if (!known.takesDeposits(name, network)) {
+                        known.requireLoaded();
+                        throw new ApiException(
+                                422,
+                                "DEPOSITS_DISABLED",
+                                name + " has no deposit address" + (network == null ? "" : " on " + network)
+                                        + " here: contact the exchange's operator for deposits");
+                    }
+                    return ledger.depositAddress(caller.account(), name, network);
+                })
+                .thenApply(response -> Reply.ok(withCode ? withQrCode(response) : response));
+    }
+
+    /** Adds a QR code of the address. */
+    private static ObjectNode withQrCode(final ObjectNode response) {
+        final String address = response.path("address").asText();
+        response.putObject("qr").put("path", QrCodes.path(address)).put("size", QrCodes.size(address));
+        return response;
+    }
+
+    /**
+     * Returns a trade's settlement to its participants. Other callers get 404, so as not to reveal whether the trade
+     * exists.
+     */
+    CompletableFuture<Reply> settlement(final ApiRequest request) {
+        final Caller caller = request.reader();
+        final long id = request.idInPath("trade_id", "INVALID_TRADE_ID", "a trade id");
+        final String account = account(caller);
+        return ledger.settlement(caller.account(), id).thenApply(json -> {
+            final boolean maker = account.equals(json.path("maker_account").asText());
+            final boolean taker = account.equals(json.path("taker_account").asText());
+            if (!maker && !taker) {
+                throw new ApiException(404, "UNKNOWN_TRADE", "your account made no trade with this id");
+            }
+            json.put("role", maker ? "maker" : "taker");
+            return Reply.ok(json);
+        });
+    }
+
+    private StringBuilder list(final ApiRequest request, final Caller caller, final String path, final String before) {
+        final StringBuilder query = new StringBuilder(path)
+                .append("?account=")
+                .append(account(caller))
+                .append("&limit=")
+                .append(limit(request));
+        if (before != null) {
+            query.append("&before=").append(before);
+        }
+        return query;
+    }
+
+    private CompletableFuture<Reply> page(
+            final ApiRequest request,
+            final Caller caller,
+            final StringBuilder path,
+            final String list,
+            final String idField) {
+        final long limit = limit(request);
+        return ledger.get(caller.account(), request.minSequence(), path.toString())
+                .thenApply(json -> {
+                    final ObjectNode response = Json.ofAccount(caller.account());
+                    final JsonNode rows = json.path(list);
+                    for (final JsonNode row : rows) {
+                        // Older adapters identify a deposit only by its transaction id.
+                        ((ObjectNode) row).putIfAbsent(idField, row.get("transaction_id"));
+                    }
+                    response.set(list, rows.isArray() ? rows : Json.array());
+                    if (json.has("next_before")) {
+                        response.set("next_before", json.get("next_before"));
+                    } else if (rows.size() == limit && rows.get(rows.size() - 1).has(idField)) {
+                        response.set("next_before", rows.get(rows.size() - 1).get(idField));
+                    }
+                    if (json.has("sequence")) {
+                        response.set("sequence", json.get("sequence"));
+                    }
+                    return Reply.ok(response);
+                });
+    }
+
+    private static long limit(final ApiRequest request) {
+        return request.number("limit", DEFAULT_LIMIT, 1, MAX_LIMIT);
+    }
+
+    private static String account(final Caller caller) {
+        return Long.toUnsignedString(caller.account());
+    }
+}

@@ -1,0 +1,101 @@
+package io.unidatum.exchange.gateway.protocol.rest;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.Amounts;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.history.CandleInterval;
+import io.unidatum.exchange.gateway.core.history.FillFilter;
+import io.unidatum.exchange.gateway.core.history.LedgerEntry;
+import io.unidatum.exchange.gateway.core.history.TradingHistory;
+import io.unidatum.exchange.gateway.core.orders.WithdrawalParser;
+import io.unidatum.exchange.gateway.core.view.Fill;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.Span;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** REST endpoints for historical data. Thread safe. */
+record HistoryEndpoints(Core core) {
+    private static final int DEFAULT_CANDLES = 500;
+    private static final int DEFAULT_ROWS = 100;
+
+    CompletableFuture<Reply> candles(final ApiRequest request) {
+        final Instrument instrument = core.instruments().require(request.symbol());
+        final String given = request.query("interval");
+        final CandleInterval interval = given == null ? CandleInterval.MINUTE : CandleInterval.require(given);
+        final long fromNs = request.time("from", TradingHistory.LATEST);
+        final long beforeNs = request.time("to", Long.MAX_VALUE);
+        final int limit = (int) request.number("limit", DEFAULT_CANDLES, 1, TradingHistory.MAX_ROWS);
+        return core.history()
+                .candles(instrument, interval, fromNs, beforeNs, limit)
+                .thenApply(candles -> {
+                    final ObjectNode json =
+                            Json.object().put("symbol", instrument.symbol()).put("interval", interval.text());
+                    final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+                    json.set("candles", Json.array(candles, candle -> candle.toJson(candle.endNs() <= nowNs)));
+                    return Reply.ok(json);
+                });
+    }
+
+    CompletableFuture<Reply> averagePrice(final ApiRequest request) {
+        final Instrument instrument = request.marketInPath(core.instruments());
+        return core.history()
+                .averagePrice(instrument)
+                .thenApply(price -> Reply.ok(Json.object()
+                        .put("symbol", instrument.symbol())
+                        .put("minutes", TradingHistory.AVERAGED_MINUTES)
+                        .put("price", price == 0 ? null : Amounts.text(price))));
+    }
+
+    CompletableFuture<Reply> fills(final ApiRequest request) {
+        final long account = request.reader().account();
+        final String symbol = request.query("symbol");
+        final Span span = SpanParameters.of(request, DEFAULT_ROWS, TradingHistory.MAX_ROWS);
+        final FillFilter filter = new FillFilter(
+                account,
+                request.flag("firm"),
+                core.instruments().idOrAll(symbol),
+                request.number("order_id", 0, 1, Long.MAX_VALUE),
+                span);
+        return core.history()
+                .fills(filter, request.minSequence())
+                .thenApply(page -> SpanParameters.reply(
+                        Json.ofAccount(account),
+                        "fills",
+                        span,
+                        page,
+                        Fill::tradeId,
+                        fill -> fill(fill, filter.withSubAccounts())));
+    }
+
+    private ObjectNode fill(final Fill fill, final boolean includesFirm) {
+        final ObjectNode json = fill.toJson(
+                        core.instruments().find(fill.instrumentId()).symbol())
+                .put("quote_quantity", Amounts.text(fill.notional()));
+        return includesFirm ? json.put("account", Long.toUnsignedString(fill.account())) : json;
+    }
+
+    CompletableFuture<Reply> ledger(final ApiRequest request) {
+        final long account = request.reader().account();
+        final String asset = request.query("asset");
+        final Span span = SpanParameters.of(request, DEFAULT_ROWS, TradingHistory.MAX_ROWS);
+        final boolean includesFirm = request.flag("firm");
+        return core.ledger()
+                .ledger(
+                        account,
+                        includesFirm,
+                        asset == null ? null : WithdrawalParser.assetName(asset),
+                        span,
+                        request.minSequence())
+                .thenApply(page -> SpanParameters.reply(
+                        Json.ofAccount(account),
+                        "entries",
+                        span,
+                        page,
+                        LedgerEntry::sequence,
+                        entry -> includesFirm
+                                ? entry.toJson().put("account", Long.toUnsignedString(entry.account()))
+                                : entry.toJson()));
+    }
+}

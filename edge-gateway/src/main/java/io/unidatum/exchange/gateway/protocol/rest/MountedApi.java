@@ -1,0 +1,22 @@
+package io.unidatum.exchange.gateway.protocol.rest;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * An additional API on the REST port. It shares the port's limits, but has its own response and error formats. Thread
+ * safe.
+ */
+public interface MountedApi {
+    /** Returns the router patterns of this API's paths. */
+    List<String> paths();
+
+    /** Handles a request on an event loop, and must not block. The future may complete on any thread. */
+    CompletableFuture<Reply> serve(HttpServerRequest http, byte[] body, Consumer<RequestId> onCommand);
+
+    Reply refusal(ApiError error);
+}

@@ -1,0 +1,420 @@
+package io.unidatum.exchange.gateway.protocol.rest;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.Origins;
+import io.unidatum.exchange.gateway.core.auth.Authenticator;
+import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
+import io.unidatum.exchange.gateway.settings.HttpSettings;
+import io.unidatum.exchange.web.OwnOrigin;
+import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.trace.Tracing;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.http.Http2Settings;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.HttpException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The REST server of one event loop. It handles limits, headers, timeouts and errors, and delegates to the endpoints.
+ */
+public final class RestVerticle extends VerticleBase {
+    private static final Logger LOGGER = LoggerFactory.getLogger(RestVerticle.class);
+    private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
+    private static final int IDLE_SECONDS = 75;
+    private static final long MARGIN_MS = 4_000;
+    private static final int MAX_STREAMS = 100;
+    private static final String MOUNTED_API = "mounted";
+    /** Smaller responses, such as those to orders, are not worth the latency of compression. */
+    private static final int COMPRESSED_BYTES = 1_024;
+
+    private static final String EXPOSED_HEADERS =
+            "X-Request-Id, Retry-After, RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset, Idempotent-Replayed,"
+                    + " Content-Disposition";
+
+    private final HttpSettings settings;
+    private final long deadlineMs;
+    private final Authenticator authenticator;
+    private final Endpoints endpoints;
+    private final OrderRateLimit rateLimit;
+    private final RestLoad load;
+    private final RequestMetrics metrics;
+    private final RequestTrace trace;
+    private final Consumer<Router> pages;
+    private Timeouts bodyTimeouts;
+    private Timeouts responseTimeouts;
+    private HttpServer server;
+    private volatile int port;
+
+    /** Constructs a server; it starts when it is deployed. */
+    public RestVerticle(
+            final HttpSettings settings,
+            final Authenticator authenticator,
+            final Endpoints endpoints,
+            final OrderRateLimit rateLimit,
+            final RestLoad load,
+            final RequestMetrics metrics,
+            final Tracing tracing,
+            final Consumer<Router> pages) {
+        this.pages = pages;
+        this.trace = new RequestTrace(tracing);
+        this.settings = settings;
+        this.deadlineMs =
+                settings.limits().orderTimeout.plus(settings.limits().readWait).toMillis() + MARGIN_MS;
+        this.authenticator = authenticator;
+        this.endpoints = endpoints;
+        this.rateLimit = rateLimit;
+        this.load = load;
+        this.metrics = metrics;
+    }
+
+    public int port() {
+        return port;
+    }
+
+    @Override
+    public Future<?> start() {
+        bodyTimeouts = new Timeouts(vertx, BodyCollector.DEADLINE_MS);
+        responseTimeouts = new Timeouts(vertx, deadlineMs);
+        server = vertx.createHttpServer(settings.serverOptions()
+                .setMaxInitialLineLength(16_384)
+                // A client order id may contain a semicolon.
+                .setUseSemicolonAsQueryParamDelimiter(false)
+                .setIdleTimeout(IDLE_SECONDS)
+                .setIdleTimeoutUnit(TimeUnit.SECONDS)
+                .setCompressionSupported(true)
+                .setCompressionLevel(1)
+                .setCompressionContentSizeThreshold(COMPRESSED_BYTES)
+                // Some clients wait a second or more for 100 Continue before sending any body.
+                .setHandle100ContinueAutomatically(true)
+                // Allow HTTP/2 without TLS too, so that concurrent requests on one connection are executed in order.
+                .setHttp2ClearTextEnabled(true)
+                .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)));
+        server.connectionHandler(this::onConnection);
+        server.requestHandler(router());
+        return server.listen().onSuccess(listening -> port = listening.actualPort());
+    }
+
+    @Override
+    public Future<?> stop() {
+        // Let in-flight requests finish first.
+        return server == null ? Future.succeededFuture() : server.shutdown(Duration.ofSeconds(3));
+    }
+
+    private Router router() {
+        final Router router = Router.router(vertx);
+        router.route().handler(this::prepare);
+        for (final Route route : endpoints.routes()) {
+            add(
+                    router,
+                    route.method(),
+                    route.path(),
+                    ctx -> serve(ctx, body -> route.endpoint().serve(new ApiRequest(ctx, authenticator, route, body))));
+        }
+        final MountedApi mounted = endpoints.mounted();
+        if (mounted != null) {
+            mounted.paths().forEach(path -> router.route(path)
+                    .handler(ctx -> serve(
+                            ctx.put(MOUNTED_API, mounted),
+                            body -> mounted.serve(ctx.request(), body, id -> RequestTrace.onCommand(ctx, id)))));
+        }
+        if (!settings.tls().isPresent()) {
+            add(router, HttpMethod.GET, "/metrics", this::metrics);
+        }
+        pages.accept(router);
+        router.errorHandler(
+                404, ctx -> fail(ctx, new ApiError(404, "NOT_FOUND", "there is no such resource: see /docs")));
+        router.errorHandler(
+                405,
+                ctx -> fail(
+                        ctx, new ApiError(405, "METHOD_NOT_ALLOWED", "this resource has no such method: see /docs")));
+        router.errorHandler(400, ctx -> fail(ctx, new ApiError(400, "MALFORMED_REQUEST", "the URL cannot be read")));
+        router.errorHandler(500, ctx -> fail(ctx, internal(ctx, ctx.failure())));
+        return router;
+    }
+
+    /** Registers a route. GET routes also handle HEAD. */
+    private static void add(
+            final Router router, final HttpMethod method, final String path, final Handler<RoutingContext> handler) {
+        router.route(method, path).handler(handler);
+        if (method == HttpMethod.GET) {
+            router.route(HttpMethod.HEAD, path).handler(handler);
+        }
+    }
+
+    private void metrics(final RoutingContext ctx) {
+        vertx.executeBlocking(metrics::scrape)
+                .onSuccess(text -> {
+                    ctx.response().putHeader("Content-Type", Metrics.CONTENT_TYPE);
+                    write(ctx, text);
+                })
+                .onFailure(failure -> fail(ctx, internal(ctx, failure)));
+    }
+
+    private void onConnection(final HttpConnection connection) {
+        if (load.connections.incrementAndGet() > settings.limits().maxRestConnections) {
+            load.onRefused(settings.limits().maxRestConnections);
+            connection.close();
+        }
+        connection.closeHandler(done -> load.connections.decrementAndGet());
+    }
+
+    /** Assigns the request id, sets the security headers and checks the origin. */
+    private void prepare(final RoutingContext ctx) {
+        final String given = ctx.request().getHeader("X-Request-Id");
+        final String requestId = given != null && REQUEST_ID.matcher(given).matches()
+                ? given
+                : HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+        ctx.put("request_id", requestId);
+        final long startNs = System.nanoTime();
+        final HttpServerResponse response = ctx.response();
+        response.endHandler(done -> {
+            metrics.onResponse(ctx.request().method().name(), response.getStatusCode(), System.nanoTime() - startNs);
+            trace.onResponse(ctx, startNs);
+        });
+        ResponseHeaders.begin(response, requestId);
+        if (load.onRequest() && ctx.request().version() != HttpVersion.HTTP_2) {
+            response.putHeader("Connection", "close");
+        }
+        final String origin = ctx.request().getHeader("Origin");
+        if (origin == null
+                || new OwnOrigin(authenticator.isDevelopmentMode())
+                        .isOwn(origin, ctx.request().authority())) {
+            admit(ctx);
+        } else if (Origins.allow(settings.origins(), origin)) {
+            response.putHeader("Access-Control-Allow-Origin", origin)
+                    .putHeader("Vary", "Origin")
+                    .putHeader("Access-Control-Expose-Headers", EXPOSED_HEADERS);
+            if (ctx.request().method() == HttpMethod.OPTIONS) {
+                response.putHeader("Access-Control-Allow-Methods", "GET, POST, PUT, DELETE")
+                        .putHeader(
+                                "Access-Control-Allow-Headers",
+                                "Content-Type, X-API-Key, X-Timestamp, X-Signature, X-Test-Account, X-Request-Id,"
+                                        + " Idempotency-Key, X-Connection-Id, X-MBX-APIKEY")
+                        .putHeader("Access-Control-Max-Age", "600")
+                        .setStatusCode(204)
+                        .end();
+            } else {
+                admit(ctx);
+            }
+        } else {
+            // Reject foreign origins. Where no credentials are required, any web page could otherwise trade through its
+            // visitor's browser.
+            fail(ctx, new ApiError(403, "ORIGIN_NOT_ALLOWED", "web pages of this origin may not call this API"));
+        }
+    }
+
+    private void admit(final RoutingContext ctx) {
+        final String path = ctx.request().path();
+        if (!load.refuses(path)) {
+            ctx.next();
+            return;
+        }
+        // The clients of a mounted API expect errors in its own format.
+        final MountedApi mounted = endpoints.mounted();
+        if (mounted != null
+                && mounted.paths().stream().anyMatch(pattern -> path.startsWith(pattern.replace("*", "")))) {
+            ctx.put(MOUNTED_API, mounted);
+        }
+        fail(ctx, ApiError.historyLost().error());
+    }
+
+    private void serve(final RoutingContext ctx, final Function<byte[], CompletableFuture<Reply>> endpoint) {
+        final BodyCollector collector = new BodyCollector(
+                bodyTimeouts,
+                settings.limits().maxBodyBytes,
+                body -> {
+                    if (load.inFlight.incrementAndGet() > settings.limits().maxRequestsInFlight) {
+                        load.inFlight.decrementAndGet();
+                        fail(ctx, new ApiError(503, "OVERLOADED", "too many requests at once: send it again", 1, null));
+                        return;
+                    }
+                    respond(ctx, endpoint, body);
+                },
+                error -> {
+                    if (ctx.request().version() != HttpVersion.HTTP_2) {
+                        ctx.response().putHeader("Connection", "close");
+                    }
+                    fail(ctx, error);
+                });
+        collector.collect(ctx.request());
+    }
+
+    private void respond(
+            final RoutingContext ctx, final Function<byte[], CompletableFuture<Reply>> endpoint, final byte[] body) {
+        final CompletableFuture<Reply> future = Failures.attempt(() -> endpoint.apply(body));
+        if (future.isDone()) {
+            finish(ctx, future);
+            return;
+        }
+
+        final Timeouts.Timeout timeout =
+                responseTimeouts.begin(() -> future.completeExceptionally(new TimeoutException()));
+        future.whenComplete((reply, failure) -> context.runOnContext(done -> {
+            timeout.cancel();
+            finish(ctx, future);
+        }));
+    }
+
+    private void finish(final RoutingContext ctx, final CompletableFuture<Reply> future) {
+        load.inFlight.decrementAndGet();
+        final Reply reply;
+        try {
+            reply = future.join();
+        } catch (final CompletionException | CancellationException ex) {
+            fail(ctx, error(ctx, ex.getCause() == null ? ex : ex.getCause()));
+            return;
+        }
+        if (reply.download() != null) {
+            load.inFlight.incrementAndGet();
+            begin(ctx, reply.download());
+            return;
+        }
+        if (reply.replayed()) {
+            ctx.response().putHeader("Idempotent-Replayed", "true");
+        }
+        end(ctx, reply.status(), reply.retryAfterSeconds(), Json.text(reply.body()));
+    }
+
+    /** Reads the first chunk before sending headers, so that an early failure gives a normal error response. */
+    private void begin(final RoutingContext ctx, final Download download) {
+        next(ctx, download, text -> {
+            putRateLimit(ctx);
+            final HttpServerResponse response = ctx.response()
+                    .setChunked(true)
+                    .putHeader("Content-Type", "text/csv; charset=utf-8; header=present")
+                    .putHeader("Content-Disposition", "attachment; filename=\"" + download.fileName() + "\"");
+            if (ctx.request().method() == HttpMethod.HEAD) {
+                load.inFlight.decrementAndGet();
+                response.end();
+            } else {
+                write(ctx, download, text);
+            }
+        });
+    }
+
+    private void write(final RoutingContext ctx, final Download download, final String text) {
+        if (text == null) {
+            load.inFlight.decrementAndGet();
+            ctx.response().end();
+            return;
+        }
+        ctx.response()
+                .write(text)
+                .onSuccess(written -> next(ctx, download, following -> write(ctx, download, following)))
+                .onFailure(failure -> load.inFlight.decrementAndGet());
+    }
+
+    private void next(final RoutingContext ctx, final Download download, final Consumer<String> then) {
+        download.next()
+                .whenComplete((text, failure) -> context.runOnContext(done -> {
+                    if (failure == null) {
+                        then.accept(text);
+                        return;
+                    }
+                    load.inFlight.decrementAndGet();
+                    final ApiError error = error(ctx, Failures.cause(failure));
+                    if (ctx.response().headWritten()) {
+                        // Reset the response, so that a truncated file does not look complete.
+                        ctx.response().reset();
+                    } else {
+                        fail(ctx, error);
+                    }
+                }));
+    }
+
+    private ApiError error(final RoutingContext ctx, final Throwable failure) {
+        if (failure instanceof ApiException ex) {
+            return ex.error();
+        }
+        if (failure instanceof HttpException || failure instanceof IllegalArgumentException) {
+            LOGGER.debug("event=request_unreadable path={}", ctx.request().path(), failure);
+            return new ApiError(400, "MALFORMED_REQUEST", "the request cannot be read");
+        }
+        if (failure instanceof TimeoutException) {
+            return new ApiError(
+                    504, "IN_DOUBT", "no response in time: check GET /api/v1/orders before you send it again");
+        }
+        return internal(ctx, failure);
+    }
+
+    private static ApiError internal(final RoutingContext ctx, final Throwable failure) {
+        LOGGER.error("event=request_failed request_id={}", ctx.<String>get("request_id"), failure);
+        return new ApiError(500, "INTERNAL", "an internal error occurred: tell the operator the request_id");
+    }
+
+    private void fail(final RoutingContext ctx, final ApiError error) {
+        metrics.onReject(error.code());
+        final MountedApi mounted = ctx.get(MOUNTED_API);
+        if (mounted != null) {
+            final Reply refusal = mounted.refusal(error);
+            end(ctx, refusal.status(), refusal.retryAfterSeconds(), Json.text(refusal.body()));
+            return;
+        }
+        end(ctx, error.status(), error.retryAfterSeconds(), Json.text(error.toJson(ctx.get("request_id"))));
+    }
+
+    private void end(final RoutingContext ctx, final int status, final int retryAfterSeconds, final String body) {
+        final HttpServerResponse response = ctx.response();
+        if (response.ended() || response.closed()) {
+            return;
+        }
+        if (retryAfterSeconds > 0) {
+            response.putHeader("Retry-After", Integer.toString(retryAfterSeconds));
+        }
+        if (status == 401) {
+            response.putHeader("WWW-Authenticate", "HMAC-SHA256");
+        }
+        putRateLimit(ctx);
+        response.setStatusCode(status);
+        write(ctx, body);
+        if (LOGGER.isDebugEnabled()) {
+            LOGGER.debug(
+                    "event=request method={} path={} status={} request_id={}",
+                    ctx.request().method(),
+                    ctx.request().path(),
+                    status,
+                    ctx.<String>get("request_id"));
+        }
+    }
+
+    /** Adds the order rate limit headers, for the caller's account if it is known. */
+    private void putRateLimit(final RoutingContext ctx) {
+        final Long account = ctx.get(ApiRequest.ACCOUNT);
+        ResponseHeaders.putRateLimit(ctx.response(), rateLimit.left(account == null ? 0 : account));
+    }
+
+    /** Writes the body, except for HEAD requests, for which Vert.x would not suppress it over HTTP/2. */
+    private static void write(final RoutingContext ctx, final String body) {
+        if (ctx.request().method() == HttpMethod.HEAD) {
+            ctx.response()
+                    .putHeader("Content-Length", Integer.toString(body.getBytes(StandardCharsets.UTF_8).length))
+                    .end();
+        } else {
+            ctx.response().end(body);
+        }
+    }
+}

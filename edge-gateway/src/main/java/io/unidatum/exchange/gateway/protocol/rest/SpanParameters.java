@@ -1,0 +1,58 @@
+package io.unidatum.exchange.gateway.protocol.rest;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.core.history.Page;
+import io.unidatum.exchange.gateway.core.view.Span;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Handles pagination by id and time, in either direction. Stateless. */
+final class SpanParameters {
+    private static final String[] NAMES = {"from", "to", "before", "after", "limit"};
+
+    private SpanParameters() {}
+
+    /** Returns the names of the pagination parameters, plus the given ones. */
+    static String[] and(final String... others) {
+        return Stream.concat(Stream.of(NAMES), Stream.of(others)).toArray(String[]::new);
+    }
+
+    /** Whether the request has an id or time bound. */
+    static boolean isGiven(final ApiRequest request) {
+        return Stream.of("from", "to", "before", "after").anyMatch(name -> request.query(name) != null);
+    }
+
+    /** Parses the span. Results are newest first unless {@code after} is given. */
+    static Span of(final ApiRequest request, final int defaultLimit, final int maxLimit) {
+        final long after = request.number("after", -1, 0, Long.MAX_VALUE - 1);
+        return new Span(
+                after + 1,
+                request.number("before", Long.MAX_VALUE, 1, Long.MAX_VALUE),
+                request.time("from", 0),
+                request.time("to", Long.MAX_VALUE),
+                after >= 0,
+                (int) request.number("limit", defaultLimit, 1, maxLimit));
+    }
+
+    /** Adds a page of rows and the cursor of the next page to a response. */
+    static <T> Reply reply(
+            final ObjectNode json,
+            final String name,
+            final Span span,
+            final Page<T> page,
+            final Function<T, Long> id,
+            final Function<T, ObjectNode> toJson) {
+        json.set(name, Json.array(page.rows(), toJson));
+        if (page.hasMore()) {
+            json.put(span.oldestFirst() ? "next_after" : "next_before", Long.toUnsignedString(page.lastId(id)));
+        }
+        if (page.warning() != null) {
+            json.put("warning", page.warning());
+        }
+        if (page.sequence() != 0) {
+            json.put("sequence", page.sequence());
+        }
+        return Reply.ok(json);
+    }
+}

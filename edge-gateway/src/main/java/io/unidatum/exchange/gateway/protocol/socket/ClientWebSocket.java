@@ -1,0 +1,102 @@
+package io.unidatum.exchange.gateway.protocol.socket;
+
+import io.github.bucket4j.Bucket;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.ServerWebSocket;
+import java.time.Duration;
+
+/**
+ * The protocol-independent part of a client's WebSocket: rate limiting, liveness checks and suppression of writes after
+ * closing. Confined to the event loop.
+ */
+public class ClientWebSocket {
+    public static final short POLICY_VIOLATION = 1008;
+    public static final short TRY_AGAIN_LATER = 1013;
+
+    private static final short GOING_AWAY = 1001;
+
+    private static final int MESSAGES_PER_SECOND = 50;
+    private static final int MESSAGE_BURST = 200;
+
+    private final ServerWebSocket socket;
+    private final Bucket messages = messageLimit(0);
+    private int unanswered;
+    /**
+     * Vert.x reports a socket as closed only once the client has confirmed. Until then it would send data after the
+     * Close frame.
+     */
+    private boolean isClosing;
+
+    protected ClientWebSocket(final ServerWebSocket socket) {
+        this.socket = socket;
+    }
+
+    /** Creates a rate limiter for inbound messages, with {@code extraBurst} added to the standard burst size. */
+    public static Bucket messageLimit(final int extraBurst) {
+        return Bucket.builder()
+                .addLimit(limit -> limit.capacity(MESSAGE_BURST + extraBurst)
+                        .refillGreedy(MESSAGES_PER_SECOND, Duration.ofSeconds(1)))
+                .build();
+    }
+
+    public final boolean admitMessage() {
+        return messages.tryConsume(1);
+    }
+
+    /** Refunds the last message, because it is subject to a separate limit. */
+    public final void refundMessage() {
+        messages.addTokens(1);
+    }
+
+    /** Records activity from the client. */
+    public final void onActivity() {
+        unanswered = 0;
+    }
+
+    /** Returns the number of pings sent since the client's last activity. */
+    protected final int unanswered() {
+        return unanswered;
+    }
+
+    /** Sends a ping. */
+    public void ping() {
+        unanswered++;
+        if (isOpen()) {
+            socket.writePing(Buffer.buffer());
+        }
+    }
+
+    public final boolean isOpen() {
+        return !isClosing && !socket.isClosed();
+    }
+
+    public final boolean isWritable() {
+        return isOpen() && !socket.writeQueueFull();
+    }
+
+    /** Sends a text message, regardless of the backlog. */
+    public void send(final String text) {
+        if (isOpen()) {
+            socket.writeTextMessage(text);
+        }
+    }
+
+    /** Sends a binary message, regardless of the backlog. */
+    public final void sendBinary(final byte[] bytes) {
+        if (isOpen()) {
+            socket.writeBinaryMessage(Buffer.buffer(bytes));
+        }
+    }
+
+    /** Closes the socket because the gateway is shutting down. */
+    public final void goAway() {
+        close(GOING_AWAY, "the gateway is closing");
+    }
+
+    public final void close(final short status, final String reason) {
+        if (isOpen()) {
+            isClosing = true;
+            socket.close(status, reason);
+        }
+    }
+}

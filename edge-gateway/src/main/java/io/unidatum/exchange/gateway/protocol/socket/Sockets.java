@@ -1,0 +1,46 @@
+package io.unidatum.exchange.gateway.protocol.socket;
+
+import io.github.bucket4j.Bucket;
+import io.unidatum.exchange.gateway.settings.TlsFiles;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.NetSocket;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** Socket helpers shared by the binary and FIX ports. Stateless. */
+public final class Sockets {
+    private Sockets() {}
+
+    /** Creates a server without binding it. The logon timeout also applies to the TLS handshake. */
+    public static NetServer server(
+            final Vertx vertx, final String host, final int port, final TlsFiles tls, final Duration logonTimeout) {
+        final NetServerOptions options = new NetServerOptions()
+                .setHost(host)
+                .setPort(port)
+                .setTcpNoDelay(true)
+                .setReuseAddress(true)
+                .setSslHandshakeTimeout(logonTimeout.toMillis())
+                .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
+        tls.secure(options);
+        return vertx.createNetServer(options);
+    }
+
+    /** Forcibly closes a socket after a delay, even if data is still unsent. A delay of 0 closes it immediately. */
+    public static void closeAfter(final Vertx vertx, final NetSocket socket, final long delayMs) {
+        if (delayMs == 0) {
+            ((NetSocketInternal) socket).channelHandlerContext().close();
+        } else {
+            vertx.setTimer(delayMs, timer -> closeAfter(vertx, socket, 0));
+        }
+    }
+
+    /** Creates a rate limiter for the given number of messages per second. */
+    public static Bucket perSecond(final int messages) {
+        return Bucket.builder()
+                .addLimit(limit -> limit.capacity(messages).refillGreedy(messages, Duration.ofSeconds(1)))
+                .build();
+    }
+}

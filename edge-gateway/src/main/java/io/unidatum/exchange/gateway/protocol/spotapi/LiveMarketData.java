@@ -1,0 +1,55 @@
+package io.unidatum.exchange.gateway.protocol.spotapi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/** Spot API queries for books and tickers. Thread safe. */
+record LiveMarketData(Core core) {
+    private static final int DEFAULT_DEPTH = 100;
+    private static final int MAX_DEPTH = 5_000;
+
+    CompletableFuture<JsonNode> depth(final Request request) {
+        final Instrument instrument = request.parameters().market(core.instruments());
+        final int depth = request.parameters().limit(DEFAULT_DEPTH, MAX_DEPTH);
+        request.parameters().rejectUnknown();
+        return core.markets().query(instrument, market -> MarketJson.depth(market, depth));
+    }
+
+    CompletableFuture<JsonNode> day(final Request request) {
+        final String type = request.parameters().word("type");
+        if (type != null && !type.equals("FULL") && !type.equals("MINI")) {
+            throw ApiError.badRequest("INVALID_PARAMETER", "type must be FULL or MINI");
+        }
+        return each(request, (instrument, market) -> MarketJson.day(instrument, market, !"MINI".equals(type)));
+    }
+
+    CompletableFuture<JsonNode> price(final Request request) {
+        return each(request, MarketJson::price);
+    }
+
+    CompletableFuture<JsonNode> best(final Request request) {
+        return each(request, MarketJson::best);
+    }
+
+    /** Returns a single object for {@code symbol}, and otherwise an array for {@code symbols} or for all markets. */
+    private CompletableFuture<JsonNode> each(
+            final Request request, final BiFunction<Instrument, Market, ObjectNode> query) {
+        final boolean isOne = request.parameters().has("symbol");
+        final List<Instrument> named = request.parameters().markets(core.instruments());
+        request.parameters().rejectUnknown();
+        if (isOne) {
+            return core.markets().query(named.get(0), market -> query.apply(named.get(0), market));
+        }
+        return core.markets()
+                .queryAll(named == null ? core.instruments().all() : named, query)
+                .thenApply(responses -> Json.array().addAll(responses));
+    }
+}

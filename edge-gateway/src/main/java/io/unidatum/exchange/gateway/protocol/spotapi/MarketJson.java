@@ -1,0 +1,104 @@
+package io.unidatum.exchange.gateway.protocol.spotapi;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.MarketNames;
+import io.unidatum.exchange.gateway.core.market.BookSide;
+import io.unidatum.exchange.gateway.core.market.FeedMessage;
+import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.protocol.Decimal8;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+
+/** Renders books and tickers for the spot API's REST endpoints and streams. Confined to the market hub's event loop. */
+public final class MarketJson {
+    private MarketJson() {}
+
+    /** Renders at most {@code depth} levels per side. */
+    public static ObjectNode depth(final Market market, final int depth) {
+        final ObjectNode json = Json.object().put("lastUpdateId", market.book().sequence());
+        json.set("bids", levels(market.book().bids(), depth));
+        json.set("asks", levels(market.book().asks(), depth));
+        return json;
+    }
+
+    static ObjectNode price(final Instrument instrument, final Market market) {
+        return symbol(instrument).put("price", Decimals.text(market.ticker().lastPrice()));
+    }
+
+    static ObjectNode best(final Instrument instrument, final Market market) {
+        final ObjectNode json = symbol(instrument);
+        putBest(json, market.book().bids(), "bidPrice", "bidQty");
+        putBest(json, market.book().asks(), "askPrice", "askQty");
+        return json;
+    }
+
+    /** Adds a side's best level, 0 if there is none. */
+    public static void putBest(final ObjectNode json, final BookSide side, final String price, final String quantity) {
+        final FeedMessage.Levels best = side.top(1);
+        final boolean isEmpty = best.prices().length == 0;
+        json.put(price, Decimals.text(isEmpty ? 0 : best.prices()[0]))
+                .put(quantity, Decimals.text(isEmpty ? 0 : best.quantities()[0]));
+    }
+
+    /** Renders the 24-hour ticker. */
+    static ObjectNode day(final Instrument instrument, final Market market, final boolean isFull) {
+        final FeedMessage.Ticker ticker = market.ticker();
+        final ObjectNode json = symbol(instrument);
+        if (isFull) {
+            json.put("priceChange", Decimals.text(ticker.lastPrice() - ticker.openPrice()));
+            json.put("priceChangePercent", changePercent(ticker));
+            json.put("weightedAvgPrice", averagePrice(ticker));
+            json.put("prevClosePrice", Decimals.text(ticker.openPrice()));
+            json.put("lastQty", Decimals.text(ticker.lastQuantity()));
+            putBest(json, market.book().bids(), "bidPrice", "bidQty");
+            putBest(json, market.book().asks(), "askPrice", "askQty");
+        }
+        return json.put("lastPrice", Decimals.text(ticker.lastPrice()))
+                .put("openPrice", Decimals.text(ticker.openPrice()))
+                .put("highPrice", Decimals.text(ticker.highPrice()))
+                .put("lowPrice", Decimals.text(ticker.lowPrice()))
+                .put("volume", Decimals.text(ticker.volume()))
+                .put("quoteVolume", Decimals.text(ticker.quoteVolume()))
+                .<ObjectNode>set("openTime", Timestamp.aDayAgo())
+                .<ObjectNode>set("closeTime", Timestamp.now())
+                .put("firstId", -1)
+                .put("lastId", -1)
+                .put("count", ticker.tradeCount());
+    }
+
+    /** Formats the 24-hour price change as a percentage with 3 decimals. */
+    public static String changePercent(final FeedMessage.Ticker ticker) {
+        if (ticker.openPrice() == 0) {
+            return "0.000";
+        }
+        return BigDecimal.valueOf(ticker.lastPrice() - ticker.openPrice())
+                .movePointRight(2)
+                .divide(BigDecimal.valueOf(ticker.openPrice()), 3, RoundingMode.HALF_UP)
+                .toPlainString();
+    }
+
+    /** Formats the 24-hour volume-weighted average price. */
+    public static String averagePrice(final FeedMessage.Ticker ticker) {
+        return ticker.volume() == 0
+                ? Decimals.text(0)
+                : new BigDecimal(ticker.quoteVolume())
+                        .divide(new BigDecimal(ticker.volume()), Decimal8.DECIMALS, RoundingMode.HALF_UP)
+                        .toPlainString();
+    }
+
+    private static ObjectNode symbol(final Instrument instrument) {
+        return Json.object().put("symbol", MarketNames.joined(instrument.symbol()));
+    }
+
+    private static ArrayNode levels(final BookSide side, final int depth) {
+        final ArrayNode list = Json.array();
+        final FeedMessage.Levels best = side.top(depth);
+        for (int i = 0; i < best.prices().length; i++) {
+            list.addArray().add(Decimals.text(best.prices()[i])).add(Decimals.text(best.quantities()[i]));
+        }
+        return list;
+    }
+}

@@ -1,0 +1,138 @@
+package io.unidatum.exchange.gateway.protocol.spotapi;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
+import io.unidatum.exchange.gateway.core.orders.OrderParser;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.protocol.OrderTerms;
+import io.unidatum.exchange.protocol.OrderTerms.Term;
+import io.unidatum.exchange.protocol.SpecialTerms;
+import io.unidatum.exchange.runtime.Sha256;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.SelfTradePrevention;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.common.TimeInForce;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+
+/** Reads new orders. Stateless. */
+final class NewOrders {
+    private static final int MAX_BIPS = 9_999;
+    private static final int NAME_BYTES = 11;
+
+    private NewOrders() {}
+
+    /** Parses an order and consumes its parameters. */
+    static NewOrderRequest read(
+            final Parameters parameters, final Caller caller, final InstrumentDirectory instruments) {
+        final Instrument instrument = parameters.market(instruments);
+        final Side side = SpotEnums.side(parameters.requiredWord("side"));
+        final String typeWord = parameters.requiredWord("type");
+        final long trailingBips = parameters.number("trailingDelta", 0, 1);
+        final OrderType type = SpotEnums.type(typeWord, trailingBips != 0);
+        final boolean isMaker = typeWord.equals("LIMIT_MAKER");
+        final TimeInForce timeInForce = timeInForce(parameters, type, isMaker);
+        final long quoteAmount = Term.QUOTE_AMOUNT.isOf(type) ? parameters.amount("quoteOrderQty") : 0;
+        parameters.skipLabels("strategy");
+        final long displayQuantity = Term.DISPLAY_QUANTITY.isOf(type) ? parameters.amount("icebergQty") : 0;
+        return new NewOrderRequest(
+                        instrument,
+                        side,
+                        type,
+                        timeInForce,
+                        SpotEnums.prevention(parameters.word("selfTradePreventionMode")),
+                        isMaker,
+                        false,
+                        Term.PRICE.isOf(type) ? parameters.requiredAmount("price") : 0,
+                        quoteAmount == 0 ? parameters.requiredAmount("quantity") : 0,
+                        new SpecialTerms(
+                                Term.STOP_PRICE.isOf(type) ? parameters.requiredAmount("stopPrice") : 0,
+                                displayQuantity,
+                                0,
+                                quoteAmount,
+                                0,
+                                trailingRate(trailingBips),
+                                0),
+                        name(parameters.text("newClientOrderId"), caller))
+                .rejectingIfTriggered(true);
+    }
+
+    /** Terms shared by all orders of a list, or by its pending orders. */
+    record Shared(Instrument instrument, Side side, long quantity, SelfTradePrevention prevention) {}
+
+    /**
+     * Parses one order of a list from the parameters with the given prefix.
+     *
+     * @param unnamed the default client order id.
+     */
+    static NewOrderRequest read(
+            final Parameters parameters, final String prefix, final Shared shared, final String unnamed) {
+        final String typeWord = parameters.requiredWord(prefix + "Type");
+        final long trailingBips = parameters.number(prefix + "TrailingDelta", 0, 1);
+        final OrderType type = SpotEnums.type(typeWord, trailingBips != 0);
+        final String timeInForce = parameters.word(prefix + "TimeInForce");
+        final String name = parameters.text(prefix + "ClientOrderId");
+        parameters.skipLabels(prefix + "Strategy");
+        return new NewOrderRequest(
+                        shared.instrument(),
+                        shared.side(),
+                        type,
+                        OrderTerms.timeInForce(
+                                type, timeInForce == null ? TimeInForce.GTC : SpotEnums.timeInForce(timeInForce)),
+                        shared.prevention(),
+                        typeWord.equals("LIMIT_MAKER"),
+                        false,
+                        Term.PRICE.isOf(type) ? parameters.requiredAmount(prefix + "Price") : 0,
+                        shared.quantity(),
+                        new SpecialTerms(
+                                Term.STOP_PRICE.isOf(type) ? parameters.requiredAmount(prefix + "StopPrice") : 0,
+                                parameters.amount(prefix + "IcebergQty"),
+                                0,
+                                0,
+                                0,
+                                trailingRate(trailingBips),
+                                0),
+                        name == null ? unnamed : name(name, null))
+                .rejectingIfTriggered(true);
+    }
+
+    /** Validates a client order id, or derives one from the request's signature if none is given. */
+    static String name(final String given, final Caller caller) {
+        if (given != null) {
+            return OrderParser.checkClientOrderId(given);
+        }
+        return caller.isSigned() ? HexFormat.of().formatHex(caller.signature(), 0, NAME_BYTES) : "";
+    }
+
+    /** Derives an id from those of other orders in a list. Unlike a signature, they are the same in a retry. */
+    static String nameFrom(final List<String> names) {
+        final byte[] hash = Sha256.of(String.join("\n", names).getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(hash, 0, NAME_BYTES);
+    }
+
+    /** Parses the time in force. It is required for limit types other than LIMIT_MAKER; the rest accept only GTC. */
+    private static TimeInForce timeInForce(final Parameters parameters, final OrderType type, final boolean isMaker) {
+        final String word = parameters.word("timeInForce");
+        if (Term.PRICE.isOf(type) && !isMaker) {
+            if (word == null) {
+                throw ApiError.missing("timeInForce");
+            }
+            return SpotEnums.timeInForce(word);
+        }
+        if (word != null && !word.equals("GTC")) {
+            throw new ApiException(400, "NOT_NEEDED", "an order of this type has no timeInForce");
+        }
+        return OrderTerms.timeInForce(type, TimeInForce.GTC);
+    }
+
+    private static int trailingRate(final long bips) {
+        if (bips > MAX_BIPS) {
+            throw ApiError.badRequest("INVALID_PARAMETER", "trailingDelta must be 1 to " + MAX_BIPS);
+        }
+        return (int) bips * SpecialTerms.PPM_PER_BIP;
+    }
+}

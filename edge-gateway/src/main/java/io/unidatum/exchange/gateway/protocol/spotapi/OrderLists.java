@@ -1,0 +1,158 @@
+package io.unidatum.exchange.gateway.protocol.spotapi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.gateway.api.Failures;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.history.TradingHistory;
+import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
+import io.unidatum.exchange.gateway.core.orders.OrderRef;
+import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.sbe.common.ListType;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Spot API operations on order lists. A list has the id of its first order and, by default, also that order's client
+ * id. Thread safe.
+ */
+record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderListJson json) {
+    CompletableFuture<JsonNode> place(final Request request, final Function<NewLists, OrderListRequest> reader) {
+        final OrderListRequest list = reader.apply(new NewLists(request, core.instruments()));
+        final String name = list.clientListId();
+        final String firstName = list.first().clientOrderId();
+        final String word = request.parameters().word("newOrderRespType");
+        final ResponseType type = word == null ? ResponseType.RESULT : ResponseType.of(word, OrderType.LIMIT, true);
+        request.parameters().rejectUnknown();
+        final boolean isNamed = !name.isEmpty() && !name.equals(firstName);
+        final Request counted = request.countedIfPossible(core.entry());
+        final String key = firstName.isEmpty() ? null : once.keyOf(list);
+        return once.checkStop(request, list)
+                .thenCompose(earlier -> {
+                    if (earlier != null) {
+                        return earlier.orders();
+                    }
+                    if (isNamed) {
+                        json.names().expect(request.account(), firstName, name);
+                    }
+                    return once.place(counted, key, once.placement(list))
+                            .exceptionallyCompose(OrderLists::refused)
+                            .thenCompose(IdempotentOrders.Outcome::orders);
+                })
+                .<JsonNode>thenApply(whole -> {
+                    if (isNamed) {
+                        json.names().assign(request.account(), name, OrderJson.listId(whole.get(0)));
+                    }
+                    return json.placed(whole, type);
+                })
+                .whenComplete((placed, failure) -> json.names().placed(request.account(), firstName));
+    }
+
+    /** Maps WOULD_TRIGGER to INVALID_OCO, because the spot API reports it as a wrong price relationship. */
+    private static CompletableFuture<IdempotentOrders.Outcome> refused(final Throwable failure) {
+        return CompletableFuture.failedFuture(
+                Failures.hasCode(failure, RejectReason.WOULD_TRIGGER.name())
+                        ? RejectTable.of(RejectReason.INVALID_OCO).exception()
+                        : Failures.cause(failure));
+    }
+
+    CompletableFuture<JsonNode> cancel(final Request request) {
+        final Parameters parameters = request.parameters();
+        final String symbol = parameters.required("symbol");
+        final Target target = Target.of(parameters, "orderListId", "listClientOrderId");
+        final String cancelId = parameters.text("newClientOrderId");
+        parameters.rejectUnknown();
+        return whole(request.account(), target)
+                .thenCompose(whole -> {
+                    if (!whole.get(0)
+                            .symbol()
+                            .equals(core.instruments().require(symbol).symbol())) {
+                        throw Trading.rejected();
+                    }
+                    // Pick the order whose cancel ends the whole list. An exit cancels its entry, and a persistent stop
+                    // its take-profit, but not vice versa.
+                    final OrderRecord open = whole.stream()
+                            .filter(order -> order.isOpen()
+                                    && (order.list().type() == ListType.OCO
+                                            || order.list().isExit(order.orderId())))
+                            .reduce((first, second) -> second.isPersistentStop() ? second : first)
+                            .orElseThrow(Trading::rejected);
+                    return core.entry().cancel(request.origin(), OrderRef.of(open.orderId()));
+                })
+                .thenCompose(cancelled -> whole(
+                        request.account(),
+                        new Target(OrderRef.of(cancelled.order().orderId()), null)))
+                .thenApply(whole -> json.cancelled(whole, cancelId));
+    }
+
+    CompletableFuture<JsonNode> find(final Request request) {
+        final Target target = Target.of(request.parameters(), "orderListId", "origClientOrderId");
+        request.parameters().rejectUnknown();
+        return whole(request.account(), target).thenApply(json::of);
+    }
+
+    CompletableFuture<JsonNode> open(final Request request) {
+        request.parameters().rejectUnknown();
+        return orders.open(request.account(), 0).thenCompose(this::lists);
+    }
+
+    CompletableFuture<JsonNode> all(final Request request) {
+        final int limit = request.parameters().limit(500, TradingHistory.MAX_ROWS);
+        final Span span = MarketHistory.span(request.parameters(), limit);
+        request.parameters().rejectUnknown();
+        return orders.past(request.account(), 0, span).thenCompose(this::lists);
+    }
+
+    /** Returns all orders of a list, sorted by id. */
+    private CompletableFuture<List<OrderRecord>> whole(final long account, final Target target) {
+        return named(account, target.name())
+                .thenCompose(name -> orders.find(account, name))
+                .thenCompose(one -> {
+                    if (one == null || one.list().id() == 0) {
+                        throw AccountOrders.unknown();
+                    }
+                    return core.finder().list(List.of(one));
+                })
+                .thenApply(whole -> {
+                    if (!target.fits(whole.get(0), json.names())
+                            && !whole.get(0).list().clientId().equals(target.clientOrderId())) {
+                        throw AccountOrders.unknown();
+                    }
+                    return whole;
+                });
+    }
+
+    /**
+     * Resolves a client list id. Any gateway can do so for an open list, but only the one that placed it for a closed
+     * list.
+     */
+    private CompletableFuture<OrderRef> named(final long account, final OrderRef name) {
+        if (name.orderId() != 0) {
+            return CompletableFuture.completedFuture(name);
+        }
+        final long known = json.names().find(account, name.clientOrderId());
+        return orders.open(account, 0).thenApply(open -> open.stream()
+                .filter(order -> order.list().clientId().equals(name.clientOrderId()))
+                .map(order -> OrderRef.of(order.orderId()))
+                .findFirst()
+                .orElse(known == 0 ? name : OrderRef.of(known)));
+    }
+
+    private CompletableFuture<JsonNode> lists(final List<OrderRecord> found) {
+        return joined(OrderListJson.pairs(found).stream()
+                        .map(core.finder()::list)
+                        .toList())
+                .thenApply(lists -> Json.array(lists, json::of));
+    }
+
+    private static <T> CompletableFuture<List<T>> joined(final List<CompletableFuture<T>> parts) {
+        return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
+                .thenApply(done -> parts.stream().map(CompletableFuture::join).toList());
+    }
+}

@@ -1,0 +1,78 @@
+package io.unidatum.exchange.gateway.protocol.spotapi;
+
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.OrderEntry;
+import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.core.orders.RequestId;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * A spot API request from either transport.
+ *
+ * @param caller null for public requests.
+ * @param signedMs when the client signed it, ms since the epoch.
+ * @param part 0 for the request's first command, 1 for its second.
+ * @param isCounted whether its order has been charged to the rate limit.
+ */
+public record Request(
+        Parameters parameters, Caller caller, long signedMs, int part, boolean isCounted, Consumer<RequestId> onCommand)
+        implements IdempotentOrders.Request {
+    /** A timestamp may be a second ahead, and the clocks of the exchange's machines differ a little. */
+    private static final long CLOCK_SKEW_MS = 1_100;
+
+    /** Creates a request for its first command. {@code signed} is null for public requests. */
+    public Request(final Parameters parameters, final Signatures.Signed signed, final Consumer<RequestId> onCommand) {
+        this(
+                parameters,
+                signed == null ? null : signed.caller(),
+                signed == null ? 0 : signed.timeMs(),
+                0,
+                false,
+                onCommand);
+    }
+
+    /**
+     * Charges the order to the rate limit and returns a marked copy, so that internal retries are not charged again.
+     */
+    Request counted(final OrderEntry entry) {
+        entry.reserve(caller);
+        return new Request(parameters, caller, signedMs, part, true, onCommand);
+    }
+
+    /**
+     * Like {@link #counted}, but if the limit is exhausted the check is left to each command, because a retry may still
+     * pass.
+     */
+    Request countedIfPossible(final OrderEntry entry) {
+        return new Request(parameters, caller, signedMs, part, entry.tryReserve(caller), onCommand);
+    }
+
+    /** Returns a copy for the second command, which has its own request id. */
+    Request second() {
+        return new Request(parameters, caller, signedMs, 1, isCounted, onCommand);
+    }
+
+    /** Returns the command origin. A replay of the same signed request gets the same id. */
+    CommandOrigin origin() {
+        return origin(null);
+    }
+
+    @Override
+    public CommandOrigin origin(final String key) {
+        final RequestId whole = RequestId.of(caller, key);
+        final RequestId id = part == 0 ? whole : whole.part(part);
+        onCommand.accept(id);
+        return new CommandOrigin(caller, id, 0, isCounted);
+    }
+
+    @Override
+    public boolean isNewerThan(final long timeNs) {
+        return !caller.isSigned() || signedMs > TimeUnit.NANOSECONDS.toMillis(timeNs) + CLOCK_SKEW_MS;
+    }
+
+    long account() {
+        return caller.account();
+    }
+}

@@ -1,0 +1,150 @@
+package io.unidatum.exchange.gateway.protocol.spotapi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.MarketNames;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.SelfTradePrevention;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The markets and their rules, and the exchange's time. Thread safe. */
+public record Rules(Core core) {
+    private static final int DECIMALS = 8;
+
+    /** Requests have no weights here; some clients pace themselves by this entry. */
+    private static final ObjectNode WEIGHT_LIMIT = Json.object()
+            .put("rateLimitType", "REQUEST_WEIGHT")
+            .put("interval", "MINUTE")
+            .put("intervalNum", 1)
+            .put("limit", 1_000_000);
+
+    /** The advertised maximum, 9,000,000,000. The exchange supports larger values, but some clients do not. */
+    private static final long MAX_AMOUNT = 900_000_000_000_000_000L;
+
+    CompletableFuture<JsonNode> ping(final Request request) {
+        request.parameters().rejectUnknown();
+        return CompletableFuture.completedFuture(Json.object());
+    }
+
+    CompletableFuture<JsonNode> time(final Request request) {
+        request.parameters().rejectUnknown();
+        return CompletableFuture.completedFuture(Json.object().set("serverTime", Timestamp.now()));
+    }
+
+    CompletableFuture<JsonNode> exchangeInfo(final Request request) {
+        final Parameters parameters = request.parameters();
+        final List<Instrument> named = parameters.markets(core.instruments());
+        final List<String> permissions = parameters.list("permissions");
+        final boolean withPermissions = parameters.flag("showPermissionSets", true);
+        final String status = parameters.word("symbolStatus");
+        parameters.rejectUnknown();
+        if (named != null && (permissions != null || status != null)) {
+            throw ApiError.badRequest("BAD_COMBINATION", "give either symbols, or permissions and symbolStatus");
+        }
+        final ObjectNode json = Json.object().put("timezone", "UTC").set("serverTime", Timestamp.now());
+        json.putArray("rateLimits")
+                .add(WEIGHT_LIMIT.deepCopy())
+                .add(orderLimit(core.rateLimit().accountLimit()));
+        json.putArray("exchangeFilters");
+        final ArrayNode symbols = json.putArray("symbols");
+        if (permissions == null || permissions.stream().anyMatch("SPOT"::equalsIgnoreCase)) {
+            for (final Instrument instrument :
+                    named == null ? core.instruments().all() : named) {
+                if (status == null || status.equals(SpotEnums.of(instrument.status()))) {
+                    symbols.add(symbol(instrument, withPermissions));
+                }
+            }
+        }
+        return CompletableFuture.completedFuture(json);
+    }
+
+    /** Renders an account's usage of the order rate limit at this gateway. */
+    public static ObjectNode ordersSent(final Core core, final long account) {
+        final OrderRateLimit.Quota left = core.rateLimit().left(account);
+        return orderLimit(left.limit()).put("count", left.used());
+    }
+
+    private static ObjectNode orderLimit(final int ordersPerSecond) {
+        return Json.object()
+                .put("rateLimitType", "ORDERS")
+                .put("interval", "SECOND")
+                .put("intervalNum", 1)
+                .put("limit", ordersPerSecond);
+    }
+
+    private static ObjectNode symbol(final Instrument instrument, final boolean withPermissions) {
+        final ObjectNode json = Json.object()
+                .put("symbol", MarketNames.joined(instrument.symbol()))
+                .put("status", SpotEnums.of(instrument.status()))
+                .put("baseAsset", instrument.base())
+                .put("baseAssetPrecision", DECIMALS)
+                .put("quoteAsset", instrument.quote())
+                .put("quotePrecision", DECIMALS)
+                .put("quoteAssetPrecision", DECIMALS)
+                .put("baseCommissionPrecision", DECIMALS)
+                .put("quoteCommissionPrecision", DECIMALS);
+        final ArrayNode types = json.putArray("orderTypes");
+        OrderTypes.ALL.stream().map(type -> SpotEnums.of(type, false)).distinct().forEach(types::add);
+        types.add(SpotEnums.of(OrderType.LIMIT, true));
+        json.put("icebergAllowed", true)
+                .put("ocoAllowed", true)
+                .put("otoAllowed", true)
+                .put("opoAllowed", false)
+                .put("quoteOrderQtyMarketAllowed", true)
+                .put("allowTrailingStop", true)
+                .put("cancelReplaceAllowed", true)
+                .put("amendAllowed", true)
+                .put("pegInstructionsAllowed", false)
+                .put("isSpotTradingAllowed", true)
+                .put("isMarginTradingAllowed", false);
+        json.set("filters", filters(instrument));
+        json.putArray("permissions");
+        final ArrayNode sets = json.putArray("permissionSets");
+        if (withPermissions) {
+            sets.addArray().add("SPOT");
+        }
+        json.put("defaultSelfTradePreventionMode", SpotEnums.of(SelfTradePrevention.CANCEL_NEWEST));
+        final ArrayNode modes = json.putArray("allowedSelfTradePreventionModes");
+        for (final SelfTradePrevention mode : SelfTradePrevention.values()) {
+            if (mode != SelfTradePrevention.NULL_VAL) {
+                modes.add(SpotEnums.of(mode));
+            }
+        }
+        return json;
+    }
+
+    private static ArrayNode filters(final Instrument instrument) {
+        final ArrayNode filters = Json.array();
+        final String tick = Decimals.text(instrument.tickSize());
+        filters.addObject()
+                .put("filterType", "PRICE_FILTER")
+                .put("minPrice", tick)
+                .put("maxPrice", Decimals.text(MAX_AMOUNT / instrument.tickSize() * instrument.tickSize()))
+                .put("tickSize", tick);
+        final String lot = Decimals.text(instrument.lotSize());
+        for (final String name : List.of("LOT_SIZE", "MARKET_LOT_SIZE")) {
+            filters.addObject()
+                    .put("filterType", name)
+                    .put("minQty", lot)
+                    .put("maxQty", Decimals.text(instrument.maxOrderQuantity()))
+                    .put("stepSize", lot);
+        }
+        filters.addObject()
+                .put("filterType", "NOTIONAL")
+                .put("minNotional", Decimals.text(ProtocolLimits.MIN_NOTIONAL))
+                .put("applyMinToMarket", true)
+                .put("maxNotional", Decimals.text(MAX_AMOUNT))
+                .put("applyMaxToMarket", false)
+                .put("avgPriceMins", 0);
+        return filters;
+    }
+}

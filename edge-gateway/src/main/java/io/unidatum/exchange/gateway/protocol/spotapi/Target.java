@@ -1,0 +1,35 @@
+package io.unidatum.exchange.gateway.protocol.spotapi;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.orders.OrderRef;
+import io.unidatum.exchange.gateway.core.orders.OrderParser;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+
+/** The order that a request refers to. If {@code clientOrderId} is not null, it must also match the order. */
+record Target(OrderRef name, String clientOrderId) {
+    /** Stands for the id 0, which no order has and which an {@link OrderRef} cannot express. */
+    private static final Target NO_SUCH_ORDER = new Target(OrderRef.of(Long.MAX_VALUE), null);
+
+    /** Reads the exchange's id, the client's, or both. */
+    static Target of(final Parameters parameters, final String idName, final String clientIdName) {
+        final long id = parameters.number(idName, -1, 0);
+        final String clientId = parameters.text(clientIdName);
+        if (id < 0 && clientId == null) {
+            throw ApiError.missing(idName + " or " + clientIdName);
+        }
+        if (clientId != null) {
+            OrderParser.checkClientOrderId(clientId);
+        }
+        if (id > 0) {
+            return new Target(OrderRef.of(id), clientId);
+        }
+        // Together with a client id, 0 is a placeholder for an unknown order id.
+        return clientId == null ? NO_SUCH_ORDER : new Target(OrderRef.of(clientId), null);
+    }
+
+    boolean fits(final OrderRecord order, final ClientIdAliases newNames) {
+        return clientOrderId == null
+                || clientOrderId.equals(order.clientOrderId())
+                || newNames.find(order.account(), clientOrderId) == order.orderId();
+    }
+}

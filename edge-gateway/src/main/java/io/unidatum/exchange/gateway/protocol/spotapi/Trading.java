@@ -1,0 +1,251 @@
+package io.unidatum.exchange.gateway.protocol.spotapi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.orders.AmendRequest;
+import io.unidatum.exchange.gateway.core.orders.Cancellation;
+import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
+import io.unidatum.exchange.gateway.core.orders.OrderRef;
+import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.core.orders.OrderParser;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.OrderFilter;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.sbe.common.Side;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Places, amends and cancels orders. Thread safe. */
+record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, OrderListJson lists) {
+    private static final int MAX_CANCELLED = 1_000;
+
+    CompletableFuture<JsonNode> place(final Request request) {
+        final ParsedOrder wanted = wanted(request);
+        request.parameters().rejectUnknown();
+        return place(request.countedIfPossible(core.entry()), wanted);
+    }
+
+    /** A parsed new-order request. */
+    record ParsedOrder(NewOrderRequest order, ResponseType responseType, boolean isNamed) {}
+
+    ParsedOrder wanted(final Request request) {
+        final Parameters parameters = request.parameters();
+        final boolean isNamed = parameters.has("newClientOrderId");
+        final String responseType = parameters.word("newOrderRespType");
+        final NewOrderRequest order = NewOrders.read(parameters, request.caller(), core.instruments());
+        return new ParsedOrder(order, ResponseType.of(responseType, order.type(), order.postOnly()), isNamed);
+    }
+
+    /** Places a parsed order, deduplicating retries. */
+    CompletableFuture<JsonNode> place(final Request request, final ParsedOrder wanted) {
+        final String key = wanted.isNamed() ? once.keyOf(wanted.order()) : null;
+        return once.checkStop(request, wanted.order())
+                .thenCompose(earlier -> earlier != null
+                        ? CompletableFuture.completedFuture(earlier)
+                        : once.place(request, key, once.placement(wanted.order())))
+                .thenCompose(IdempotentOrders.Outcome::orders)
+                .thenApply(orders -> OrderJson.placed(orders.get(0), wanted.responseType()));
+    }
+
+    /** Both orders of a replacement. */
+    record Replaced(OrderRecord cancelled, OrderRecord placed) {}
+
+    /** Cancels an order and places another in one command. If it fails with a reject, neither has happened. */
+    CompletableFuture<Replaced> replace(
+            final Request request, final Target target, final String restriction, final ParsedOrder wanted) {
+        final OrderStatus status = requiredStatus(restriction);
+        final long renamed = newNames.find(request.account(), target.name().clientOrderId());
+        if (renamed != 0) {
+            // The replacement may have taken over the alias, but a retry still refers to the original order.
+            final Cancellation earlier = new Cancellation(OrderRef.of(renamed), status);
+            if (core.entry().hasSent(request.origin(keyOf(earlier, wanted)))) {
+                return replace(request, earlier, wanted);
+            }
+        }
+        return found(request, target, null)
+                .thenCompose(name -> replace(request, new Cancellation(name, status), wanted));
+    }
+
+    private CompletableFuture<Replaced> replace(final Request request, final Cancellation old, final ParsedOrder wanted) {
+        return once.replace(request, keyOf(old, wanted), old, wanted.order())
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(cancelFailure(failure)))
+                .thenCompose(IdempotentOrders.Outcome::orders)
+                .thenCompose(placed -> once.earlier()
+                        .replacedBy(placed.get(0), old.order())
+                        .thenApply(cancelled -> new Replaced(cancelled, placed.get(0))));
+    }
+
+    private String keyOf(final Cancellation old, final ParsedOrder wanted) {
+        return wanted.isNamed() ? once.keyOf(old, wanted.order()) : null;
+    }
+
+    /** Runs the checks of {@link #place} before the old order is cancelled. */
+    CompletableFuture<Void> checkReplacement(final Request request, final Target target, final NewOrderRequest order) {
+        return once.check(request, order).thenCompose(sized -> found(request, target, null)
+                // Errors about the old order are reported by the cancel.
+                .exceptionally(failure -> target.name())
+                .thenCompose(name -> core.entry().checkReplacement(request.caller(), name, sized)));
+    }
+
+    /** Fails as {@link #place} would, and places nothing. */
+    CompletableFuture<JsonNode> test(final Request request) {
+        final boolean wantsFees = request.parameters().flag("computeCommissionRates", false);
+        final ParsedOrder wanted = wanted(request);
+        request.parameters().rejectUnknown();
+        final CompletableFuture<ObjectNode> preview = once.check(request, wanted.order())
+                .thenCompose(sized -> core.entry().test(request.caller(), sized, List.of()));
+        if (!wantsFees) {
+            return preview.thenApply(outcome -> Json.object());
+        }
+        return preview.thenCompose(outcome -> core.account(request.account(), 0, account -> {
+            final Fees fees = Fees.of(account, wanted.order().instrument().instrumentId());
+            final ObjectNode json = Json.object();
+            json.set("standardCommissionForOrder", fees.toJson(false));
+            json.set("specialCommissionForOrder", Fees.NONE.toJson(false));
+            json.set("taxCommissionForOrder", Fees.NONE.toJson(false));
+            json.set("discount", Fees.noDiscount(wanted.order().instrument()));
+            return json;
+        }));
+    }
+
+    CompletableFuture<JsonNode> cancel(final Request request) {
+        final Parameters parameters = request.parameters();
+        final Instrument instrument = parameters.market(core.instruments());
+        final Target target = Target.of(parameters, "orderId", "origClientOrderId");
+        final String cancelId = parameters.text("newClientOrderId");
+        final String restriction = parameters.word("cancelRestrictions");
+        parameters.rejectUnknown();
+        return cancel(request, instrument, target, cancelId, restriction);
+    }
+
+    CompletableFuture<JsonNode> cancel(
+            final Request request,
+            final Instrument instrument,
+            final Target target,
+            final String cancelId,
+            final String restriction) {
+        return found(request, target, restriction)
+                .thenCompose(name -> core.entry().cancel(request.origin(), name, instrument))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(cancelFailure(failure)))
+                .thenCompose(cancelled -> cancelled.order().symbol() != null
+                        ? CompletableFuture.completedFuture(cancelled.order())
+                        : core.finder()
+                                .order(request.account(), cancelled.order().orderId(), 0))
+                .thenApply(order -> OrderJson.cancelled(order, cancelId));
+    }
+
+    /** Cancels all orders in a market and lists them in the response. */
+    CompletableFuture<JsonNode> cancelAll(final Request request) {
+        final Instrument instrument = request.parameters().market(core.instruments());
+        request.parameters().rejectUnknown();
+        final OrderFilter open = OrderFilter.open(request.account(), instrument.instrumentId(), MAX_CANCELLED);
+        return core.readModel().orders(open, 0, core.readWait()).thenCompose(before -> {
+            if (before.orders().isEmpty()) {
+                throw rejected();
+            }
+            return core.commands()
+                    .massCancel(request.origin(), instrument.instrumentId(), Side.NULL_VAL, false)
+                    .thenCompose(receipt -> core.readModel()
+                            .later(request.account(), before.orders(), receipt.sequence(), core.readWait())
+                            .thenApply(this::cancelled));
+        });
+    }
+
+    private JsonNode cancelled(final List<OrderRecord> orders) {
+        final ArrayNode list = Json.array();
+        orders.stream()
+                .filter(order -> order.list().id() == 0)
+                .forEach(order -> list.add(OrderJson.cancelled(order, null)));
+        OrderListJson.pairs(orders).forEach(pair -> list.add(lists.cancelled(pair, null)));
+        return list;
+    }
+
+    /** Reduces an order's quantity without losing its queue priority. */
+    CompletableFuture<JsonNode> amend(final Request request) {
+        final Parameters parameters = request.parameters();
+        final Instrument instrument = parameters.market(core.instruments());
+        final Target target = Target.of(parameters, "orderId", "origClientOrderId");
+        final long quantity = parameters.requiredAmount("newQty");
+        final String newName = parameters.text("newClientOrderId");
+        if (newName != null) {
+            OrderParser.checkClientOrderId(newName);
+        }
+        parameters.rejectUnknown();
+        final Request counted = request.counted(core.entry());
+        return found(request, target, null)
+                .thenCompose(name -> core.readModel().orderNow(request.account(), name.orderId(), name.clientOrderId()))
+                .thenCompose(known -> {
+                    if (known == null || !known.isOpen() || !known.symbol().equals(instrument.symbol())) {
+                        throw rejected();
+                    }
+                    if (quantity > known.quantity()) {
+                        throw ApiError.unsupported("an order can only be made smaller here: cancel and replace it");
+                    }
+                    final OrderRef name = OrderRef.of(known.orderId());
+                    return core.entry()
+                            .amend(counted.origin(), name, new AmendRequest(0, quantity, 0))
+                            .thenApply(amended -> {
+                                if (newName != null && !newName.equals(known.clientOrderId())) {
+                                    newNames.assign(request.account(), newName, known.orderId());
+                                }
+                                return OrderJson.amended(
+                                        amended.order().symbol() == null ? known : amended.order(), newName);
+                            });
+                });
+    }
+
+    /**
+     * Resolves the target order and checks the cancel restriction. An order that is not in the read model yet passes.
+     */
+    private CompletableFuture<OrderRef> found(final Request request, final Target target, final String restriction) {
+        final OrderStatus needed = requiredStatus(restriction);
+        final OrderRef name = target.name();
+        final long renamed = newNames.find(request.account(), name.clientOrderId());
+        if (needed == OrderStatus.NULL_VAL && target.clientOrderId() == null && renamed == 0) {
+            return CompletableFuture.completedFuture(name);
+        }
+        return core.readModel()
+                .orderNow(request.account(), name.orderId(), name.clientOrderId())
+                .thenCompose(known -> {
+                    if (renamed != 0 && (known == null || !known.isOpen())) {
+                        return found(request, new Target(OrderRef.of(renamed), null), restriction);
+                    }
+                    if (known != null && !target.fits(known, newNames)) {
+                        throw rejected();
+                    }
+                    if (known != null && needed != OrderStatus.NULL_VAL && known.status() != needed) {
+                        throw ApiError.badRequest("CANCEL_RESTRICTED", "the order is not " + needed);
+                    }
+                    return CompletableFuture.completedFuture(name);
+                });
+    }
+
+    private static OrderStatus requiredStatus(final String restriction) {
+        return switch (restriction == null ? "" : restriction) {
+            case "" -> OrderStatus.NULL_VAL;
+            case "ONLY_NEW" -> OrderStatus.NEW;
+            case "ONLY_PARTIALLY_FILLED" -> OrderStatus.PARTIALLY_FILLED;
+            default ->
+                throw ApiError.badRequest(
+                        "INVALID_RESTRICTION", "cancelRestrictions must be ONLY_NEW or ONLY_PARTIALLY_FILLED");
+        };
+    }
+
+    static ApiException rejected() {
+        return ApiError.badRequest("CANCEL_REJECTED", "there is no such open order");
+    }
+
+    /** Maps closed and unknown orders to one error, because the spot API does not distinguish them. */
+    private static Throwable cancelFailure(final Throwable failure) {
+        return Failures.hasCode(failure, "ORDER_CLOSED") || Failures.hasCode(failure, "UNKNOWN_ORDER")
+                ? rejected()
+                : Failures.cause(failure);
+    }
+}

@@ -1,0 +1,46 @@
+package io.unidatum.exchange.gateway.protocol.spotapi.stream;
+
+import io.unidatum.exchange.gateway.core.history.AggregateTrade;
+import io.unidatum.exchange.gateway.core.market.FeedMessage;
+import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.protocol.spotapi.TradeJson;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+
+/**
+ * Streams aggregate trades. The feed sends all trades of an order before its book update, which therefore completes the
+ * aggregate.
+ */
+final class AggregateTopic extends Topic {
+    private final Instrument instrument;
+    private AggregateTrade pending;
+
+    AggregateTopic(final String name, final Instrument instrument) {
+        super(name);
+        this.instrument = instrument;
+    }
+
+    @Override
+    void onMessage(final Market market, final FeedMessage message) {
+        if (message.instrumentId() != instrument.instrumentId()) {
+            return;
+        }
+        if (message instanceof FeedMessage.Trade trade) {
+            final AggregateTrade joined = pending == null ? null : pending.with(trade);
+            if (joined == null) {
+                flush();
+                pending = AggregateTrade.of(trade);
+            } else {
+                pending = joined;
+            }
+        } else if (!(message instanceof FeedMessage.Ticker)) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        if (pending != null) {
+            publish(event("aggTrade", instrument).setAll(TradeJson.aggregate(pending)));
+            pending = null;
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.unidatum.exchange.gateway.protocol.spotapi.stream;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.MarketNames;
+import io.unidatum.exchange.gateway.core.market.FeedMessage;
+import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.protocol.spotapi.MarketJson;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+
+/** Streams the best bid and ask whenever a price or quantity changes. */
+final class BestTopic extends Topic {
+    private final Instrument instrument;
+    private final Market market;
+    private ObjectNode lastPublished;
+
+    BestTopic(final String name, final Instrument instrument, final Market market) {
+        super(name);
+        this.instrument = instrument;
+        this.market = market;
+    }
+
+    @Override
+    void onJoined(final Listener listener) {
+        if (market.book().isKnown()) {
+            lastPublished = best();
+            publishTo(listener, withSequence(lastPublished));
+        }
+    }
+
+    @Override
+    void onMessage(final Market changed, final FeedMessage message) {
+        if (changed == market && (message instanceof FeedMessage.Update || message instanceof FeedMessage.Book)) {
+            final ObjectNode now = best();
+            if (!now.equals(lastPublished)) {
+                lastPublished = now;
+                publish(withSequence(now));
+            }
+        }
+    }
+
+    private ObjectNode best() {
+        final ObjectNode json = Json.object().put("s", MarketNames.joined(instrument.symbol()));
+        MarketJson.putBest(json, market.book().bids(), "b", "B");
+        MarketJson.putBest(json, market.book().asks(), "a", "A");
+        return json;
+    }
+
+    private ObjectNode withSequence(final ObjectNode best) {
+        final ObjectNode json = Json.object().put("u", market.book().sequence());
+        json.setAll(best);
+        return json;
+    }
+}

@@ -1,0 +1,77 @@
+package io.unidatum.exchange.gateway.protocol.spotapi.stream;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.protocol.socket.ClientWebSocket;
+import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
+import io.vertx.core.http.ServerWebSocket;
+import java.util.function.Consumer;
+
+/**
+ * A spot API client's socket. It delivers every message in order, and closes if the client falls behind. Confined to
+ * the event loop.
+ */
+public final class ClientSocket extends ClientWebSocket {
+    private static final int MAX_UNANSWERED = 3;
+    private static final int QUEUE_BYTES = 1024 * 1024;
+
+    private final boolean inMicroseconds;
+
+    /** Takes ownership of a socket. Its URL may select the time unit. */
+    public ClientSocket(final ServerWebSocket socket, final Consumer<String> onText, final Runnable onClosed) {
+        super(socket);
+        inMicroseconds = Timestamp.isMicroseconds(parameter(socket, "timeUnit"));
+        socket.setWriteQueueMaxSize(QUEUE_BYTES);
+        socket.pongHandler(data -> onActivity());
+        socket.exceptionHandler(ex -> close(POLICY_VIOLATION, "MESSAGE_NOT_ACCEPTED"));
+        socket.closeHandler(done -> onClosed.run());
+        socket.textMessageHandler(text -> {
+            onActivity();
+            if (admitMessage()) {
+                onText.accept(text);
+            } else {
+                close(POLICY_VIOLATION, "RATE_LIMITED");
+            }
+        });
+    }
+
+    @Override
+    public void send(final String text) {
+        if (isOpen() && !isWritable()) {
+            // A dropped message could not be recovered, so make the client reconnect and resynchronise.
+            close(TRY_AGAIN_LATER, "SLOW_CONSUMER");
+        } else {
+            super.send(text);
+        }
+    }
+
+    public void send(final ObjectNode json) {
+        send(Json.text(inMicroseconds ? Timestamp.inMicroseconds(json) : json));
+    }
+
+    /** Whether the client wants times in microseconds. */
+    public boolean inMicroseconds() {
+        return inMicroseconds;
+    }
+
+    /** Returns the first raw value of a URL query parameter, or null if absent. */
+    public static String parameter(final ServerWebSocket socket, final String name) {
+        for (final String part :
+                socket.query() == null ? new String[0] : socket.query().split("&")) {
+            if (part.startsWith(name + "=")) {
+                return part.substring(name.length() + 1);
+            }
+        }
+        return null;
+    }
+
+    /** Sends a ping, or closes the socket after too many missed pongs. */
+    @Override
+    public void ping() {
+        if (unanswered() >= MAX_UNANSWERED) {
+            close(POLICY_VIOLATION, "NO_PONG");
+        } else {
+            super.ping();
+        }
+    }
+}

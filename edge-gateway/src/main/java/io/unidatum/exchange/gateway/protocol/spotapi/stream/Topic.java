@@ -1,0 +1,77 @@
+package io.unidatum.exchange.gateway.protocol.spotapi.stream;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.MarketNames;
+import io.unidatum.exchange.gateway.core.market.FeedMessage;
+import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** A stream and its subscribers. Confined to the event loop. */
+abstract class Topic {
+    /** The interval between calls of {@link #onTick}. */
+    static final long TICK_MS = 100;
+
+    static final int TICKS_PER_SECOND = 10;
+
+    private final String name;
+    private final Set<Listener> listeners = new LinkedHashSet<>();
+
+    Topic(final String name) {
+        this.name = name;
+    }
+
+    final void add(final Listener listener) {
+        if (listeners.add(listener)) {
+            onJoined(listener);
+        }
+    }
+
+    /** Removes a listener, and returns true if none remain. */
+    final boolean remove(final Listener listener) {
+        listeners.remove(listener);
+        return listeners.isEmpty();
+    }
+
+    /** Sends a message to all listeners. */
+    final void publish(final JsonNode json) {
+        final Message message = new Message(name, json);
+        // Sending may close a socket, and so end its subscriptions.
+        for (final Listener listener : List.copyOf(listeners)) {
+            listener.send(message);
+        }
+    }
+
+    final void publishTo(final Listener listener, final JsonNode json) {
+        listener.send(new Message(name, json));
+    }
+
+    /** Called when a listener subscribes. */
+    void onJoined(final Listener listener) {}
+
+    /** Called after a feed message has been applied to a market. */
+    void onMessage(final Market market, final FeedMessage message) {}
+
+    /** Called every {@link #TICK_MS} ms. */
+    void onTick(final long tick) {}
+
+    /** Releases the topic's resources once it has no listeners. */
+    void close() {}
+
+    static ObjectNode event(final String type, final Instrument instrument) {
+        return Json.object()
+                .put("e", type)
+                .<ObjectNode>set("E", Timestamp.now())
+                .put("s", MarketNames.joined(instrument.symbol()));
+    }
+
+    /** A recipient of a stream's messages. */
+    interface Listener {
+        void send(Message message);
+    }
+}

@@ -1,0 +1,249 @@
+package io.unidatum.exchange.gateway.protocol.spotapi.wsapi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.core.account.AccountFeed;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.core.auth.Access;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.protocol.spotapi.Operation;
+import io.unidatum.exchange.gateway.protocol.spotapi.Operations;
+import io.unidatum.exchange.gateway.protocol.spotapi.Parameters;
+import io.unidatum.exchange.gateway.protocol.spotapi.Refusal;
+import io.unidatum.exchange.gateway.protocol.spotapi.Request;
+import io.unidatum.exchange.gateway.protocol.spotapi.Signatures;
+import io.unidatum.exchange.gateway.protocol.spotapi.stream.ClientSocket;
+import io.unidatum.exchange.gateway.protocol.spotapi.stream.Message;
+import io.unidatum.exchange.gateway.protocol.spotapi.stream.StreamClients;
+import io.vertx.core.http.ServerWebSocket;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the WebSocket API's clients. Confined to the event loop. */
+public final class ApiClients {
+    private static final Logger LOGGER = LoggerFactory.getLogger(ApiClients.class);
+    private static final String VERSION = "v3/";
+    private static final String LIMITS = "returnRateLimits";
+
+    private final Core core;
+    private final Operations operations;
+    private final Signatures signatures;
+    private final AccountFeed feed;
+    private final UserEvents events;
+    private final Executor loop;
+    private final Set<ApiClient> clients = new HashSet<>();
+    private final SecureRandom random = new SecureRandom();
+
+    public ApiClients(final Core core, final Operations operations, final AccountFeed feed) {
+        this.core = core;
+        this.operations = operations;
+        this.signatures = new Signatures(core.authenticator());
+        this.feed = feed;
+        this.loop = core.markets().loop();
+        this.events = new UserEvents(feed, operations, happened -> loop.execute(() -> onEvents(happened)));
+    }
+
+    void open(final ServerWebSocket socket, final String address) {
+        final boolean returnsLimits = !"false".equalsIgnoreCase(ClientSocket.parameter(socket, LIMITS));
+        final ApiClient client = new ApiClient(address, returnsLimits, core);
+        client.socket(new ClientSocket(socket, text -> onText(client, text), () -> onClosed(client)));
+        clients.add(client);
+    }
+
+    int count() {
+        return clients.size();
+    }
+
+    /** Pings all clients, and disconnects those whose subscription key has changed. */
+    void ping() {
+        for (final ApiClient client : List.copyOf(clients)) {
+            if (client.subscriptions().values().stream().allMatch(core.authenticator()::isUnchanged)) {
+                client.socket().ping();
+            } else {
+                client.socket().close(ClientSocket.TRY_AGAIN_LATER, "KEY_CHANGED");
+            }
+        }
+    }
+
+    /** Sends a shutdown notice to all clients and closes their sockets. */
+    void close() {
+        for (final ApiClient client : List.copyOf(clients)) {
+            client.socket().send(Json.object().<ObjectNode>set("event", StreamClients.shutdown()));
+            client.socket().goAway();
+        }
+    }
+
+    private void onClosed(final ApiClient client) {
+        clients.remove(client);
+        final List<Caller> left = List.copyOf(client.subscriptions().values());
+        client.subscriptions().clear();
+        left.forEach(caller -> forget(caller.account()));
+    }
+
+    private void onText(final ApiClient client, final String text) {
+        RequestInfo request = new RequestInfo(null, client.returnsLimits(), 0);
+        try {
+            final ObjectNode json = Json.parseObject(text.getBytes(StandardCharsets.UTF_8));
+            final String method = json.path("method").asText();
+            final ObjectNode parameters = json.get("params") instanceof ObjectNode given ? given : Json.object();
+            request = new RequestInfo(json.get("id"), parameters.path(LIMITS).asBoolean(client.returnsLimits()), 0);
+            onRequest(
+                    client,
+                    request,
+                    method.startsWith(VERSION) ? method.substring(VERSION.length()) : method,
+                    parameters);
+        } catch (final ApiException ex) {
+            client.refuse(request, Refusal.of(ex.error()));
+        }
+    }
+
+    private void onRequest(
+            final ApiClient client, final RequestInfo request, final String method, final ObjectNode given) {
+        final Parameters parameters = Parameters.of(given);
+        switch (method) {
+            case "session.logon" -> {
+                client.session(signed(client, parameters, given).caller());
+                client.respond(request, client.status());
+            }
+            case "session.status" -> client.respond(request, client.status());
+            case "session.logout" -> {
+                client.session(null);
+                List.copyOf(client.sessionSubscriptions()).forEach(number -> end(client, number));
+                client.respond(request, client.status());
+            }
+            case "session.subscriptions" ->
+                client.respond(request, Json.array(client.subscriptions().keySet(), number -> Json.object()
+                        .put("subscriptionId", number)));
+            case "userDataStream.subscribe.signature" ->
+                subscribe(client, request, signed(client, parameters, given).caller());
+            case "userDataStream.subscribe" ->
+                client.sessionSubscriptions().add(subscribe(client, request, sessionOf(client)));
+            case "userDataStream.unsubscribe" -> unsubscribe(client, request, parameters.text("subscriptionId"));
+            default -> execute(client, request, method, parameters, given);
+        }
+    }
+
+    private void execute(
+            final ApiClient client,
+            final RequestInfo request,
+            final String method,
+            final Parameters parameters,
+            final ObjectNode given) {
+        final Operation operation = operations.byMethod(method);
+        if (operation == null) {
+            throw new ApiException(400, "NOT_FOUND", "This operation is not supported: see /docs/clients");
+        }
+        parameters.text(LIMITS);
+        final Signatures.Signed signed =
+                operation.access() == Access.PUBLIC ? null : callerOf(client, parameters, given);
+        final CompletableFuture<? extends JsonNode> response =
+                operations.execute(operation, new Request(parameters, signed, command -> {}));
+        final RequestInfo counted =
+                operation.access() == Access.TRADE ? request.by(signed.caller().account()) : request;
+        response.whenCompleteAsync((result, failure) -> onResponse(client, counted, result, failure), loop);
+    }
+
+    private static void onResponse(
+            final ApiClient client, final RequestInfo request, final JsonNode result, final Throwable failure) {
+        if (failure == null) {
+            client.respond(request, result);
+            return;
+        }
+        final Refusal refusal = Refusal.of(failure);
+        if (refusal == null) {
+            LOGGER.error("event=spot_api_request_failed", failure);
+        }
+        client.refuse(request, refusal != null ? refusal : Refusal.of(ApiError.INTERNAL));
+    }
+
+    /**
+     * Authenticates by signature or by the logged-on session. Session requests get a random signature, and thus a
+     * unique request id.
+     */
+    private Signatures.Signed callerOf(final ApiClient client, final Parameters parameters, final ObjectNode given) {
+        if (given.has("signature") || client.session() == null) {
+            return signed(client, parameters, given);
+        }
+        parameters.text("timestamp");
+        parameters.text("recvWindow");
+        parameters.text("apiKey");
+        final byte[] own = new byte[32];
+        random.nextBytes(own);
+        return new Signatures.Signed(sessionOf(client).with(own), System.currentTimeMillis());
+    }
+
+    private Signatures.Signed signed(final ApiClient client, final Parameters parameters, final ObjectNode given) {
+        return signatures.check(parameters.text("apiKey"), parameters, SignedParameters.texts(given), client.address());
+    }
+
+    private Caller sessionOf(final ApiClient client) {
+        final Caller session = client.session();
+        if (session == null || !session.isSigned() || !core.authenticator().isUnchanged(session)) {
+            client.session(null);
+            throw new ApiException(401, "INVALID_API_KEY", "log on first: this needs a valid API key");
+        }
+        return session;
+    }
+
+    private int subscribe(final ApiClient client, final RequestInfo request, final Caller caller) {
+        if (!caller.mayRead()) {
+            throw new ApiException(403, "NOT_PERMITTED", "this API key may not read");
+        }
+        if (!core.readModel().hasCaughtUp()) {
+            throw ApiError.unavailable(
+                    "STARTING", "this gateway is catching up with the journal: try again in a moment");
+        }
+        if (client.listensTo(caller.account())) {
+            throw new ApiException(400, "ALREADY_SUBSCRIBED", "this connection is already subscribed to the account");
+        }
+        feed.follow(caller.account(), events);
+        final int subscription = client.subscribe(caller);
+        client.respond(request, Json.object().put("subscriptionId", subscription));
+        return subscription;
+    }
+
+    private void unsubscribe(final ApiClient client, final RequestInfo request, final String number) {
+        for (final Integer subscription : List.copyOf(client.subscriptions().keySet())) {
+            if (number == null || number.equals(subscription.toString())) {
+                end(client, subscription);
+            }
+        }
+        client.respond(request, Json.object());
+    }
+
+    private void end(final ApiClient client, final Integer subscription) {
+        final Caller caller = client.subscriptions().remove(subscription);
+        client.sessionSubscriptions().remove(subscription);
+        client.onEvent(subscription, new Message(null, UserEvents.event("eventStreamTerminated")));
+        forget(caller.account());
+    }
+
+    private void forget(final long account) {
+        if (clients.stream().noneMatch(client -> client.listensTo(account))) {
+            feed.leave(account, events);
+        }
+    }
+
+    private void onEvents(final List<UserEvents.Event> happened) {
+        for (final UserEvents.Event event : happened) {
+            for (final ApiClient client : List.copyOf(clients)) {
+                if (event.message() != null) {
+                    client.onEvent(event.account(), event.message());
+                } else if (client.listensTo(event.account())) {
+                    // Events may have been skipped. Disconnect, so that the client reloads its state.
+                    client.socket().close(ClientSocket.TRY_AGAIN_LATER, "EVENTS_MISSING");
+                }
+            }
+        }
+    }
+}

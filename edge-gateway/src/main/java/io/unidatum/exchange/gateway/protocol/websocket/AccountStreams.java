@@ -1,0 +1,270 @@
+package io.unidatum.exchange.gateway.protocol.websocket;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.unidatum.exchange.gateway.core.account.AccountFacts;
+import io.unidatum.exchange.gateway.core.account.AccountFeed;
+import io.unidatum.exchange.gateway.core.account.AccountListener;
+import io.unidatum.exchange.gateway.core.account.Balance;
+import io.unidatum.exchange.gateway.core.account.FundFacts;
+import io.unidatum.exchange.gateway.core.account.Funding;
+import io.unidatum.exchange.gateway.api.Amounts;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.gateway.core.view.AssetNetworks;
+import io.unidatum.exchange.gateway.core.view.Fill;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.core.view.ReadModel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Encodes account events as messages, batched per journal frame, and retains them for clients that reconnect. Confined
+ * to the read model's thread, except for opening and closing streams.
+ */
+public final class AccountStreams implements AccountListener {
+    private static final long KEPT_NS = TimeUnit.MINUTES.toNanos(2);
+    private static final long KEPT_SIZE = 16 << 20;
+    /** Several client libraries reject messages above 1 MiB. */
+    private static final int MAX_SNAPSHOT_LENGTH = 900_000;
+
+    /** Accounts that are still followed in case a client reconnects, with the time at which the last one left. */
+    private final Map<Long, Long> left = new HashMap<>();
+
+    private final RecentMessages recent = new RecentMessages(KEPT_SIZE);
+    private final AccountFeed feed;
+    private final Supplier<AssetNetworks> networks;
+    private List<Message> frame = new ArrayList<>();
+    private final Consumer<List<Message>> sink;
+
+    /** A message for all subscribers of an account. A large snapshot consists of several texts. */
+    public record Message(long account, long sequence, List<AccountText> texts) {
+        /** Returns the approximate memory footprint in bytes. */
+        public int size() {
+            int size = 0;
+            for (final AccountText text : texts) {
+                size += text.size();
+            }
+            return size;
+        }
+    }
+
+    /** {@code sink} receives the messages of each journal frame on the read model's thread, and must not block. */
+    public AccountStreams(
+            final AccountFeed feed, final Supplier<AssetNetworks> networks, final Consumer<List<Message>> sink) {
+        this.feed = feed;
+        this.networks = networks;
+        this.sink = sink;
+    }
+
+    /**
+     * The initial messages of a subscription: a snapshot or the missed messages.
+     *
+     * @param sequence the last sequence covered; live messages up to it may still arrive as duplicates.
+     * @param warning the current staleness warning, or null.
+     */
+    record InitialMessages(List<AccountText> texts, long sequence, String warning) {}
+
+    /**
+     * Opens an account's stream.
+     *
+     * @param from sequence of the last message that the client has, which is sent again; 0 for a snapshot.
+     * @return fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 409 CANNOT_RESUME if this gateway no
+     *     longer has all missed messages.
+     */
+    CompletableFuture<InitialMessages> open(
+            final ReadModel readModel, final long account, final long from, final Duration wait) {
+        follow(account);
+        return readModel.isBeyondJournal(from).thenCompose(isBeyond -> {
+            if (isBeyond) {
+                throw cannotResume();
+            }
+            return AccountFacts.query(
+                    readModel, account, from, wait, current -> initialMessages(current.require(), from, readModel.warning()));
+        });
+    }
+
+    private InitialMessages initialMessages(final AccountFacts account, final long from, final String warning) {
+        if (from == 0) {
+            final Message snapshot = snapshot(account, warning);
+            recent.begin(snapshot);
+            return new InitialMessages(snapshot.texts(), account.sequence(), warning);
+        }
+        final List<Message> missed = recent.from(account.id(), from);
+        if (missed == null) {
+            throw cannotResume();
+        }
+        final List<AccountText> texts =
+                missed.stream().flatMap(message -> message.texts().stream()).toList();
+        return new InitialMessages(texts, account.sequence(), warning);
+    }
+
+    private static ApiException cannotResume() {
+        return new ApiException(
+                409,
+                "CANNOT_RESUME",
+                "this gateway does not have all messages from there on: subscribe without from_sequence for a "
+                        + "snapshot; GET /api/v1/account/fills has the fills in between");
+    }
+
+    private synchronized void follow(final long account) {
+        left.remove(account);
+        feed.follow(account, this);
+    }
+
+    /** Schedules the end of an account's stream, after a grace period in which clients can resume. */
+    public synchronized void close(final long account) {
+        left.put(account, System.nanoTime());
+    }
+
+    @Override
+    public void onLoaded(final long account, final long deliveredUntil) {
+        recent.forget(account);
+        final AccountFacts loaded = feed.account(account);
+        if (loaded.exists()) {
+            final Message snapshot = snapshot(loaded, null);
+            recent.begin(snapshot);
+            frame.add(snapshot);
+        }
+    }
+
+    @Override
+    public void onOrder(final OrderRecord order) {
+        add(order.account(), order.sequence(), new AccountText.OfOrder(order.sequence(), order));
+    }
+
+    @Override
+    public void onFill(final OrderRecord order, final Fill fill) {
+        add("fill", order.account(), fill.sequence(), fill.toJson(order.symbol()));
+    }
+
+    @Override
+    public void onBalance(final Balance balance) {
+        add("balance", balance.account(), balance.sequence(), balance.toJson());
+    }
+
+    @Override
+    public void onFunding(final Funding funding) {
+        if (funding.kind() == Funding.Kind.DEPOSIT) {
+            add("deposit", funding.account(), funding.sequence(), FundFacts.deposit(funding));
+        } else if (funding.isTransfer()) {
+            add(
+                    "transfer",
+                    funding.account(),
+                    funding.sequence(),
+                    Json.object()
+                            .put("transfer_id", funding.id())
+                            .put("asset", funding.asset())
+                            .put("amount", Amounts.text(funding.change())));
+        } else {
+            final long id = Long.parseUnsignedLong(funding.id());
+            final ObjectNode withdrawal = feed.account(funding.account()).withdrawal(id, networks.get());
+            add("withdrawal", funding.account(), funding.sequence(), withdrawal);
+        }
+    }
+
+    @Override
+    public void onAccount(final AccountFacts account) {
+        final ObjectNode json = event("account_status", account.id(), feed.eventSequence());
+        json.put("status", OrderRecord.name(account.status()));
+        json.set("limits", account.limits());
+        add(account.id(), feed.eventSequence(), AccountText.of(json));
+    }
+
+    @Override
+    public void onDeadManTimer(final AccountFacts account) {
+        add("dead_man_timer", account.id(), feed.eventSequence(), account.deadManTimer());
+    }
+
+    @Override
+    public void onProtection(final long account, final ObjectNode protection) {
+        add("maker_protection", account, feed.eventSequence(), protection);
+    }
+
+    @Override
+    public void onConnection(final long account, final ObjectNode connection) {
+        add("connection", account, feed.eventSequence(), connection);
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
+        if (!frame.isEmpty()) {
+            sink.accept(frame);
+            frame = new ArrayList<>();
+            forgetLeft(System.nanoTime());
+        }
+    }
+
+    private Message snapshot(final AccountFacts account, final String warning) {
+        final ObjectNode json = Json.object();
+        json.put("type", "account").put("channel", "account").put("snapshot", true);
+        json.put("account", Long.toUnsignedString(account.id()));
+        json.put("sequence", account.sequence());
+        json.put("time", Times.text(account.timeNs()));
+        json.set("balances", Json.array(account.balances(), Balance::toJson));
+        final ArrayNode orders = json.putArray("orders");
+        final List<AccountText> texts = new ArrayList<>();
+        int length = 0;
+        for (final Iterator<OrderRecord> open = account.openOrders().iterator(); open.hasNext(); ) {
+            final OrderRecord order = open.next();
+            if (length < MAX_SNAPSHOT_LENGTH) {
+                final String text = Json.text(order.toJson());
+                orders.addRawValue(new RawValue(text));
+                length += text.length();
+            } else {
+                texts.add(new AccountText.OfOrder(account.sequence(), order));
+            }
+        }
+        if (!texts.isEmpty()) {
+            json.put("more_orders", texts.size());
+        }
+        json.set("withdrawals", account.openWithdrawals(networks.get()));
+        json.set("maker_protections", account.protections(account.timeNs()));
+        if (warning != null) {
+            json.put("warning", warning);
+        }
+        texts.add(0, AccountText.of(json));
+        return new Message(account.id(), account.sequence(), texts);
+    }
+
+    static ObjectNode event(final String event, final long account, final long sequence) {
+        return Json.object()
+                .put("type", "account")
+                .put("channel", "account")
+                .put("snapshot", false)
+                .put("event", event)
+                .put("account", Long.toUnsignedString(account))
+                .put("sequence", sequence);
+    }
+
+    private void add(final String name, final long account, final long sequence, final ObjectNode details) {
+        add(account, sequence, AccountText.of(event(name, account, sequence).set(name, details)));
+    }
+
+    private void add(final long account, final long sequence, final AccountText text) {
+        final Message message = new Message(account, sequence, List.of(text));
+        recent.add(message);
+        frame.add(message);
+    }
+
+    private synchronized void forgetLeft(final long nowNs) {
+        left.entrySet().removeIf(entry -> {
+            final boolean isOver = nowNs - entry.getValue() > KEPT_NS;
+            if (isOver) {
+                feed.leave(entry.getKey(), this);
+                recent.forget(entry.getKey());
+            }
+            return isOver;
+        });
+    }
+}

@@ -1,0 +1,168 @@
+package io.unidatum.exchange.gateway.protocol.websocket;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.connection.ConnectionHolder;
+import io.unidatum.exchange.gateway.core.connection.LogicalConnection;
+import io.unidatum.exchange.gateway.core.history.CandleInterval;
+import io.unidatum.exchange.gateway.core.market.Channel;
+import io.unidatum.exchange.gateway.core.market.MarketListener;
+import io.unidatum.exchange.gateway.core.market.MarketMessage;
+import io.unidatum.exchange.gateway.core.market.Subscription;
+import io.unidatum.exchange.gateway.protocol.socket.ClientWebSocket;
+import io.vertx.core.http.ServerWebSocket;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The socket, subscriptions and identity of one client. Confined to the server's event loop. */
+final class Connection extends ClientWebSocket implements MarketListener, ConnectionHolder {
+    static final short SUPERSEDED = 4001;
+    static final short NO_PONG = 4002;
+    static final short KEY_CHANGED = 4003;
+    private static final int MAX_COMMANDS = 100;
+    private static final int MAX_UNANSWERED = 2;
+
+    private final String id;
+    private final String address;
+    private final Map<Key, Subscription> subscriptions = new LinkedHashMap<>();
+    private final AccountQueue account = new AccountQueue(this);
+    private Caller caller;
+    private LogicalConnection logical;
+    private long fullSinceNs;
+    private int commands;
+
+    /** Identifies a subscription. The interval is null except for candles. */
+    record Key(Channel channel, String symbol, CandleInterval interval) {}
+
+    Connection(final String id, final String address, final ServerWebSocket socket) {
+        super(socket);
+        this.id = id;
+        this.address = address;
+    }
+
+    String id() {
+        return id;
+    }
+
+    /** Returns the client's IP address. */
+    String address() {
+        return address;
+    }
+
+    Map<Key, Subscription> subscriptions() {
+        return subscriptions;
+    }
+
+    Caller caller() {
+        return caller;
+    }
+
+    void caller(final Caller authenticated) {
+        caller = authenticated;
+    }
+
+    @Override
+    public LogicalConnection logical() {
+        return logical;
+    }
+
+    @Override
+    public void logical(final LogicalConnection held) {
+        logical = held;
+    }
+
+    @Override
+    public void superseded(final ApiError error) {
+        sendError(error, null);
+        close(SUPERSEDED, error.code());
+    }
+
+    /** Returns the queue of the client's account events. */
+    AccountQueue account() {
+        return account;
+    }
+
+    /** Reserves a slot for an in-flight command. Returns false at the limit. */
+    boolean beginCommand() {
+        if (commands == MAX_COMMANDS) {
+            return false;
+        }
+        commands++;
+        return true;
+    }
+
+    void endCommand() {
+        commands--;
+    }
+
+    /** Sends queued data now that the socket is writable again. */
+    void onWritable() {
+        fullSinceNs = 0;
+        account.onWritable();
+        Subscription.catchUp(subscriptions.values().stream());
+    }
+
+    /** Returns the time in ns for which the socket has been full, or 0 if it is writable. */
+    long fullForNs(final long nowNs) {
+        if (isWritable()) {
+            fullSinceNs = 0;
+            return 0;
+        }
+        if (fullSinceNs == 0) {
+            fullSinceNs = nowNs;
+        }
+        return nowNs - fullSinceNs;
+    }
+
+    /** Whether the client has stopped responding to pings, as after a power or network failure. */
+    boolean isSilent() {
+        return unanswered() >= MAX_UNANSWERED;
+    }
+
+    @Override
+    public void send(final MarketMessage message) {
+        send(message.json());
+    }
+
+    /** Returns a listener that sends this client market data in SBE. Confirmations remain JSON, like requests. */
+    MarketListener inSbe() {
+        return new MarketListener() {
+            @Override
+            public boolean isWritable() {
+                return Connection.this.isWritable();
+            }
+
+            @Override
+            public void send(final MarketMessage message) {
+                sendBinary(message.sbe());
+            }
+
+            @Override
+            public void confirm(final MarketMessage confirmation) {
+                Connection.this.send(confirmation);
+            }
+        };
+    }
+
+    void send(final ObjectNode json) {
+        send(Json.text(json));
+    }
+
+    void sendError(final ApiError error, final JsonNode messageId) {
+        final ObjectNode json = Json.object().put("type", "error");
+        json.put("code", error.code()).put("message", error.message());
+        if (error.retryAfterSeconds() > 0) {
+            json.put("retry_after", error.retryAfterSeconds());
+        }
+        if (error.clientOrderId() != null) {
+            json.put("client_order_id", error.clientOrderId());
+        }
+        if (messageId != null) {
+            json.set("id", messageId);
+        }
+        send(Json.text(json));
+    }
+}

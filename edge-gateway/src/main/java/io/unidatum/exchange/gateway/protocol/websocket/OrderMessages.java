@@ -1,0 +1,190 @@
+package io.unidatum.exchange.gateway.protocol.websocket;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
+import io.unidatum.exchange.gateway.api.KnownNames;
+import io.unidatum.exchange.gateway.core.auth.Authenticator;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.connection.LogicalConnection;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.orders.BodyFields;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.Fields;
+import io.unidatum.exchange.gateway.core.orders.OrderRef;
+import io.unidatum.exchange.gateway.core.orders.OrderParser;
+import io.unidatum.exchange.gateway.core.orders.OrderService;
+import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Handles orders over WebSocket. Resolves the caller and target, then delegates to the service that REST uses. */
+final class OrderMessages {
+    private static final Logger LOGGER = LoggerFactory.getLogger(OrderMessages.class);
+
+    private final OrderService orders;
+    private final Authenticator authenticator;
+
+    /** The order message types, each with the fields that it permits in addition to the common ones. */
+    enum Kind {
+        PLACE("order"),
+        PLACE_OCO("order"),
+        BATCH("orders"),
+        AMEND("order_id", "client_order_id", "price", "quantity", "stop_price"),
+        CANCEL("order_id", "client_order_id", "symbol"),
+        CANCEL_ALL("symbol", "side", "firm"),
+        SET_MAKER_PROTECTION(BodyFields.PROTECTION.all().toArray(String[]::new));
+
+        private final KnownNames fields;
+
+        Kind(final String... own) {
+            fields = KnownNames.of("type", "action", "id", "account", "idempotency_key")
+                    .and(own);
+        }
+
+        /** Returns the kind for a message type, or null if it is not an order message. */
+        static Kind of(final String type) {
+            return Arrays.stream(values())
+                    .filter(kind -> kind.text().equals(type))
+                    .findFirst()
+                    .orElse(null);
+        }
+
+        static String names() {
+            return Arrays.stream(values()).map(Kind::text).collect(Collectors.joining(", "));
+        }
+
+        private String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    OrderMessages(final Core core) {
+        this.orders = core.orders();
+        this.authenticator = core.authenticator();
+    }
+
+    /** Executes a request and responds once the cluster has committed it, echoing any id. */
+    void onMessage(final Connection connection, final Kind kind, final ObjectNode json, final JsonNode id) {
+        kind.fields.rejectUnknown(json);
+        final CommandOrigin origin = origin(connection, json);
+        if (!connection.beginCommand()) {
+            throw ApiError.unavailable("OVERLOADED", "too many orders in flight on this socket: wait for responses");
+        }
+        final CompletableFuture<OrderService.Response> response;
+        try {
+            response = execute(kind, origin, json);
+        } catch (final RuntimeException ex) {
+            connection.endCommand();
+            throw ex;
+        }
+        connection.refundMessage();
+        final Context loop = Vertx.currentContext();
+        response.whenComplete((known, failure) -> loop.runOnContext(done -> {
+            connection.endCommand();
+            if (failure == null) {
+                connection.send(text(known, id));
+            } else {
+                connection.sendError(error(failure), id);
+            }
+        }));
+    }
+
+    private CompletableFuture<OrderService.Response> execute(
+            final Kind kind, final CommandOrigin origin, final ObjectNode json) {
+        return switch (kind) {
+            case PLACE -> orders.place(origin, object(json, "order"));
+            case PLACE_OCO -> orders.placeOco(origin, object(json, "order"));
+            case BATCH -> orders.batch(origin, json.retain("orders"));
+            case AMEND -> orders.amend(origin, target(json), json.retain("price", "quantity", "stop_price"));
+            case CANCEL -> orders.cancel(origin, target(json), ClientMessage.scalar(json, "symbol"));
+            case CANCEL_ALL ->
+                orders.cancelMany(
+                        origin,
+                        ClientMessage.scalar(json, "symbol"),
+                        ClientMessage.scalar(json, "side"),
+                        Fields.flag(json, "firm"));
+            case SET_MAKER_PROTECTION -> orders.protect(origin, json.retain(BodyFields.PROTECTION.all()));
+        };
+    }
+
+    /**
+     * Builds the command origin. Orders are tied to the socket's logical connection, if it has one for their account.
+     */
+    private CommandOrigin origin(final Connection connection, final ObjectNode json) {
+        final Caller caller = callerOf(connection, ClientMessage.scalar(json, "account"));
+        final String key = RequestId.checkKey(ClientMessage.scalar(json, "idempotency_key"));
+        final LogicalConnection logical = connection.logical();
+        return new CommandOrigin(
+                caller,
+                // One signature authenticates many orders on this socket, so it cannot serve as a request id.
+                key == null ? RequestId.random() : RequestId.of(caller, key),
+                logical != null && logical.account() == caller.account() ? logical.id() : 0);
+    }
+
+    private Caller callerOf(final Connection connection, final String named) {
+        final Caller known = connection.caller();
+        if (known == null) {
+            return authenticator.testAccounts().caller(named);
+        }
+        if (!authenticator.isUnchanged(known)) {
+            throw new ApiException(401, "KEY_CHANGED", "the API key was changed: authenticate again");
+        }
+        if (named == null || named.equals(Long.toUnsignedString(known.account()))) {
+            return known;
+        }
+        if (known.isSigned()) {
+            throw new ApiException(
+                    403,
+                    "NOT_PERMITTED",
+                    "this socket acts for account " + Long.toUnsignedString(known.account())
+                            + ": leave out account, or open another socket");
+        }
+        return authenticator.testAccounts().caller(named);
+    }
+
+    private static OrderRef target(final ObjectNode json) {
+        final String orderId = ClientMessage.scalar(json, "order_id");
+        final String clientOrderId = ClientMessage.scalar(json, "client_order_id");
+        if ((orderId == null) == (clientOrderId == null)) {
+            throw ApiError.badRequest("MISSING_FIELD", "name the order by order_id or client_order_id");
+        }
+        if (orderId == null) {
+            return OrderRef.of(OrderParser.checkClientOrderId(clientOrderId));
+        }
+        return OrderRef.of(Fields.orderId(json, "order_id"));
+    }
+
+    private static ObjectNode object(final ObjectNode json, final String field) {
+        if (json.get(field) instanceof ObjectNode object) {
+            return object;
+        }
+        throw ApiError.badRequest("MISSING_FIELD", field + " must be an object, with the fields that REST takes");
+    }
+
+    private static ObjectNode text(final OrderService.Response response, final JsonNode id) {
+        final ObjectNode json = Subscriptions.response("response", id).put("status", response.status());
+        if (response.replayed()) {
+            json.put("replayed", true);
+        }
+        json.set("result", response.json());
+        return json;
+    }
+
+    private static ApiError error(final Throwable failure) {
+        final Throwable cause = Failures.cause(failure);
+        if (cause instanceof ApiException ex) {
+            return ex.error();
+        }
+        LOGGER.error("event=order_message_failed", cause);
+        return ApiError.INTERNAL;
+    }
+}

@@ -1,0 +1,349 @@
+package io.unidatum.exchange.gateway.protocol.websocket;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.Origins;
+import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.market.Channel;
+import io.unidatum.exchange.gateway.core.people.ClientAddress;
+import io.unidatum.exchange.gateway.settings.GatewayLimits;
+import io.unidatum.exchange.gateway.settings.HttpSettings;
+import io.unidatum.exchange.gateway.protocol.socket.CloseFrameGuard;
+import io.unidatum.exchange.web.OwnOrigin;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.http.ServerWebSocketHandshake;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The WebSocket server. Accepts clients up to the limit, sends welcomes and heartbeats, and drops slow consumers. */
+public final class WebSocketVerticle extends VerticleBase {
+    private static final Logger LOGGER = LoggerFactory.getLogger(WebSocketVerticle.class);
+    private static final long MAX_FULL_NS = TimeUnit.SECONDS.toNanos(30);
+    /** Limit on HTTP connections that have not been upgraded, including those being rejected. */
+    private static final int MAX_PLAIN_CONNECTIONS = 1_000;
+
+    private static final int IDLE_HEARTBEATS = 4;
+    private static final short TOO_LARGE = 1009;
+
+    private final HttpSettings settings;
+    private final GatewayLimits limits;
+    private final Core core;
+    private final Subscriptions subscriptions;
+    private final OrderMessages orders;
+    private final SecureRandom random = new SecureRandom();
+    private final Set<Connection> connections = new HashSet<>();
+    private volatile PathProtocol other;
+    private HttpServer server;
+    private long heartbeatNs;
+    private int plainConnections;
+    private List<String> symbols = List.of();
+    private volatile Context loop;
+    private volatile int port;
+    private volatile int open;
+
+    /** Constructs the server; it starts when it is deployed. */
+    public WebSocketVerticle(final HttpSettings settings, final Core core, final Subscriptions subscriptions) {
+        this.settings = settings;
+        this.limits = settings.limits();
+        this.core = core;
+        this.subscriptions = subscriptions;
+        this.orders = new OrderMessages(core);
+    }
+
+    /** Mounts an additional protocol under its own paths. */
+    public void serve(final PathProtocol protocol) {
+        other = protocol;
+    }
+
+    /** Returns the event loop for WebSocket and market data, or null before deployment. */
+    public Context loop() {
+        return loop;
+    }
+
+    public int port() {
+        return port;
+    }
+
+    /** Returns the number of open connections. May be called from any thread. */
+    public int openConnections() {
+        return open + (other == null ? 0 : other.open());
+    }
+
+    @Override
+    public Future<?> start() {
+        loop = context;
+        server = vertx.createHttpServer(settings.serverOptions()
+                .setMaxWebSocketFrameSize(limits.maxWebSocketFrameBytes)
+                .setMaxWebSocketMessageSize(limits.maxWebSocketFrameBytes)
+                .setMaxInitialLineLength(32_768)
+                // Heartbeats keep WebSockets alive.
+                .setIdleTimeout((int) limits.heartbeatInterval.toMillis() * IDLE_HEARTBEATS)
+                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS));
+        server.connectionHandler(this::onConnection);
+        server.webSocketHandshakeHandler(this::onHandshake);
+        server.webSocketHandler(socket -> onConnected(
+                socket, ClientAddress.of(socket, core.authenticator().isBehindProxy())));
+        server.requestHandler(WebSocketVerticle::requireUpgrade);
+        vertx.setPeriodic(LogicalConnections.TIMER_MS, timer -> onTimer());
+        heartbeatNs = System.nanoTime();
+        vertx.setPeriodic(limits.heartbeatInterval.toMillis(), timer -> onHeartbeat());
+        return server.listen().onSuccess(listening -> port = listening.actualPort());
+    }
+
+    @Override
+    public Future<?> stop() {
+        List.copyOf(connections).forEach(Connection::goAway);
+        if (other != null) {
+            other.close();
+        }
+        return server == null ? Future.succeededFuture() : server.close();
+    }
+
+    /**
+     * Accepts a client from the REST port, and runs {@code onUpgraded} after the upgrade. May be called from any
+     * thread.
+     */
+    public void accept(final HttpServerRequest request, final Runnable onUpgraded) {
+        if (!"websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
+            requireUpgrade(request);
+        } else if (open >= limits.maxWebSocketConnections) {
+            LOGGER.warn("event=websocket_refused reason=limit open={}", open);
+            request.response().setStatusCode(503).end();
+        } else {
+            final String address =
+                    ClientAddress.of(request, core.authenticator().isBehindProxy());
+            request.toWebSocket().onSuccess(socket -> {
+                onUpgraded.run();
+                CloseFrameGuard.install(request.connection());
+                socket.pause();
+                loop.runOnContext(done -> {
+                    onConnected(socket, address);
+                    socket.resume();
+                });
+            });
+        }
+    }
+
+    private static void requireUpgrade(final HttpServerRequest request) {
+        request.response()
+                .setStatusCode(426)
+                .putHeader("Upgrade", "websocket")
+                .putHeader("Content-Type", "application/json")
+                .end(Json.text(new ApiError(426, "UPGRADE_REQUIRED", "this is for WebSocket: connect with ws://")
+                        .toJson("none")));
+    }
+
+    /** Dispatches account messages to subscribers. Must be called on the event loop. */
+    public void onAccountMessages(final List<AccountStreams.Message> messages) {
+        subscriptions.onAccountMessages(messages);
+    }
+
+    private void onConnection(final HttpConnection connection) {
+        // Vert.x does not call this for a connection that has become a WebSocket.
+        connection.closeHandler(done -> plainConnections--);
+        if (++plainConnections > MAX_PLAIN_CONNECTIONS) {
+            LOGGER.warn("event=websocket_refused reason=connections open={}", plainConnections);
+            connection.close();
+        }
+    }
+
+    private void onHandshake(final ServerWebSocketHandshake handshake) {
+        final String origin = handshake.headers().get("Origin");
+        if (origin != null
+                && !Origins.allow(settings.origins(), origin)
+                && !new OwnOrigin(core.authenticator().isDevelopmentMode()).isOwn(origin, handshake.authority())) {
+            // Reject foreign origins. Where no credentials are required, any web page could otherwise trade through its
+            // visitor's browser.
+            LOGGER.info("event=websocket_refused reason=origin origin={}", origin.replaceAll("[^!-~]", "?"));
+            handshake.reject(403);
+        } else if (openConnections() >= limits.maxWebSocketConnections) {
+            LOGGER.warn("event=websocket_refused reason=limit open={}", openConnections());
+            handshake.reject(503);
+        } else {
+            handshake.accept().onSuccess(socket -> plainConnections--);
+        }
+    }
+
+    private void onConnected(final ServerWebSocket socket, final String address) {
+        if (other != null && other.serves(socket.path())) {
+            other.onConnected(socket, address, text -> takeBack(socket, address, text));
+        } else {
+            greet(socket, address);
+        }
+    }
+
+    private void takeBack(final ServerWebSocket socket, final String address, final String text) {
+        final Connection connection = greet(socket, address);
+        if (text != null) {
+            onText(connection, text);
+        }
+    }
+
+    private Connection greet(final ServerWebSocket socket, final String address) {
+        socket.setWriteQueueMaxSize(limits.webSocketQueueBytes);
+        final byte[] id = new byte[16];
+        random.nextBytes(id);
+        final Connection connection = new Connection(HexFormat.of().formatHex(id), address, socket);
+        socket.exceptionHandler(here(ex -> {
+            // The usual cause is a message above the size limit.
+            LOGGER.debug("event=websocket_error connection={} reason={}", connection.id(), ex.toString());
+            connection.close(TOO_LARGE, "MESSAGE_NOT_ACCEPTED");
+        }));
+        socket.closeHandler(here(done -> onClosed(connection)));
+        socket.drainHandler(here(done -> {
+            subscriptions.onWritable(connection);
+            socket.resume();
+        }));
+        socket.pongHandler(here(data -> connection.onActivity()));
+        socket.textMessageHandler(here(text -> {
+            connection.onActivity();
+            if (text.length() > limits.maxWebSocketFrameBytes) {
+                // Sockets upgraded on the REST port have a higher frame limit, so check here too.
+                connection.close(TOO_LARGE, "MESSAGE_NOT_ACCEPTED");
+                return;
+            }
+            if (other != null && other.takesOver(socket, text, first -> takeBack(socket, address, first))) {
+                onClosed(connection);
+                return;
+            }
+            onText(connection, text);
+            if (socket.writeQueueFull()) {
+                // Apply back pressure: stop reading requests until the client reads its responses.
+                socket.pause();
+            }
+        }));
+        socket.binaryMessageHandler(here(bytes -> connection.sendError(
+                new ApiError(400, "TEXT_EXPECTED", "send JSON in text messages, not binary ones"), null)));
+        connections.add(connection);
+        open = connections.size();
+        connection.send(welcome(connection));
+        if (socket.isClosed()) {
+            // A socket from the REST port may have closed during the handover.
+            onClosed(connection);
+        }
+        return connection;
+    }
+
+    private void onClosed(final Connection connection) {
+        connections.remove(connection);
+        open = connections.size();
+        subscriptions.onClosed(connection);
+    }
+
+    /** Wraps a handler to run on this loop, because sockets from the REST port belong to another one. */
+    private <T> Handler<T> here(final Handler<T> handler) {
+        return event -> loop.runOnContext(done -> handler.handle(event));
+    }
+
+    private void onText(final Connection connection, final String text) {
+        if (!connection.admitMessage()) {
+            connection.sendError(
+                    new ApiError(429, "RATE_LIMITED", "too many messages: send at most 50 a second"), null);
+            connection.close(Connection.POLICY_VIOLATION, "RATE_LIMITED");
+            return;
+        }
+        JsonNode id = null;
+        try {
+            final ObjectNode json = Json.parseObject(text.getBytes(StandardCharsets.UTF_8));
+            id = ClientMessage.idOf(json);
+            final OrderMessages.Kind order = OrderMessages.Kind.of(ClientMessage.typeOf(json));
+            if (order == null) {
+                subscriptions.onMessage(connection, ClientMessage.of(json));
+            } else {
+                orders.onMessage(connection, order, json, id);
+            }
+        } catch (final ApiException ex) {
+            connection.sendError(ex.error(), id);
+        }
+    }
+
+    private String welcome(final Connection connection) {
+        final ObjectNode json = Json.object();
+        json.put("type", "welcome");
+        json.set("symbols", Json.array(core.instruments().symbols(), TextNode::valueOf));
+        json.set("channels", Json.array(List.of(Channel.values()), channel -> TextNode.valueOf(channel.text())));
+        json.put("connection_id", connection.id());
+        json.put("heartbeat_seconds", limits.heartbeatInterval.toMillis() / 1000.0);
+        json.put("development_mode", core.authenticator().isDevelopmentMode());
+        json.put("version", settings.version());
+        json.put("time", Times.now());
+        return Json.text(json);
+    }
+
+    private void onTimer() {
+        subscriptions.onTimer();
+        publishNewSymbols();
+        final List<Connection> revoked = connections.stream()
+                .filter(connection ->
+                        connection.caller() != null && !core.authenticator().isUnchanged(connection.caller()))
+                .toList();
+        for (final Connection connection : revoked) {
+            connection.sendError(new ApiError(401, "KEY_CHANGED", "the API key was changed: authenticate again"), null);
+            drop(connection, Connection.KEY_CHANGED, "KEY_CHANGED");
+        }
+    }
+
+    private void publishNewSymbols() {
+        final List<String> present = core.instruments().symbols();
+        if (!present.equals(symbols)) {
+            symbols = present;
+            final ObjectNode json = Json.object().put("type", "symbols");
+            present.forEach(json.putArray("symbols")::add);
+            final String text = Json.text(json);
+            connections.forEach(connection -> connection.send(text));
+        }
+    }
+
+    private void onHeartbeat() {
+        final long nowNs = System.nanoTime();
+        if (nowNs - heartbeatNs < limits.heartbeatInterval.toNanos() / 2) {
+            // The timer is catching up after a process pause. Skip this tick, because clients have had no time to
+            // respond.
+            return;
+        }
+        heartbeatNs = nowNs;
+        if (other != null) {
+            other.onHeartbeat();
+        }
+        final String text = Json.text(Json.object().put("type", "heartbeat").put("time", Times.now()));
+        for (final Connection connection : List.copyOf(connections)) {
+            if (connection.fullForNs(nowNs) > MAX_FULL_NS) {
+                drop(connection, Connection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
+            } else if (connection.logical() != null && connection.isSilent()) {
+                drop(connection, Connection.NO_PONG, "NO_PONG");
+            } else if (connection.isWritable()) {
+                connection.send(text);
+                connection.ping();
+            }
+        }
+    }
+
+    /** Releases the connection's resources immediately, because a dead client never completes the close handshake. */
+    private void drop(final Connection connection, final short status, final String reason) {
+        LOGGER.info(
+                "event=websocket_dropped reason={} connection={}", reason.toLowerCase(Locale.ROOT), connection.id());
+        subscriptions.onClosed(connection);
+        connection.close(status, reason);
+    }
+}

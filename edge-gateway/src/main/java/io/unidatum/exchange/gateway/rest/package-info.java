@@ -1,5 +1,0 @@
-/**
- * REST: the router, the endpoints and their shared request handling. Start with
- * {@link io.unidatum.exchange.gateway.rest.RestVerticle}.
- */
-package io.unidatum.exchange.gateway.rest;

@@ -1,0 +1,93 @@
+package io.unidatum.exchange.gateway.core.account;
+
+import static io.unidatum.exchange.gateway.core.orders.PreviewMarket.FIRST_ACCOUNT;
+import static io.unidatum.exchange.gateway.core.orders.PreviewMarket.ONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
+import io.unidatum.exchange.gateway.core.orders.PreviewMarket;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.protocol.SpecialTerms;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.SelfTradePrevention;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.common.TimeInForce;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Who follows an account hears of all that happens to it, whole and in order, and of no other. */
+class AccountFeedTest {
+    private final PreviewMarket market = new PreviewMarket(2);
+    private final AccountFeed feed = new AccountFeed();
+
+    @BeforeEach
+    void load() {
+        feed.onLoaded(market.view);
+        market.view.listener(feed);
+    }
+
+    @Test
+    void shouldTellOfANewOrderWithItsTermsBeforeWhatItTraded() {
+        final Hearer hearer = new Hearer();
+        feed.follow(FIRST_ACCOUNT, hearer);
+
+        market.submit(FIRST_ACCOUNT + 1, limit(Side.SELL, ONE, 0));
+        assertThat(hearer.heard).isEmpty();
+        market.submit(FIRST_ACCOUNT, limit(Side.BUY, 3 * ONE, ONE));
+        assertThat(hearer.heard).containsExactly("NEW 0 of 3, shows 1", "TRADE 1 of 3, shows 1", "end");
+
+        feed.leave(FIRST_ACCOUNT, hearer);
+        market.submit(FIRST_ACCOUNT, limit(Side.BUY, ONE, 0));
+        assertThat(hearer.heard).hasSize(3);
+    }
+
+    @Test
+    void shouldKeepNothingBackFromWhoeverComesWhileAnOrderDoes() {
+        final Hearer late = new Hearer();
+        feed.follow(FIRST_ACCOUNT, new Hearer() {
+            @Override
+            public void onBalance(final Balance balance) {
+                feed.follow(FIRST_ACCOUNT, late);
+            }
+        });
+
+        market.submit(FIRST_ACCOUNT, limit(Side.BUY, ONE, 0));
+        assertThat(late.heard).containsExactly("NEW 0 of 1, shows 0", "end");
+    }
+
+    private static NewOrderRequest limit(final Side side, final long quantity, final long shown) {
+        return new NewOrderRequest(
+                PreviewMarket.INSTRUMENT,
+                side,
+                OrderType.LIMIT,
+                TimeInForce.GTC,
+                SelfTradePrevention.NULL_VAL,
+                false,
+                false,
+                100 * ONE,
+                quantity,
+                new SpecialTerms(0, shown, 0, 0, 0, 0, 0),
+                "");
+    }
+
+    private static class Hearer implements AccountListener {
+        private final List<String> heard = new ArrayList<>();
+
+        @Override
+        public void onLoaded(final long account, final long deliveredUntil) {}
+
+        @Override
+        public void onExecution(final Execution execution, final OrderRecord latest) {
+            heard.add(execution.kind() + " " + execution.order().filledQuantity() / ONE + " of "
+                    + execution.order().quantity() / ONE + ", shows "
+                    + execution.order().details().terms().displayQuantity() / ONE);
+        }
+
+        @Override
+        public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
+            heard.add("end");
+        }
+    }
+}

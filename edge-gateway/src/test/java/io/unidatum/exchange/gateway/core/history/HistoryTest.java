@@ -1,0 +1,304 @@
+package io.unidatum.exchange.gateway.core.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.gateway.core.market.FeedMessage;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.OrderFilter;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.runtime.postgres.LedgerProgress;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.sbe.common.Side;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
+
+/** Old orders from a real PostgreSQL with the ledger's own tables. */
+class HistoryTest {
+    private static final InstrumentDirectory INSTRUMENTS = new InstrumentDirectory();
+
+    private static final long WRITTEN = 100;
+    private static final History.Need NOW = new History.Need(WRITTEN, Duration.ZERO);
+
+    private static TestPostgres postgres;
+    private static String database;
+    private static History history;
+
+    private final AtomicInteger asked = new AtomicInteger();
+
+    @BeforeAll
+    static void start() throws IOException, SQLException {
+        postgres = TestPostgres.shared();
+        database = postgres.createEmptyDatabase();
+        INSTRUMENTS.replace(List.of(
+                new Instrument(
+                        1,
+                        "DEC/USD",
+                        1,
+                        2,
+                        "DEC",
+                        "USD",
+                        1,
+                        1,
+                        1,
+                        1,
+                        InstrumentStatus.OPEN,
+                        0,
+                        Instrument.CollarRules.NONE),
+                new Instrument(
+                        2,
+                        "BTC/USD",
+                        3,
+                        2,
+                        "BTC",
+                        "USD",
+                        1,
+                        1,
+                        1,
+                        1,
+                        InstrumentStatus.OPEN,
+                        0,
+                        Instrument.CollarRules.NONE)));
+        try (Connection connection = postgres.connect(database);
+                Statement statement = connection.createStatement()) {
+            for (final String name :
+                    new String[] {"V1__ledger", "V3__order_terms", "V4__partitions_and_withdrawals", "V91__order_lists"
+                    }) {
+                try (var migration = HistoryTest.class.getResourceAsStream("/db/migration/" + name + ".sql")) {
+                    statement.execute(new String(migration.readAllBytes(), StandardCharsets.UTF_8));
+                }
+            }
+            statement.execute("INSERT INTO journal_position VALUES ('ledger', " + WRITTEN + ", 0, 0, 0, 0, 0)");
+            statement.execute("SELECT ensure_partitions(now()), ensure_partitions('2026-01-02')");
+            order(statement, 10, 1001, 1, 3, 100, 100, "'old'");
+            order(statement, 11, 1001, 1, 4, 100, 40, "NULL");
+            order(statement, 12, 1001, 2, 4, 100, 0, "'old'");
+            order(statement, 13, 1001, 1, 1, 100, 0, "NULL");
+            order(statement, 14, 1002, 1, 3, 100, 100, "NULL");
+            statement.execute("UPDATE orders SET order_type = 4, flags = 2, self_trade_prevention = 3, stop_price ="
+                    + " 9900000000, linked_order_id = 15, expire_time = '2026-02-01T00:00:00Z', triggered_at ="
+                    + " '2026-01-02T03:04:05Z' WHERE order_id = 11");
+            statement.execute("INSERT INTO trades (trade_id, sequence, instrument_id, instrument_sequence, price,"
+                    + " quantity, notional, maker_order_id, taker_order_id, maker_account, taker_account, maker_fee,"
+                    + " taker_fee, traded_at, taker_side) VALUES (7, 70, 1, 5, 10000000000, 60, 60, 10, 14, 1001, 1002,"
+                    + " 6, 12, '2026-01-02T03:04:05.678901Z', 1), (8, 71, 1, 6, 10000000000, 40, 40, 11, 10, 1001,"
+                    + " 1001, 4, 8, '2026-01-02T03:04:06Z', 2)");
+        }
+        history = new History(postgres.url(database), "postgres", "", INSTRUMENTS);
+    }
+
+    @AfterAll
+    static void stop() {
+        history.close();
+    }
+
+    @Test
+    void shouldReadAnOrderWithTheFillsOfEitherRole() {
+        final JsonNode order = history.order(1001, 10, NOW).join().toJson();
+
+        assertThat(order.get("order_id").asText()).isEqualTo("10");
+        assertThat(order.get("client_order_id").asText()).isEqualTo("old");
+        assertThat(order.get("symbol").asText()).isEqualTo("DEC/USD");
+        assertThat(order.get("status").asText()).isEqualTo("filled");
+        assertThat(order.get("fills")).hasSize(2);
+        assertThat(order.get("fills").get(0).get("role").asText()).isEqualTo("maker");
+        assertThat(order.get("fills").get(0).get("fee").asText()).isEqualTo("0.00000006");
+        assertThat(order.get("fills").get(0).get("time").asText()).isEqualTo("2026-01-02T03:04:05.678901Z");
+        assertThat(order.get("fills").get(1).get("role").asText()).isEqualTo("taker");
+        assertThat(order.get("fills").get(1).get("fee").asText()).isEqualTo("0.00000008");
+        assertThat(history.order(1002, 10, NOW).join()).as("another account's").isNull();
+        assertThat(history.order(1001, 99, NOW).join()).isNull();
+    }
+
+    @Test
+    void shouldAskTheLedgerToCommitWhatAReadNeeds() throws SQLException {
+        try (Connection ledger = postgres.connect(database);
+                Statement statement = ledger.createStatement()) {
+            statement.execute("LISTEN " + LedgerProgress.CHANNEL);
+            history.order(1001, 10, new History.Need(WRITTEN + 1, Duration.ZERO))
+                    .exceptionally(behind -> null)
+                    .join();
+
+            assertThat(ledger.unwrap(PGConnection.class).getNotifications(30_000))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void shouldReadWhatAnOrderHadBeyondPriceAndQuantity() {
+        final JsonNode order = history.order(1001, 11, NOW).join().toJson();
+
+        assertThat(order.get("type").asText()).isEqualTo("stop_limit");
+        assertThat(order.get("reduce_only").asBoolean()).isTrue();
+        assertThat(order.get("post_only").asBoolean()).isFalse();
+        assertThat(order.get("self_trade_prevention").asText()).isEqualTo("cancel_both");
+        assertThat(order.get("stop_price").asText()).isEqualTo("99");
+        assertThat(order.get("linked_order_id").asText()).isEqualTo("15");
+        assertThat(order.get("expire_time").asText()).isEqualTo("2026-02-01T00:00:00.000000Z");
+        assertThat(order.get("triggered_at").asText()).isEqualTo("2026-01-02T03:04:05.000000Z");
+        assertThat(history.order(1001, 10, NOW).join().toJson().has("stop_price"))
+                .isFalse();
+    }
+
+    @Test
+    void shouldListClosedOrdersOfAnAccountNewestFirst() {
+        assertThat(ids(OrderFilter.CLOSED, 0, null, Long.MAX_VALUE, 10)).containsExactly(12L, 11L, 10L);
+        assertThat(ids(EnumSet.allOf(OrderStatus.class), 0, null, Long.MAX_VALUE, 10))
+                .containsExactly(12L, 11L, 10L);
+        assertThat(ids(EnumSet.of(OrderStatus.FILLED), 0, null, Long.MAX_VALUE, 10))
+                .containsExactly(10L);
+        assertThat(ids(OrderFilter.CLOSED, 1, null, Long.MAX_VALUE, 10)).containsExactly(11L, 10L);
+        assertThat(ids(OrderFilter.CLOSED, 0, "old", Long.MAX_VALUE, 10)).containsExactly(12L, 10L);
+        assertThat(ids(OrderFilter.CLOSED, 0, null, 12, 10)).containsExactly(11L, 10L);
+        assertThat(ids(OrderFilter.CLOSED, 0, null, Long.MAX_VALUE, 1))
+                .as("one more than asked")
+                .hasSize(2);
+    }
+
+    @Test
+    void shouldReadAMarketsLastTrades() throws SQLException {
+        assertThat(tradeIds(Long.MAX_VALUE, 10)).containsExactly(8L, 7L);
+        assertThat(tradeIds(5, 10)).containsExactly(7L);
+        assertThat(tradeIds(Long.MAX_VALUE, 1)).containsExactly(8L);
+        assertThat(history.trades(2, Long.MAX_VALUE, 10, NOW).join()).isEmpty();
+        final FeedMessage.Trade trade = history.trades(1, 5, 1, NOW).join().get(0);
+        assertThat(trade)
+                .isEqualTo(new FeedMessage.Trade(1, 5, 7, 10_000_000_000L, 60, Side.BUY, 1_767_323_045_678_901_000L));
+    }
+
+    private static List<Long> tradeIds(final long lastSequence, final int limit) {
+        return history.trades(1, lastSequence, limit, NOW).join().stream()
+                .map(FeedMessage.Trade::tradeId)
+                .toList();
+    }
+
+    @Test
+    void shouldRatherSayNothingThanAnswerFromBeforeWhatIsNeeded() {
+        final History.Need more = new History.Need(WRITTEN + 1, Duration.ofMillis(100));
+
+        assertThatThrownBy(() -> history.order(1001, 99, more).join()).hasMessageContaining("HISTORY_UNAVAILABLE");
+    }
+
+    @Test
+    void shouldAnswerAPageThatNothingStillToBeWrittenCanChange() {
+        final History.Need more = new History.Need(WRITTEN + 1, Duration.ofMillis(100));
+        final Span first = Span.newest(1).startingAt(0);
+
+        assertThat(history.query(more, trades(first)).join()).containsExactly(7L, 8L);
+        for (final Span open : List.of(Span.newest(2).startingAt(0), first.startingAt(8), Span.newest(1))) {
+            assertThatThrownBy(() -> history.query(more, trades(open)).join())
+                    .as(open.toString())
+                    .hasMessageContaining("HISTORY_UNAVAILABLE");
+        }
+    }
+
+    @Test
+    void shouldAskOnceWhatIsWrittenAndTwiceWhatIsStillToCome() throws SQLException {
+        final Span all = Span.newest(10).startingAt(0);
+        assertThat(history.query(NOW, trades(all)).join()).containsExactly(7L, 8L);
+        assertThat(asked).hasValue(1);
+
+        final History.Need more = new History.Need(WRITTEN + 1, Duration.ofSeconds(30));
+        final CompletableFuture<List<Long>> answer = history.query(more, trades(all));
+        await().until(() -> asked.get() == 2);
+        moveLedgerTo(WRITTEN + 1);
+        try {
+            assertThat(answer.join()).containsExactly(7L, 8L);
+            assertThat(asked).hasValue(3);
+        } finally {
+            moveLedgerTo(WRITTEN);
+        }
+    }
+
+    /** Counts how often it is asked. */
+    private AppendOnlyQuery<Long> trades(final Span span) {
+        return new AppendOnlyQuery<>(span, 1, connection -> {
+            asked.incrementAndGet();
+            return TradeRows.read(connection, 1, span).stream()
+                    .map(FeedMessage.Trade::tradeId)
+                    .toList();
+        });
+    }
+
+    private static void moveLedgerTo(final long sequence) throws SQLException {
+        try (Connection connection = postgres.connect(database);
+                Statement statement = connection.createStatement()) {
+            statement.execute("UPDATE journal_position SET sequence = " + sequence + " WHERE consumer = 'ledger'");
+        }
+    }
+
+    @Test
+    void shouldStartWithoutADatabaseAndSayThatItIsNotThere() {
+        assertThat(history.probe().join()).isTrue();
+        try (History none = new History(
+                "jdbc:postgresql://127.0.0.1:" + FreePorts.basePort(1) + "/none", "nobody", "", INSTRUMENTS)) {
+            assertThatThrownBy(() -> none.probe().join()).hasRootCauseInstanceOf(IOException.class);
+        }
+    }
+
+    /** As a machine that hangs: it takes the connection, and says nothing. */
+    @Test
+    void shouldReadFromTheNextServerWhenTheFirstOneDoesNotAnswer() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                History second = new History(
+                        "jdbc:postgresql://127.0.0.1:" + silent.getLocalPort() + ",127.0.0.1:" + postgres.port() + "/"
+                                + database + "?targetServerType=preferPrimary",
+                        "postgres",
+                        "",
+                        INSTRUMENTS)) {
+            await().ignoreExceptions().until(() -> second.probe().join());
+        }
+    }
+
+    private static List<Long> ids(
+            final Set<OrderStatus> statuses,
+            final int instrumentId,
+            final String clientOrderId,
+            final long before,
+            final int limit) {
+        return history
+                .closedOrders(new OrderFilter(1001, instrumentId, statuses, clientOrderId, before, limit), NOW, WRITTEN)
+                .join()
+                .stream()
+                .map(OrderRecord::orderId)
+                .toList();
+    }
+
+    private static void order(
+            final Statement statement,
+            final long orderId,
+            final long account,
+            final int instrumentId,
+            final int status,
+            final long quantity,
+            final long filled,
+            final String clientOrderId)
+            throws SQLException {
+        statement.execute("INSERT INTO orders VALUES (" + orderId + ", " + account + ", " + instrumentId
+                + ", 10000000000, " + quantity + ", " + filled + ", " + filled + ", 1, 1, 2, now(), now(), 0, 1000,"
+                + " 2000, 0, 1, 1, 1, 1, " + status + ", " + (status == 4 ? "1" : "NULL")
+                + ", gen_random_uuid(), " + clientOrderId + ")");
+    }
+}

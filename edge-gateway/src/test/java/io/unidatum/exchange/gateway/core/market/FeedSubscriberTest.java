@@ -1,0 +1,82 @@
+package io.unidatum.exchange.gateway.core.market;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.aeron.Aeron;
+import io.aeron.Publication;
+import io.unidatum.exchange.client.ClientDriver;
+import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.protocol.FeedLayout;
+import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.marketdata.TradeReportEncoder;
+import io.unidatum.exchange.testing.Slow;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.Test;
+
+@Slow
+class FeedSubscriberTest {
+    private static final long LIVENESS_NS = 1_200_000_000L;
+    private static final int PORT = FreePorts.basePort(1);
+
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final List<FeedMessage> received = new ArrayList<>();
+    private FeedSubscriber subscriber;
+    private long lastTrade;
+
+    @Test
+    void shouldSubscribeAgainAfterItStoodStillForLong() {
+        final ClientDriverContext ctx = new ClientDriverContext();
+        ctx.clientLivenessTimeoutNs = LIVENESS_NS;
+        try (ClientDriver publishing = ClientDriver.launch(new ClientDriverContext());
+                ClientDriver reading = ClientDriver.launch(ctx);
+                Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(publishing.aeronDirectoryName()));
+                Publication feed =
+                        aeron.addPublication(FeedLayout.publicationChannel("127.0.0.1", PORT), FeedLayout.STREAM_ID)) {
+            subscriber = new FeedSubscriber(
+                    reading.aeronDirectoryName(), List.of("127.0.0.1:" + PORT), "127.0.0.1", () -> false, messages -> {
+                        received.addAll(messages);
+                        subscriber.done();
+                    });
+            awaitATrade(feed);
+
+            final long pauseEndNs = System.nanoTime() + 2 * LIVENESS_NS;
+            await().pollDelay(Duration.ofNanos(2 * LIVENESS_NS)).until(() -> System.nanoTime() - pauseEndNs >= 0);
+
+            received.clear();
+            final long before = lastTrade;
+            awaitATrade(feed);
+            assertThat(received.get(0)).isInstanceOfSatisfying(FeedMessage.MissingTrades.class, missing -> {
+                assertThat(missing.after()).isLessThanOrEqualTo(before);
+                assertThat(missing.before()).isGreaterThan(before);
+            });
+            subscriber.onClose();
+        }
+    }
+
+    private void awaitATrade(final Publication feed) {
+        await().pollInterval(Duration.ofMillis(10)).until(() -> {
+            feed.offer(buffer, 0, trade());
+            subscriber.doWork();
+            return received.stream().anyMatch(FeedMessage.Trade.class::isInstance);
+        });
+    }
+
+    private int trade() {
+        final TradeReportEncoder encoder =
+                new TradeReportEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+        lastTrade++;
+        encoder.instrumentId(1)
+                .instrumentSequence(lastTrade)
+                .tradeId(lastTrade)
+                .price(1)
+                .quantity(1);
+        encoder.takerSide(Side.BUY).time(1);
+        return MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
+    }
+}

@@ -1,0 +1,221 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import static io.unidatum.exchange.gateway.core.orders.PreviewMarket.FIRST_ACCOUNT;
+import static io.unidatum.exchange.gateway.core.orders.PreviewMarket.ONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.client.OrderVerdict;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.ExitOptions;
+import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.protocol.SpecialTerms;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.SelfTradePrevention;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.common.TimeInForce;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a trial says of an order, and what the state machine then makes of it. */
+class OrderPreviewTest {
+    private static final int ACCOUNTS = 4;
+    private static final int ORDERS = 500;
+    private static final List<OrderType> TYPES = List.of(
+            OrderType.LIMIT,
+            OrderType.LIMIT,
+            OrderType.LIMIT,
+            OrderType.LIMIT,
+            OrderType.MARKET,
+            OrderType.STOP,
+            OrderType.STOP_LIMIT,
+            OrderType.TAKE_PROFIT,
+            OrderType.TAKE_PROFIT_LIMIT,
+            OrderType.TRAILING_STOP);
+    private static final List<InstrumentStatus> STATUSES =
+            List.of(InstrumentStatus.OPEN, InstrumentStatus.POST_ONLY, InstrumentStatus.OPEN, InstrumentStatus.AUCTION);
+    private static final int ORDERS_PER_STATUS = 40;
+    private static final List<TimeInForce> LASTS = List.of(
+            TimeInForce.GTC, TimeInForce.GTC, TimeInForce.DAY, TimeInForce.GTD, TimeInForce.IOC, TimeInForce.FOK);
+    private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
+
+    @ParameterizedTest
+    @CsvSource({"8, true", "8, false", "9, false"})
+    void shouldSayWhatTheStateMachineDecides(final int encodingVersion, final boolean isLeaderOlder) {
+        final Set<String> outcomes = new HashSet<>();
+        for (int seed = 0; seed < 3; seed++) {
+            final Random random = new Random(seed);
+            final PreviewMarket market = new PreviewMarket(ACCOUNTS);
+            market.switchOn(encodingVersion);
+            market.limit(FIRST_ACCOUNT + 1, 8 * ONE, 600 * ONE, 0);
+            market.limit(FIRST_ACCOUNT + 2, 0, 0, 15 * ONE);
+            for (int i = 0; i < ORDERS; i++) {
+                if (i % ORDERS_PER_STATUS == 0) {
+                    market.become(STATUSES.get(i / ORDERS_PER_STATUS % STATUSES.size()));
+                }
+                final long account = FIRST_ACCOUNT + random.nextInt(ACCOUNTS);
+                final NewOrderRequest order = order(random, market.now());
+                final List<String> trial = trial(market, account, order, isLeaderOlder);
+                assertThat(trial)
+                        .as("order %d of seed %d, of account %d: %s", i, seed, account, order)
+                        .isEqualTo(market.place(account, order));
+                outcomes.add(trial.get(0));
+            }
+        }
+        assertThat(outcomes)
+                .contains("new", "partially_filled", "filled", "cancelled", "POST_ONLY_WOULD_TAKE")
+                .contains("UNSUPPORTED", "INVALID_DISPLAY_QUANTITY", "INVALID_EXPIRE_TIME")
+                .contains("ACCOUNT_QUANTITY_LIMIT", "ACCOUNT_NOTIONAL_LIMIT", "POSITION_LIMIT");
+    }
+
+    /** A sale with a stop at the last price of 100 meets one bid, of a stranger or of its own account. */
+    @ParameterizedTest
+    @CsvSource({"false, 80, false, cancelled", "true, 80, false, new", "true, 99, true, new", "false, 93, false, new"})
+    void shouldSayWhetherATriggeredStopStaysOpen(
+            final boolean persistent, final long bid, final boolean isOwnBid, final String status) {
+        final PreviewMarket market = new PreviewMarket(2);
+        market.switchOn(EncodingVersions.LASTING_STOPS);
+        market.collar(50_000);
+        market.submit(FIRST_ACCOUNT, limit(Side.BUY, SpecialTerms.NONE));
+        market.submit(FIRST_ACCOUNT + 1, limit(Side.SELL, SpecialTerms.NONE));
+        market.submit(
+                isOwnBid ? FIRST_ACCOUNT : FIRST_ACCOUNT + 1,
+                plain(Side.BUY, OrderType.LIMIT, bid * ONE, SpecialTerms.NONE));
+        final NewOrderRequest stop = plain(Side.SELL, OrderType.STOP, 0, SpecialTerms.NONE.withStopPrice(100 * ONE))
+                .with(new ExitOptions(persistent, false));
+
+        assertThat(trial(market, FIRST_ACCOUNT, stop, false))
+                .startsWith(status)
+                .isEqualTo(market.place(FIRST_ACCOUNT, stop));
+    }
+
+    @Test
+    void shouldNotTellWhatOthersHide() {
+        final PreviewMarket market = new PreviewMarket(2);
+        market.submit(FIRST_ACCOUNT, limit(Side.SELL, new SpecialTerms(0, ONE, 0, 0, 0, 0, 0)));
+
+        assertThat(trial(market, FIRST_ACCOUNT + 1, limit(Side.BUY, SpecialTerms.NONE), false))
+                .startsWith("partially_filled", "1");
+    }
+
+    private static List<String> trial(
+            final PreviewMarket market, final long account, final NewOrderRequest order, final boolean isLeaderOlder) {
+        try {
+            final OrderVerdict verdict = isLeaderOlder
+                    ? new LegacyOrderChecks(order, market.view, account, market.now(), null).verdict()
+                    : market.test(account, order);
+            final JsonNode json = new OrderPreview(order, verdict, market.view, account).outcome();
+            return Stream.of("status", "filled_quantity", "average_price", "fee")
+                    .map(field -> json.path(field).asText())
+                    .toList();
+        } catch (final ApiException refused) {
+            return List.of(refused.getMessage().split(":")[0]);
+        }
+    }
+
+    private static NewOrderRequest order(final Random random, final long now) {
+        final NewOrderRequest order = order(random);
+        return random.nextInt(4) == 0 ? strange(order, random, now) : order;
+    }
+
+    /** With terms that mostly do not go together. */
+    private static NewOrderRequest strange(final NewOrderRequest order, final Random random, final long now) {
+        final SpecialTerms terms = order.terms();
+        final TimeInForce timeInForce = LASTS.get(random.nextInt(LASTS.size()));
+        final long display =
+                List.of(0L, 0L, ONE / 100, ONE / 1_000, ONE, 5 * ONE).get(random.nextInt(6));
+        return new NewOrderRequest(
+                order.instrument(),
+                order.side(),
+                order.type(),
+                timeInForce,
+                order.prevention(),
+                random.nextInt(4) == 0,
+                order.reduceOnly(),
+                order.price(),
+                order.quantity(),
+                new SpecialTerms(
+                        terms.stopPrice(),
+                        display,
+                        timeInForce == TimeInForce.GTD ? now + random.nextLong(-DAY_NS, DAY_NS) : 0,
+                        terms.quoteAmount(),
+                        terms.trailingOffset(),
+                        terms.trailingRate(),
+                        0),
+                "");
+    }
+
+    private static NewOrderRequest order(final Random random) {
+        final Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
+        final OrderType type = TYPES.get(random.nextInt(TYPES.size()));
+        final boolean isMarket = type == OrderType.MARKET;
+        final boolean hasLimitPrice = OrderTypes.hasLimitPrice(type);
+        final boolean isByAmount = isMarket && side == Side.BUY && random.nextBoolean();
+        final List<TimeInForce> lasts =
+                List.of(TimeInForce.GTC, TimeInForce.GTC, TimeInForce.GTC, TimeInForce.IOC, TimeInForce.FOK);
+        final TimeInForce timeInForce =
+                isMarket ? TimeInForce.IOC : lasts.get(random.nextInt(hasLimitPrice ? lasts.size() : 1));
+        return new NewOrderRequest(
+                PreviewMarket.INSTRUMENT,
+                side,
+                type,
+                timeInForce,
+                SelfTradePrevention.get((short) (1 + random.nextInt(4))),
+                hasLimitPrice && timeInForce == TimeInForce.GTC && random.nextInt(8) == 0,
+                random.nextInt(6) == 0,
+                hasLimitPrice ? price(random) : 0,
+                isByAmount ? 0 : (1 + random.nextInt(9)) * ONE,
+                terms(type, isByAmount, random),
+                "");
+    }
+
+    private static SpecialTerms terms(final OrderType type, final boolean isByAmount, final Random random) {
+        if (type == OrderType.TRAILING_STOP) {
+            // The least rates are less than a tick away.
+            return random.nextBoolean()
+                    ? new SpecialTerms(0, 0, 0, 0, random.nextInt(1, 4) * ONE, 0, 0)
+                    : new SpecialTerms(0, 0, 0, 0, 0, random.nextInt(1, 300), 0);
+        }
+        return new SpecialTerms(
+                OrderTypes.isConditional(type) ? price(random) : 0,
+                0,
+                0,
+                isByAmount ? (50 + random.nextInt(1_500)) * ONE : 0,
+                0,
+                0,
+                0);
+    }
+
+    private static long price(final Random random) {
+        return (95 + random.nextInt(10)) * ONE;
+    }
+
+    private static NewOrderRequest limit(final Side side, final SpecialTerms terms) {
+        return plain(side, OrderType.LIMIT, 100 * ONE, terms);
+    }
+
+    private static NewOrderRequest plain(
+            final Side side, final OrderType type, final long price, final SpecialTerms terms) {
+        return new NewOrderRequest(
+                PreviewMarket.INSTRUMENT,
+                side,
+                type,
+                TimeInForce.GTC,
+                SelfTradePrevention.NULL_VAL,
+                false,
+                false,
+                price,
+                10 * ONE,
+                terms,
+                "");
+    }
+}

@@ -1,0 +1,171 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.client.OrderVerdict;
+import io.unidatum.exchange.client.journal.FrameReader;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.engine.ExchangeStateMachine;
+import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.gateway.api.Amounts;
+import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
+import io.unidatum.exchange.sbe.order.NewOrderEncoder;
+import io.unidatum.exchange.sbe.order.OrderTestedDecoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Locale;
+
+/** The real state machine with one market, and the view that a gateway has of it. */
+public final class PreviewMarket {
+    public static final long ONE = 100_000_000L;
+    public static final long FIRST_ACCOUNT = 1_001;
+    public static final Instrument INSTRUMENT = new Instrument(
+            1,
+            "DEC/USD",
+            1,
+            2,
+            "DEC",
+            "USD",
+            ONE / 100,
+            ONE / 100,
+            1_000_000 * ONE,
+            100_000,
+            InstrumentStatus.OPEN,
+            0,
+            Instrument.CollarRules.NONE);
+
+    public final ExchangeView view = new ExchangeView();
+    private final FrameReader frame = new FrameReader();
+    private final ExchangeStateMachine machine =
+            new ExchangeStateMachine((buffer, offset, length, first, count, hash, position) -> {
+                frame.wrap(buffer, offset, length);
+                frame.deliver(0, view);
+                view.onFrameEnd(frame.lastSequence(), position, hash, frame.isLastOfCommand());
+            });
+    private final PrincipalKey operator = key();
+    private final PrincipalKey gateway = key();
+    private long timeNs = System.currentTimeMillis() * 1_000_000;
+
+    public PreviewMarket(final int accounts) {
+        send(operator, TestCommands.genesis(operator.toBytes(), 1_000, 2_000));
+        send(operator, TestCommands.setPrincipal(gateway.toBytes(), Role.GATEWAY, true));
+        send(operator, TestCommands.createAsset(1, "DEC"));
+        send(operator, TestCommands.createAsset(2, "USD"));
+        send(operator, TestCommands.createInstrument(1, "DEC/USD", 1, 2, ONE / 100, ONE / 100, 1_000_000 * ONE));
+        for (long account = FIRST_ACCOUNT; account < FIRST_ACCOUNT + accounts; account++) {
+            send(operator, TestCommands.createAccount(account));
+            send(operator, TestCommands.deposit(account, 1, 1_000 * ONE));
+            send(operator, TestCommands.deposit(account, 2, 100_000 * ONE));
+        }
+        // Positions count from version 2 on.
+        send(operator, TestCommands.setEncodingVersion(2));
+        send(operator, TestCommands.setEncodingVersion(3));
+    }
+
+    void switchOn(final int encodingVersion) {
+        send(operator, TestCommands.setEncodingVersion(encodingVersion));
+    }
+
+    /** Asks the state machine as a gateway does, and throws its reject. */
+    OrderVerdict test(final long account, final NewOrderRequest order) {
+        final Command.Header header =
+                new Command.Header(new CommandOrigin(Caller.ofTestAccount(account), RequestId.random(), 0), timeNs);
+        final Command test = Command.test(header, Command.newOrder(header, order));
+        machine.onCommand(timeNs, gateway, test.buffer(), 0, test.length());
+        final MessageHeaderDecoder response = new MessageHeaderDecoder().wrap(machine.response(), 0);
+        if (response.templateId() == CommandOutcomeDecoder.TEMPLATE_ID) {
+            throw RejectTable.of(new CommandOutcomeDecoder()
+                            .wrapAndApplyHeader(machine.response(), 0, response)
+                            .rejectReason())
+                    .exception();
+        }
+        return OrderVerdict.of(new OrderTestedDecoder().wrapAndApplyHeader(machine.response(), 0, response));
+    }
+
+    /** Lets it trade otherwise from now on. */
+    void become(final InstrumentStatus status) {
+        send(operator, TestCommands.setInstrumentStatus(1, status));
+    }
+
+    /** Halts trading beyond this distance from the last price, in parts per million. */
+    void collar(final int collar) {
+        final CommandEncoder command = new CommandEncoder().newRequestId().validUntil(timeNs);
+        command.setInstrumentRules()
+                .instrumentId(1)
+                .maxOrderQuantity(1_000_000 * ONE)
+                .protectionBand(100_000)
+                .collar(collar);
+        machine.onCommand(timeNs, operator, command.buffer(), 0, command.length());
+    }
+
+    /** Limits an account in all markets; 0 is no limit. */
+    void limit(final long account, final long maxQuantity, final long maxNotional, final long maxPosition) {
+        send(operator, TestCommands.accountLimits(account, maxQuantity, maxNotional, maxPosition));
+    }
+
+    /** The cluster's time in ns. */
+    long now() {
+        return timeNs;
+    }
+
+    /** Places an order, and returns its status, quantity, average price and fee, or why it was refused. */
+    List<String> place(final long account, final NewOrderRequest order) {
+        final CommandOutcomeDecoder outcome = submit(account, order);
+        if (outcome.rejectReason() != RejectReason.NONE) {
+            return List.of(RejectTable.of(outcome.rejectReason()).code());
+        }
+        final OrderView placed = view.order(outcome.orderId());
+        final BigInteger filled = BigInteger.valueOf(placed.filledQuantity());
+        final List<String> fate = List.of(
+                placed.status().name().toLowerCase(Locale.ROOT),
+                Amounts.text(placed.filledQuantity()),
+                filled.signum() == 0 ? "null" : Amounts.average(BigInteger.valueOf(placed.filledNotional()), filled),
+                Amounts.text(placed.fee()));
+        if (placed.isWaiting() || placed.isOpen() && order.terms().displayQuantity() != 0) {
+            // A trial does not know the effects of other orders that it would trigger, nor what icebergs hide.
+            send(gateway, TestCommands.cancelOrder(account, outcome.orderId()));
+        }
+        return fate;
+    }
+
+    /** Places an order, and leaves it whatever trials know of it. */
+    public CommandOutcomeDecoder submit(final long account, final NewOrderRequest order) {
+        final TestCommands.Command command = TestCommands.order(
+                account, 1, order.side(), order.type(), order.timeInForce(), order.price(), order.quantity());
+        final NewOrderEncoder encoder =
+                new NewOrderEncoder().wrap(command.buffer(), MessageHeaderEncoder.ENCODED_LENGTH);
+        encoder.selfTradePrevention(order.prevention())
+                .stopPrice(order.terms().stopPrice())
+                .quoteAmount(order.terms().quoteAmount())
+                .displayQuantity(order.terms().displayQuantity())
+                .expireTime(order.terms().expireTime());
+        if (order.type() == OrderType.TRAILING_STOP) {
+            encoder.trailingOffset(order.terms().trailingOffset())
+                    .trailingRate(order.terms().trailingRate());
+        }
+        encoder.flags().reduceOnly(order.reduceOnly()).postOnly(order.postOnly());
+        order.exitOptions().encode(encoder.flags());
+        return send(gateway, command);
+    }
+
+    private CommandOutcomeDecoder send(final PrincipalKey sender, final TestCommands.Command command) {
+        timeNs += 1_000;
+        machine.onCommand(timeNs, sender, command.buffer(), 0, command.buffer().capacity());
+        return new CommandOutcomeDecoder().wrapAndApplyHeader(machine.response(), 0, new MessageHeaderDecoder());
+    }
+
+    private static PrincipalKey key() {
+        return PrincipalKey.fromBytes(Ed25519Key.generate().publicKey());
+    }
+}

@@ -1,0 +1,78 @@
+package io.unidatum.exchange.gateway.core.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.unidatum.exchange.client.ClusterClient;
+import io.unidatum.exchange.client.ClusterClientContext;
+import io.unidatum.exchange.client.view.ExchangeViewListener;
+import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.node.TestOutcome;
+import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.sbe.common.Side;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** The agent is stepped by hand on the journal of a real cluster. */
+class ReadModelAgentTest {
+    private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;
+    private static final long ONE = 100_000_000L;
+    private static final Duration WAIT = Duration.ofSeconds(30);
+
+    @Test
+    void shouldGiveNoAnswerFromAStateImageThatTheJournalHasLeftBehind() {
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
+            cluster.bootstrap(1);
+            cluster.takeSnapshot();
+            final TestOutcome order;
+            try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
+                order = ExchangeTestCluster.accept(
+                        gateway, TestCommands.limitOrder(ACCOUNT, ExchangeTestCluster.DEC_USD, Side.BUY, ONE, ONE));
+            }
+            final ClusterClientContext ctx = new ClusterClientContext();
+            ctx.members = cluster.members();
+            ctx.key = cluster.gatewayKey();
+            ctx.aeronDirectoryName = cluster.clientAeronDirectoryName();
+            try (ClusterClient client = ClusterClient.launch(ctx)) {
+                final ReadModelAgent agent = new ReadModelAgent(
+                        cluster.members(),
+                        cluster.clientAeronDirectoryName(),
+                        "127.0.0.1",
+                        new ExchangeViewListener() {},
+                        loaded -> CompletableFuture.completedFuture(null),
+                        () -> client.journalEnd(TimeUnit.SECONDS.toNanos(5)),
+                        cluster.gatewayKey().publicKeyHex());
+                agent.onStart();
+                step(agent, "an image", () -> agent.status().sequence() > 0);
+
+                assertThat(agent.status().ready()).isFalse();
+                assertThat(agent.hasCurrentKeys()).isFalse();
+                final CompletableFuture<Integer> early = openOrders(agent);
+                assertThatThrownBy(early::join).hasMessageContaining("STARTING");
+
+                step(agent, "the journal's end", () -> agent.status().ready());
+                assertThat(agent.hasCurrentKeys()).isTrue();
+                final CompletableFuture<Integer> answer = openOrders(agent);
+                step(agent, "an answer", answer::isDone);
+                assertThat(answer.join()).isEqualTo(1);
+                assertThat(agent.status().sequence()).isGreaterThanOrEqualTo(order.lastSequence());
+                agent.onClose();
+            }
+        }
+    }
+
+    private static CompletableFuture<Integer> openOrders(final ReadModelAgent agent) {
+        return agent.query(0, WAIT, view -> view.account(ACCOUNT).openOrders().size());
+    }
+
+    private static void step(
+            final ReadModelAgent agent, final String what, final java.util.function.BooleanSupplier isReached) {
+        ExchangeTestCluster.await(what, () -> {
+            agent.doWork();
+            return isReached.getAsBoolean();
+        });
+    }
+}

@@ -1,0 +1,105 @@
+package io.unidatum.exchange.gateway.core.view;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.client.journal.JournalHandler;
+import io.unidatum.exchange.client.journal.JournalPoint;
+import io.unidatum.exchange.client.journal.JournalReader;
+import io.unidatum.exchange.client.journal.JournalReaderContext;
+import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.node.ExchangeTestCluster;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+
+/**
+ * What the journal says of accounts: all of it, read from its beginning and never forgotten. Claims of what a gateway
+ * said are tried when the reading has got to the event that each is as of. Not thread safe.
+ */
+public final class Truth implements JournalHandler {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final ExchangeView view = new ExchangeView(Integer.MAX_VALUE, 1, Integer.MAX_VALUE);
+    private final TreeMap<Long, List<Consumer<Truth>>> claims = new TreeMap<>();
+
+    /** Adds what must hold once the event and the rest of its command have happened. */
+    public void claim(final long sequence, final Consumer<Truth> claim) {
+        claims.computeIfAbsent(sequence, s -> new ArrayList<>()).add(claim);
+    }
+
+    /** Reads the cluster's journal until all claims have been tried. */
+    public void tryAll(final ExchangeTestCluster cluster) {
+        final JournalReaderContext ctx = new JournalReaderContext();
+        ctx.members = cluster.members();
+        ctx.aeronDirectoryName = cluster.clientAeronDirectoryName();
+        ctx.startAfter = JournalPoint.START;
+        ctx.handler = this;
+        try (JournalReader reader = new JournalReader(ctx)) {
+            ExchangeTestCluster.await("the journal's end", () -> {
+                reader.doWork();
+                return claims.isEmpty();
+            });
+        }
+    }
+
+    /** The global sequence of the last event that has happened. */
+    public long sequence() {
+        return view.sequence();
+    }
+
+    public AccountView account(final long account) {
+        return view.account(account);
+    }
+
+    /** The JSON of an order as a gateway must tell it. */
+    public ObjectNode order(final long orderId) {
+        final OrderView order = view.order(orderId);
+        try {
+            return (ObjectNode) JSON.readTree(
+                    ReadModel.record(view, order, order.account()).toJson().toString());
+        } catch (final JsonProcessingException ex) {
+            throw new AssertionError(ex);
+        }
+    }
+
+    /** The ids of all orders that a filter lets through, but for its limit; newest first. */
+    public List<Long> orders(final OrderFilter filter) {
+        final List<OrderView> orders = new ArrayList<>(account(filter.account()).openOrders());
+        orders.addAll(account(filter.account()).closedOrders());
+        return orders.stream()
+                .filter(order -> filter.statuses().contains(order.status())
+                        && order.orderId() < filter.before()
+                        && (filter.clientOrderId() == null
+                                || filter.clientOrderId().equals(order.clientOrderId())))
+                .sorted(Comparator.comparingLong(OrderView::orderId).reversed())
+                .map(OrderView::orderId)
+                .toList();
+    }
+
+    @Override
+    public void onEvent(
+            final long sequence,
+            final long time,
+            final int templateId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int blockLength,
+            final int version) {
+        view.onEvent(sequence, time, templateId, buffer, offset, blockLength, version);
+    }
+
+    @Override
+    public void onFrameEnd(
+            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+        view.onFrameEnd(lastSequence, position, chainHash, lastOfCommand);
+        while (lastOfCommand && !claims.isEmpty() && claims.firstKey() <= lastSequence) {
+            claims.pollFirstEntry().getValue().forEach(claim -> claim.accept(this));
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.unidatum.exchange.gateway.core.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.gateway.core.view.ViewAge.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class ViewAgeTest {
+    private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final List<CompletableFuture<Long>> questions = new ArrayList<>();
+    private long nowNs = -TimeUnit.SECONDS.toNanos(2);
+    private long sequence = 10;
+    private final ViewAge age = new ViewAge(this::ask, nowNs);
+
+    @Test
+    void shouldBePresentOnceItHasWhatTheJournalHadWhenItWasAsked() {
+        assertThat(step()).isEqualTo(State.CATCHING_UP);
+        answer(12);
+        assertThat(step()).isEqualTo(State.CATCHING_UP);
+        sequence = 11;
+        assertThat(step()).isEqualTo(State.CATCHING_UP);
+        sequence = 12;
+        assertThat(step()).isEqualTo(State.PRESENT);
+        assertThat(questions).hasSize(1);
+    }
+
+    @Test
+    void shouldAskAnewAfterThePausesOfAProcessThatWasSuspended() {
+        becomePresent();
+        final CompletableFuture<Long> before = questions.get(0);
+        nowNs += TimeUnit.SECONDS.toNanos(12);
+        assertThat(step()).isEqualTo(State.CATCHING_UP);
+        assertThat(questions).hasSize(2);
+        assertThat(before.isDone())
+                .as("an answer from before the pause does not count")
+                .isTrue();
+        answer(20);
+        assertThat(step()).isEqualTo(State.CATCHING_UP);
+        sequence = 20;
+        assertThat(step()).isEqualTo(State.PRESENT);
+    }
+
+    @Test
+    void shouldNotBeTrustedAfterALongPauseEvenBeforeItsOwnThreadHasSeenIt() {
+        assertThat(age.hasCaughtUp(nowNs)).isFalse();
+        becomePresent();
+        assertThat(age.hasCaughtUp(nowNs)).isTrue();
+        assertThat(age.streamState(nowNs)).isEqualTo(State.PRESENT);
+        nowNs += TimeUnit.SECONDS.toNanos(2);
+        assertThat(age.hasCaughtUp(nowNs)).as("a short gap").isTrue();
+        assertThat(age.streamState(nowNs)).as("a short gap").isEqualTo(State.PRESENT);
+        nowNs += TimeUnit.SECONDS.toNanos(4);
+        assertThat(age.hasCaughtUp(nowNs)).isFalse();
+        assertThat(age.streamState(nowNs)).isEqualTo(State.CATCHING_UP);
+        step();
+        assertThat(age.hasCaughtUp(nowNs)).isFalse();
+        answer(sequence);
+        step();
+        assertThat(age.hasCaughtUp(nowNs)).isTrue();
+        assertThat(age.streamState(nowNs)).isEqualTo(State.PRESENT);
+    }
+
+    @Test
+    void shouldBePastWhenTheViewFallsBehindForLong() {
+        becomePresent();
+        State state = State.PRESENT;
+        for (int i = 0; i < 70; i++) {
+            answer(1_000);
+            state = step();
+        }
+        assertThat(state).isEqualTo(State.CATCHING_UP);
+        sequence = 1_000;
+        step();
+        step();
+        answer(1_000);
+        assertThat(step()).isEqualTo(State.PRESENT);
+    }
+
+    @Test
+    void shouldBeCutOffWhenAPresentViewHearsNoMoreOfTheCluster() {
+        becomePresent();
+        State state = State.PRESENT;
+        for (int i = 0; i < 70; i++) {
+            state = step();
+            assertThat(state).isNotEqualTo(State.CATCHING_UP);
+            questions.get(questions.size() - 1).completeExceptionally(new IllegalStateException("no leader"));
+        }
+        assertThat(state).isEqualTo(State.CUT_OFF);
+        assertThat(questions).as("it asks on").hasSizeGreaterThan(10);
+        step();
+        step();
+        answer(10);
+        assertThat(step()).isEqualTo(State.PRESENT);
+    }
+
+    @Test
+    void shouldStandAQuestionThatFailsWhileItIsLookedAt() {
+        final ViewAge other = new ViewAge(FailsWhenLookedAt::new, nowNs);
+        for (int i = 0; i < 3; i++) {
+            nowNs += STEP_NS;
+            other.step(nowNs, sequence);
+            assertThat(other.state(nowNs)).isEqualTo(State.CATCHING_UP);
+        }
+    }
+
+    /** As if another thread failed it at that very moment. */
+    private static final class FailsWhenLookedAt extends CompletableFuture<Long> {
+        @Override
+        public boolean isDone() {
+            completeExceptionally(new IllegalStateException("no leader"));
+            return super.isDone();
+        }
+    }
+
+    private void becomePresent() {
+        step();
+        answer(sequence);
+        assertThat(step()).isEqualTo(State.PRESENT);
+    }
+
+    private State step() {
+        nowNs += STEP_NS;
+        age.step(nowNs, sequence);
+        return age.state(nowNs);
+    }
+
+    private void answer(final long journalEnd) {
+        questions.get(questions.size() - 1).complete(journalEnd);
+    }
+
+    private CompletableFuture<Long> ask() {
+        questions.add(new CompletableFuture<>());
+        return questions.get(questions.size() - 1);
+    }
+}

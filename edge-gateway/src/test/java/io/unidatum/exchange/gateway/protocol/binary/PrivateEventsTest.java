@@ -1,0 +1,66 @@
+package io.unidatum.exchange.gateway.protocol.binary;
+
+import static io.unidatum.exchange.gateway.core.orders.PreviewMarket.FIRST_ACCOUNT;
+import static io.unidatum.exchange.gateway.core.orders.PreviewMarket.ONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.gateway.core.account.AccountFeed;
+import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
+import io.unidatum.exchange.gateway.core.orders.PreviewMarket;
+import io.unidatum.exchange.protocol.SpecialTerms;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.SelfTradePrevention;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.common.TimeInForce;
+import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Test;
+
+/** The window has the events of all accounts: it must not cost the view's thread much to keep them there. */
+class PrivateEventsTest {
+    private static final int EVENTS = 10_000;
+
+    private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    private final PreviewMarket market = new PreviewMarket(1);
+    private final AccountFeed feed = new AccountFeed();
+
+    @Test
+    void shouldNotAllocateForAnAccountThatNobodyFollows() {
+        new PrivateEvents(feed, 64 * 1024, batch -> {});
+        feed.onLoaded(market.view);
+        market.view.listener(feed);
+        market.submit(FIRST_ACCOUNT, order());
+        final AccountView account = market.view.account(FIRST_ACCOUNT);
+        assertThat(account.openOrders()).hasSize(1);
+
+        tellOf(account);
+        final long before = threads.getCurrentThreadAllocatedBytes();
+        tellOf(account);
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(EVENTS);
+    }
+
+    private void tellOf(final AccountView account) {
+        final var order = account.openOrders().iterator().next();
+        final var balance = account.balances().iterator().next();
+        for (int i = 0; i < EVENTS; i++) {
+            feed.onOrder(order);
+            feed.onBalance(balance);
+        }
+    }
+
+    private static NewOrderRequest order() {
+        return new NewOrderRequest(
+                PreviewMarket.INSTRUMENT,
+                Side.BUY,
+                OrderType.LIMIT,
+                TimeInForce.GTC,
+                SelfTradePrevention.NULL_VAL,
+                false,
+                false,
+                100 * ONE,
+                ONE,
+                SpecialTerms.NONE,
+                "");
+    }
+}

@@ -1,0 +1,26 @@
+package io.unidatum.exchange.gateway.protocol.fix.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import quickfix.FieldNotFound;
+import quickfix.Message;
+import quickfix.field.MsgType;
+import quickfix.field.OrdStatus;
+
+class StandardMessagesTest {
+    /** A price off the tick, too fast, in doubt; not known, closed. */
+    @ParameterizedTest
+    @CsvSource({"-1013, 0", "-1015, 0", "-1007, 0", "-2013, 8", "-2011, 8"})
+    void shouldNotCallAnOrderRejectedThatStaysOpen(final int errorCode, final char status) throws FieldNotFound {
+        final Message reject = new Message();
+        reject.getHeader().setString(MsgType.FIELD, MsgType.ORDER_CANCEL_REJECT);
+        reject.setInt(Tags.ERROR_CODE, errorCode);
+
+        StandardMessages.reduce(reject);
+
+        assertThat(reject.getChar(OrdStatus.FIELD)).isEqualTo(status);
+        assertThat(reject.isSetField(Tags.ERROR_CODE)).isFalse();
+    }
+}

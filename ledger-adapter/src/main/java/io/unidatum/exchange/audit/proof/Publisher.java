@@ -1,0 +1,157 @@
+package io.unidatum.exchange.audit.proof;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.unidatum.exchange.custody.VaultClient;
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.fence.Term;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.ethereum.EthereumPayments;
+import io.unidatum.exchange.network.keys.MasterSeed;
+import io.unidatum.exchange.network.proof.SigningRequest;
+import io.unidatum.exchange.network.proof.SigningRequest.Holder;
+import io.unidatum.exchange.network.proof.SigningRequest.Signatures;
+import io.unidatum.exchange.network.proof.Statement;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.decoin.node.DecoinAddress;
+import io.unidatum.exchange.decoin.node.LocalTransferSigner;
+import io.unidatum.exchange.decoin.node.TransferSigner;
+import java.io.IOException;
+import java.net.URI;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Builds and signs statements during one term of the adapter. Calls block. Not thread safe. */
+final class Publisher {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Publisher.class);
+    private static final HexFormat HEX = HexFormat.of();
+    private static final String LAST = "SELECT number, statement FROM proof_statements ORDER BY number DESC LIMIT 1";
+    private static final String INSERT = "INSERT INTO proof_statements VALUES (?, ?, ?, ?, ?)";
+
+    private final ProofContext context;
+    /** Unfenced, so that a long read does not delay another adapter's promotion. */
+    private final Database reading;
+
+    private final Database writing;
+    private final VaultClient vault;
+    private final TransferSigner decoin;
+    private final Map<URI, EthereumPayments> nodes = new HashMap<>();
+    private Liabilities liabilities = Liabilities.NONE;
+
+    Publisher(final ProofContext context, final DataSource source, final Term term) throws IOException {
+        this.context = context;
+        reading = new Database(source);
+        writing = new Database(source, term);
+        vault = context.custody.vaultUrl == null
+                ? null
+                : new VaultClient(context.custody.vaultUrl, context.custody.vaultSecret);
+        decoin = context.decoinSeedFile == null
+                ? null
+                : new LocalTransferSigner(MasterSeed.load(context.decoinSeedFile));
+    }
+
+    /** Builds, signs and commits the next statement. */
+    Edition publish() throws SQLException, NodeException {
+        final Instant time = Instant.ofEpochSecond(Instant.now().getEpochSecond());
+        liabilities = liabilities.next(reading);
+        final List<String> unreachable = new ArrayList<>();
+        final List<Reserve> reserves = onNetworks(unreachable);
+        final List<Holder> holders =
+                reserves.stream().map(Reserve::holder).distinct().toList();
+        final Statement statement = statement(time);
+        final Signatures signed = sign(statement, holders);
+        final String text = statement.text(signed.key());
+
+        final List<Map<String, Object>> shown = new ArrayList<>();
+        for (final Reserve reserve : reserves) {
+            shown.add(json(reserve, signed.holders().get(holders.indexOf(reserve.holder()))));
+        }
+        if (decoin != null) {
+            Reserve.onDecoin(reading).forEach(reserve -> shown.add(signedOnDecoin(reserve, text)));
+        }
+        writing.change(connection -> Sql.change(
+                connection, INSERT, statement.number(), time, statement.sequence(), text, signed.signature()));
+        return new Edition(statement.number(), text, signed.signature(), liabilities, shown, unreachable);
+    }
+
+    private Statement statement(final Instant time) throws SQLException {
+        final Map.Entry<Long, String> last = reading.transact(connection ->
+                Sql.find(connection, LAST, row -> Map.entry(row.getLong(1), Statement.hash(row.getString(2)))));
+        return new Statement(
+                last == null ? 1 : last.getKey() + 1,
+                time.getEpochSecond(),
+                liabilities.sequence(),
+                last == null ? Statement.NO_PREVIOUS : last.getValue(),
+                liabilities.roots());
+    }
+
+    /** Reads the reserves, skipping unreachable networks so that customers can still verify their balances. */
+    private List<Reserve> onNetworks(final List<String> unreachable) throws SQLException {
+        final List<Reserve> reserves = new ArrayList<>();
+        for (final NetworkSettings network : context.custody.networks) {
+            try {
+                reserves.addAll(network.isBitcoin() ? Reserve.onBitcoin(network, reading) : onEthereum(network));
+            } catch (final NodeException ex) {
+                LOGGER.debug("event=reserves_not_read network={} reason=\"{}\"", network.name(), ex.getMessage());
+                unreachable.add(network.name());
+            }
+        }
+        return reserves;
+    }
+
+    private List<Reserve> onEthereum(final NetworkSettings network) throws SQLException, NodeException {
+        NodeException failure = null;
+        for (final URI url : network.nodes()) {
+            try {
+                return Reserve.onEthereum(network, nodes.computeIfAbsent(url, EthereumPayments::new), reading);
+            } catch (final NodeException ex) {
+                failure = ex;
+            }
+        }
+        throw failure;
+    }
+
+    private Signatures sign(final Statement statement, final List<Holder> holders) throws NodeException {
+        if (vault != null) {
+            return vault.ask("statement", new SigningRequest(statement, holders), Signatures.class)
+                    .get(0);
+        }
+        final String key = context.adapterKey.publicKeyHex();
+        final byte[] signature = context.adapterKey.sign(statement.text(key).getBytes(US_ASCII));
+        return new Signatures(key, HEX.formatHex(signature), Collections.nCopies(holders.size(), null));
+    }
+
+    /** Signs the reserves message, which is not JSON and so cannot be a transfer. Retired wallets stay unsigned. */
+    private Map<String, Object> signedOnDecoin(final Reserve reserve, final String statement) {
+        final byte[] key = decoin.publicKey(reserve.decoinKey());
+        if (!DecoinAddress.of(key).equals(reserve.holder().address())) {
+            return json(reserve, null);
+        }
+        final byte[] message = Statement.reservesMessage(statement).getBytes(US_ASCII);
+        final Map<String, Object> json = json(reserve, HEX.formatHex(decoin.sign(reserve.decoinKey(), message)));
+        json.put("public_key", HEX.formatHex(key));
+        return json;
+    }
+
+    private static Map<String, Object> json(final Reserve reserve, final String signature) {
+        final Map<String, Object> json = new LinkedHashMap<>();
+        json.put("asset", reserve.asset());
+        json.put("network", reserve.holder().network());
+        json.put("address", reserve.holder().address());
+        json.put("amount", reserve.amount().stripTrailingZeros().toPlainString());
+        json.put("height", reserve.height());
+        json.put("signature", signature);
+        return json;
+    }
+}

@@ -1,0 +1,90 @@
+package io.unidatum.exchange.audit.proof;
+
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.address.Addresses;
+import io.unidatum.exchange.network.ethereum.EthereumPayments;
+import io.unidatum.exchange.network.proof.SigningRequest.Holder;
+import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.decoin.node.KeyPath;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The balance of an asset at one of the exchange's addresses.
+ *
+ * @param amount rounded down to the exchange's decimals. A token balance can overflow a {@code long}.
+ * @param height the block height of the balance.
+ * @param decoinKey the key path on DeCoin; null on other networks.
+ */
+record Reserve(Holder holder, String asset, BigDecimal amount, long height, KeyPath decoinKey) {
+    /** Only this many of a network's largest addresses are listed, since each needs a signature per statement. */
+    private static final int MAX_ADDRESSES = 200;
+
+    private static final String WALLETS = """
+            SELECT address, confirmed, node_height, key_path FROM settlement_wallets, settlement_control
+            WHERE confirmed > 0 ORDER BY confirmed DESC, address LIMIT ?""";
+    private static final String HEIGHT = "SELECT next_height - 1 FROM network_scans WHERE network = ?";
+    private static final String COINS = """
+            SELECT address, account_id, sum(units), next_height - 1
+            FROM network_coins JOIN network_scans USING (network)
+            WHERE network = ? AND spent_height IS NULL GROUP BY 1, 2, 4 ORDER BY 3 DESC, 1 LIMIT ?""";
+
+    static List<Reserve> onDecoin(final Database database) throws SQLException {
+        return database.transact(connection -> Sql.list(
+                connection,
+                WALLETS,
+                row -> new Reserve(
+                        new Holder("decoin", row.getString(1), false, 0),
+                        "DEC",
+                        Decimal8.toBigDecimal(row.getLong(2)),
+                        row.getLong(3),
+                        KeyPath.parse(row.getString(4))),
+                MAX_ADDRESSES));
+    }
+
+    /** Includes deposit addresses, since Bitcoin deposits are not swept. */
+    static List<Reserve> onBitcoin(final NetworkSettings network, final Database database) throws SQLException {
+        return database.transact(connection -> Sql.list(
+                connection,
+                COINS,
+                row -> new Reserve(
+                        new Holder(network.name(), row.getString(1), row.getInt(2) > 0, Math.max(0, row.getInt(2))),
+                        network.coin().asset(),
+                        Decimal8.toBigDecimal(row.getLong(3)),
+                        row.getLong(4),
+                        null),
+                network.name(),
+                MAX_ADDRESSES));
+    }
+
+    /** Reads only the hot wallets and the cold address, since deposits are swept into them. */
+    static List<Reserve> onEthereum(final NetworkSettings network, final EthereumPayments node, final Database database)
+            throws SQLException, NodeException {
+        final long height = database.transact(connection -> Sql.number(connection, HEIGHT, network.name()));
+        final List<String> addresses = new Addresses(network).all();
+        final List<Reserve> reserves = new ArrayList<>();
+        for (int index = 0; index < addresses.size(); index++) {
+            final Holder holder = new Holder(network.name(), addresses.get(index), false, index);
+            // The cold address may be one of the wallets.
+            if (addresses.indexOf(holder.address()) < index) {
+                continue;
+            }
+            for (final NetworkAsset asset : network.assets()) {
+                final BigDecimal amount = new BigDecimal(
+                                node.balance(holder.address(), asset, height), asset.decimals())
+                        .setScale(Decimal8.DECIMALS, RoundingMode.DOWN);
+                if (amount.signum() > 0) {
+                    reserves.add(new Reserve(holder, asset.asset(), amount, height, null));
+                }
+            }
+        }
+        return reserves;
+    }
+}

@@ -1,0 +1,156 @@
+package io.unidatum.exchange.audit.reconciliation;
+
+import io.unidatum.exchange.network.Head;
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** One attempt to compare an asset on all its networks, from one snapshot of the records. Not thread safe. */
+final class AssetSurvey {
+    /** The extra blocks to wait after a reorg, since its transactions are usually mined again soon. */
+    private static final int BLOCKS_FOR_LOST_DEPOSITS = 3;
+
+    private static final String NEXT_HEIGHT = "SELECT next_height FROM network_scans WHERE network = ?";
+
+    private final String asset;
+    private final OwnedAmounts owned;
+    private final List<NetworkBooks> allBooks = new ArrayList<>();
+    private final List<NetworkComparison> comparisons = new ArrayList<>();
+    private final Map<String, Coverage.Scan> scans = new HashMap<>();
+    private final List<String> problems = new ArrayList<>();
+    private boolean isAllOnNetworks = true;
+    private boolean areNodesReliable = true;
+
+    /** Reads the records. */
+    AssetSurvey(final Connection connection, final String asset, final List<NetworkSettings> networks)
+            throws SQLException {
+        this.asset = asset;
+        owned = OwnedAmounts.read(connection, asset);
+        for (final NetworkSettings network : networks) {
+            for (final NetworkAsset listed : network.assetsAndCoin()) {
+                if (listed.asset().equals(asset)) {
+                    final long height = Sql.number(connection, NEXT_HEIGHT, network.name()) - 1;
+                    isAllOnNetworks &= height >= 0 && !listed.isElsewhere() && network.asset(asset) != null;
+                    if (height >= 0) {
+                        allBooks.add(NetworkBooks.read(connection, network, listed, height));
+                    }
+                }
+            }
+        }
+    }
+
+    /**
+     * Queries the nodes and compares their balances with the records.
+     *
+     * @param accounts accounts whose addresses are queried even if unchanged.
+     * @param queryAllNodes false to stop at the first node that responds. Otherwise the best coverage counts,
+     *     so that one faulty node cannot pause withdrawals.
+     */
+    void compare(final Set<Integer> accounts, final boolean queryAllNodes, final Runnable onProgress) {
+        for (final NetworkBooks books : allBooks) {
+            final List<NetworkComparison> responses = new ArrayList<>();
+            String failure = "";
+            for (final URI node : books.network().nodes()) {
+                try {
+                    if (queryAllNodes || responses.isEmpty()) {
+                        responses.add(query(books, node, accounts, onProgress));
+                    }
+                } catch (final NodeException ex) {
+                    failure = ex.getMessage();
+                    areNodesReliable = false;
+                }
+            }
+            if (responses.isEmpty()) {
+                problems.add(books.network().name() + " was not compared: " + failure);
+            } else {
+                accept(books, responses);
+            }
+        }
+    }
+
+    List<NetworkComparison> comparisons() {
+        return comparisons;
+    }
+
+    List<String> problems() {
+        return problems;
+    }
+
+    List<Difference> differences() {
+        final List<Difference> differences = new ArrayList<>();
+        comparisons.forEach(comparison -> differences.addAll(comparison.differences()));
+        final BigDecimal backing = sum(NetworkComparison::backing);
+        if (isAllOnNetworks && problems.isEmpty() && backing.compareTo(owned.total()) < 0) {
+            differences.add(new Difference(
+                    NetworkComparison.CHECK,
+                    asset,
+                    owned.total(),
+                    backing,
+                    "all networks together have less than customers own"));
+        }
+        return differences;
+    }
+
+    /**
+     * Returns the coverage; empty if some of the asset is held off chain or by a custodian, or a node failed or is
+     * stale.
+     */
+    Optional<Coverage> coverage() {
+        // Without a payout key, a custodian moves the funds to wallets that the exchange does not know.
+        final boolean hasCustodian =
+                allBooks.stream().anyMatch(books -> books.network().payoutKey() == null);
+        if (!isAllOnNetworks || hasCustodian || !areNodesReliable) {
+            return Optional.empty();
+        }
+        final BigDecimal deficit = owned.byCustomers().subtract(sum(NetworkComparison::backing));
+        final BigDecimal fees = sum(each -> each.books().scaled(each.books().costs()));
+        final BigDecimal loss = sum(NetworkComparison::loss);
+        // A deficit caused by network fees is tolerated, since a low reserve has its own alert. Fees must not mask a
+        // loss.
+        final BigDecimal shortfall = deficit.subtract(fees).max(deficit.min(loss));
+        return Optional.of(new Coverage(asset, shortfall, loss, scans));
+    }
+
+    private static NetworkComparison query(
+            final NetworkBooks books, final URI node, final Set<Integer> accounts, final Runnable onProgress)
+            throws NodeException {
+        final NetworkHoldings holdings = NetworkHoldings.read(books, node, accounts, onProgress);
+        final NetworkComparison comparison = new NetworkComparison(books, holdings);
+        final Set<Integer> used = books.addresses().keySet();
+        if (comparison.lacksFundsAtAddresses() && !holdings.reported().keySet().containsAll(used)) {
+            return new NetworkComparison(books, NetworkHoldings.read(books, node, used, onProgress));
+        }
+        return comparison;
+    }
+
+    private void accept(final NetworkBooks books, final List<NetworkComparison> responses) {
+        comparisons.add(Collections.max(responses, Comparator.comparing(NetworkComparison::backing)));
+        final Head newest = responses.stream()
+                .map(response -> response.holdings().head())
+                .max(Comparator.comparingLong(Head::height))
+                .orElseThrow();
+        final long staleAfterS = books.network().staleAfterS();
+        areNodesReliable &= staleAfterS == 0 || Instant.now().getEpochSecond() - newest.timeS() <= staleAfterS;
+        final long target = newest.height() + (books.lost().signum() > 0 ? BLOCKS_FOR_LOST_DEPOSITS : 0);
+        scans.put(books.network().name(), new Coverage.Scan(books.height(), target));
+    }
+
+    private BigDecimal sum(final Function<NetworkComparison, BigDecimal> amount) {
+        return comparisons.stream().map(amount).reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+}

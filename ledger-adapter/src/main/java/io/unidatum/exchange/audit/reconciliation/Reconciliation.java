@@ -1,0 +1,256 @@
+package io.unidatum.exchange.audit.reconciliation;
+
+import io.unidatum.exchange.ledger.LedgerCompanion;
+import io.unidatum.exchange.ledger.cluster.CommandGateway;
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.fence.Term;
+import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.HealthMetrics;
+import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.Unchecked;
+import io.unidatum.exchange.runtime.Watchdog;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.decoin.node.DecoinNodeClient;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs reconciliation on a schedule. The first run and one run per day check all entries; the others start from the
+ * checkpoints. A new difference is rechecked early, since it may be caused by funds in flight. Thread safe.
+ */
+public final class Reconciliation implements LedgerCompanion {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Reconciliation.class);
+    private static final String RECORD = """
+            INSERT INTO reconciliation_runs
+              (started_at, finished_at, complete_history, sequence, balances, differences, problem, report)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?)""";
+    private static final long FIRST_DELAY_MS = 15_000;
+    private static final Duration COMPLETE_EVERY = Duration.ofDays(1);
+    private static final long PAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final Duration NODE_TIMEOUT = Duration.ofSeconds(5);
+    private static final long CLOSE_SECONDS = 5;
+
+    /** The limit is long because one query of a complete run sums the whole ledger. */
+    private static final Duration STUCK_AFTER = Duration.ofMinutes(30);
+
+    private final Duration interval;
+    private final RunSchedule schedule;
+    private final URI nodeUrl;
+    private final List<NetworkSettings> networks;
+    private final AtomicLong runs = new AtomicLong();
+    private final Instant launched = Instant.now();
+    private final Watchdog watchdog = new Watchdog("reconciliation", STUCK_AFTER);
+    private final Supplier<Set<String>> recoveredNetworks;
+    private final boolean hasDemoBalances;
+    private Term term;
+    private SolvencyGuard guard;
+    private CommandGateway cluster;
+    private ScheduledExecutorService executor;
+    private DecoinNodeClient node;
+    private long lastCompleteNs;
+
+    /** A complete run that keeps failing alternates with quick ones, which can still find a shortfall. */
+    private boolean wasComplete;
+
+    private volatile Terms terms = Terms.always();
+    private volatile Report last;
+
+    /**
+     * Creates the component without starting it.
+     *
+     * @param interval between the end of a run and the next; zero for none.
+     * @param nodeUrl of the DeCoin node; null for none.
+     * @param networks the networks of the other assets.
+     * @param recoveredNetworks names the networks, DeCoin included, whose records have all payments that were signed.
+     * @param hasDemoBalances whether this is a development exchange, whose balances need not be on a chain.
+     */
+    public Reconciliation(
+            final Duration interval,
+            final URI nodeUrl,
+            final List<NetworkSettings> networks,
+            final Supplier<Set<String>> recoveredNetworks,
+            final boolean hasDemoBalances) {
+        this.recoveredNetworks = recoveredNetworks;
+        this.hasDemoBalances = hasDemoBalances;
+        this.networks = List.copyOf(networks);
+        this.interval = interval;
+        schedule = new RunSchedule(interval);
+        this.nodeUrl = nodeUrl;
+    }
+
+    @Override
+    public String name() {
+        return "reconciliation";
+    }
+
+    @Override
+    public void terms(final Terms newTerms) {
+        terms = newTerms;
+    }
+
+    @Override
+    public synchronized void cluster(final CommandGateway newCluster) {
+        cluster = newCluster;
+    }
+
+    /** Until the first run ends, the age is measured from start-up, so that the staleness alert can fire. */
+    @Override
+    public Map<String, Object> health() {
+        final Map<String, Object> facts = new LinkedHashMap<>();
+        final Report report = last;
+        final Instant ended = report == null ? launched : report.finished();
+        facts.put("ageSeconds", Duration.between(ended, Instant.now()).toSeconds());
+        facts.put("status", report == null || report.differenceCount() == 0 ? "UP" : "DEGRADED");
+        facts.put("runs", runs.get());
+        if (report == null) {
+            facts.put("message", interval.isZero() ? "switched off" : "has not run yet");
+            return watchdog.health(facts);
+        }
+        facts.put("message", message(report));
+        facts.put("clean", report.isClean());
+        facts.put("differences", report.differenceCount());
+        facts.put("finished", report.problem().isEmpty());
+        facts.put("balances", report.balances());
+        facts.put("sequence", report.sequence());
+        facts.put(
+                "durationMs",
+                Duration.between(report.started(), report.finished()).toMillis());
+        return watchdog.health(facts);
+    }
+
+    @Override
+    public void measure(final Metrics metrics) {
+        watchdog.measure(metrics);
+        new HealthMetrics(metrics, this::health)
+                .gauge(
+                        "exchange_reconciliation_clean",
+                        "1 if the last run compared everything and found no difference",
+                        "clean")
+                .gauge("exchange_reconciliation_differences", "Differences that the last run found", "differences")
+                .gauge("exchange_reconciliation_finished", "1 if the last run could compare everything", "finished")
+                .gauge("exchange_reconciliation_balances", "Balances that the last run compared", "balances")
+                .gauge("exchange_reconciliation_sequence", "Event up to which the last run looked", "sequence")
+                .gauge("exchange_reconciliation_age_seconds", "How long ago the last run ended", "ageSeconds")
+                .gauge("exchange_reconciliation_duration_ms", "How long the last run took, ms", "durationMs")
+                .counter("exchange_reconciliation_runs_total", "Runs since the adapter's start", "runs");
+    }
+
+    @Override
+    public synchronized void start(final DataSource dataSource) {
+        if (interval.isZero() || cluster == null) {
+            LOGGER.warn(
+                    "event=reconciliation_off reason={}", cluster == null ? "no adapter key" : "RECONCILE_INTERVAL");
+            return;
+        }
+        final CommandGateway session = cluster;
+        node = nodeUrl == null ? null : new DecoinNodeClient(nodeUrl, NODE_TIMEOUT);
+        final Reconciler reconciler =
+                new Reconciler(cursor -> session.balances(cursor, PAGE_TIMEOUT_NS), dataSource, node, networks);
+        executor = Executors.newSingleThreadScheduledExecutor(Daemons.named("reconciliation"));
+        executor.scheduleWithFixedDelay(
+                () -> run(reconciler, dataSource),
+                Math.min(FIRST_DELAY_MS, interval.toMillis()),
+                Math.min(FIRST_DELAY_MS, interval.toMillis()),
+                TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public synchronized void close() {
+        if (executor != null) {
+            executor.shutdownNow();
+            Unchecked.await(() -> executor.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS));
+            executor = null;
+        }
+        if (node != null) {
+            node.close();
+            node = null;
+        }
+    }
+
+    private void run(final Reconciler reconciler, final DataSource dataSource) {
+        watchdog.progress();
+        final Term current = terms.current().orElse(null);
+        if (current == null) {
+            return;
+        }
+        if (current != term) {
+            term = current;
+            guard = new SolvencyGuard(new Database(dataSource, current), hasDemoBalances);
+        }
+        if (!schedule.isDue(System.nanoTime()) && !guard.wantsEarlyRun()) {
+            return;
+        }
+        try {
+            final boolean complete =
+                    !wasComplete && (runs.get() == 0 || System.nanoTime() - lastCompleteNs > COMPLETE_EVERY.toNanos());
+            wasComplete = complete;
+            final Set<String> recovered = recoveredNetworks.get();
+            final Report report = reconciler.run(complete, true, watchdog::progress);
+            if (Thread.currentThread().isInterrupted()) {
+                return;
+            }
+            if (complete && report.problem().isEmpty()) {
+                lastCompleteNs = System.nanoTime();
+            }
+            schedule.ended(System.nanoTime(), report.differenceCount());
+            last = report;
+            runs.incrementAndGet();
+            if (report.isClean()) {
+                LOGGER.info(
+                        "event=reconciled clean=true sequence={} balances={} complete_history={}",
+                        report.sequence(),
+                        report.balances(),
+                        complete);
+            } else {
+                LOGGER.error("event=reconciled clean=false report=\"{}\"", report.text());
+            }
+            guard.onRun(report.coverage(), recovered);
+            record(dataSource, report);
+        } catch (final SQLException | RuntimeException ex) {
+            schedule.failed(System.nanoTime());
+            LOGGER.error("event=reconciliation_failed", ex);
+        }
+    }
+
+    private static void record(final DataSource dataSource, final Report report) throws SQLException {
+        try (Connection connection = dataSource.getConnection()) {
+            Sql.change(
+                    connection,
+                    RECORD,
+                    report.started(),
+                    report.finished(),
+                    report.completeHistory(),
+                    report.sequence(),
+                    report.balances(),
+                    report.differenceCount(),
+                    report.problem().isEmpty() ? null : report.problem(),
+                    report.text());
+        }
+    }
+
+    private static String message(final Report report) {
+        if (report.differenceCount() > 0) {
+            return report.differenceCount() + " differences between state machine, ledger and chain, such as: "
+                    + report.differences().get(0).line()
+                    + ". Run 'exchange reconcile' and see 'exchange manual reconciliation#what-differences-mean'";
+        }
+        return report.problem().isEmpty() ? "everything agrees" : "the last run did not finish: " + report.problem();
+    }
+}

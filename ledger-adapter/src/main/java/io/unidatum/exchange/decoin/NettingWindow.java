@@ -1,0 +1,232 @@
+package io.unidatum.exchange.decoin;
+
+import io.unidatum.exchange.decoin.TransferPlanner.Move;
+import io.unidatum.exchange.decoin.TransferPlanner.Position;
+import io.unidatum.exchange.decoin.node.Transfer;
+import io.unidatum.exchange.decoin.node.TransferSigner;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Creates a batch in a single transaction: reads the ledger, plans the transfers, assigns nonces, signs and stores
+ * them. It does not modify the wallet book, which the caller updates after the commit.
+ */
+final class NettingWindow {
+    private final SettlementContext context;
+    private final TransferSigner signer;
+    private final WalletKeys keys;
+    private final WalletBook book;
+    private final BlockSpace space;
+    private final Custody custody;
+    private final int chain;
+    private long clearingTarget;
+
+    NettingWindow(
+            final SettlementContext context,
+            final TransferSigner signer,
+            final WalletBook book,
+            final BlockSpace space,
+            final Custody custody,
+            final int chain) {
+        this.context = context;
+        this.signer = signer;
+        this.keys = new WalletKeys(signer);
+        this.book = book;
+        this.space = space;
+        this.custody = custody;
+        this.chain = chain;
+    }
+
+    /**
+     * Creates the next batch.
+     *
+     * @param afterSequence the journal sequence of the wallets' current targets; negative if they are unknown.
+     * @return the changes to apply in memory after the commit.
+     * @throws SQLException if it cannot be written.
+     */
+    WindowResult open(final Connection connection, final long afterTradeId, final long afterSequence)
+            throws SQLException {
+        final long sequence = LedgerReader.sequence(connection);
+        if (sequence < afterSequence) {
+            throw new IllegalStateException(
+                    "the ledger went back from sequence " + afterSequence + " to " + sequence + ": it was restored");
+        }
+        final Bookings bookings = Bookings.take(connection, chain);
+        final Map<Integer, Long> targets = targets(connection, afterSequence, sequence);
+        final TradeLeaves leaves = new TradeLeaves();
+        final long lastTradeId = sequence == afterSequence
+                ? afterTradeId
+                : LedgerReader.trades(connection, afterTradeId, Long.MAX_VALUE, leaves);
+        final List<Wallet> newWallets = newWallets(connection, targets);
+        final List<Move> moves = plan(targets, newWallets, bookings);
+        if (leaves.count() == 0 && moves.isEmpty()) {
+            WalletRecords.update(connection, targets, Map.of());
+            if (lastTradeId != afterTradeId) {
+                Control.lastTradeId(connection, lastTradeId);
+            }
+            return new WindowResult(sequence, targets, clearingTarget, bookings, newWallets, lastTradeId, null);
+        }
+        final long nowMs = context.clock.time();
+        final long[] ids = BatchRecords.nextIds(connection, moves.size());
+        final byte[] root = leaves.root();
+        final Batch batch = new Batch(
+                ids[0],
+                sequence,
+                afterTradeId,
+                lastTradeId,
+                leaves.count(),
+                root,
+                leaves.oldestMs(),
+                transfers(moves, newWallets, metadata(ids[0], sequence, root), ids, nowMs));
+        BatchRecords.insert(connection, chain, batch, nowMs);
+        TransferRecords.insert(connection, chain, batch.transfers(), nowMs);
+        WalletRecords.update(connection, targets, nextNonces(batch.transfers()));
+        return new WindowResult(sequence, targets, clearingTarget, bookings, newWallets, lastTradeId, batch);
+    }
+
+    /** Returns the wallet targets that have changed, and updates the clearing target. */
+    private Map<Integer, Long> targets(final Connection connection, final long after, final long upTo)
+            throws SQLException {
+        clearingTarget = book.clearingTarget();
+        final Map<Integer, Long> targets = new LinkedHashMap<>();
+        if (after < 0) {
+            final LedgerReader.Amounts totals = LedgerReader.totals(connection, custody);
+            for (final Wallet wallet : book.wallets()) {
+                if (!wallet.isClearing() && wallet.target() != 0) {
+                    targets.put(wallet.id(), 0L);
+                }
+            }
+            targets.putAll(totals.custody());
+            clearingTarget = totals.clearing();
+        } else if (upTo > after) {
+            final LedgerReader.Amounts deltas = LedgerReader.deltas(connection, custody, after, upTo);
+            deltas.custody()
+                    .forEach((id, delta) -> targets.put(
+                            id,
+                            Math.addExact(book.contains(id) ? book.wallet(id).target() : 0, delta)));
+            clearingTarget = Math.addExact(clearingTarget, deltas.clearing());
+        }
+        targets.entrySet()
+                .removeIf(entry -> book.contains(entry.getKey())
+                        && book.wallet(entry.getKey()).target() == entry.getValue());
+        return targets;
+    }
+
+    /** Creates wallets for accounts that hold DEC for the first time. */
+    private List<Wallet> newWallets(final Connection connection, final Map<Integer, Long> targets) throws SQLException {
+        final List<Wallet> made = new ArrayList<>();
+        for (final int id : targets.keySet()) {
+            if (!book.contains(id)) {
+                made.add(WalletRecords.create(connection, id, custody.path(id), signer));
+            }
+        }
+        return made;
+    }
+
+    private List<Move> plan(final Map<Integer, Long> targets, final List<Wallet> newWallets, final Bookings bookings) {
+        final Map<Integer, Long> booked = bookings.deltas(custody);
+        final List<Position> positions = new ArrayList<>();
+        final SeedChange.Phase phase = SeedChange.phase(book);
+        for (final Wallet wallet : book.wallets()) {
+            addPosition(positions, wallet, targets, booked, phase.isToBeEmptied(wallet));
+        }
+        for (final Wallet wallet : newWallets) {
+            addPosition(positions, wallet, targets, booked, false);
+        }
+        final List<Move> moves =
+                TransferPlanner.plan(positions, clearingTarget, space.forTransfers(), context.developmentFunding);
+        return moves.subList(0, Math.min(moves.size(), Math.max(0, context.maxPending - book.openCount())));
+    }
+
+    /** Skips custody wallets that already hold their target. */
+    private static void addPosition(
+            final List<Position> positions,
+            final Wallet wallet,
+            final Map<Integer, Long> targets,
+            final Map<Integer, Long> booked,
+            final boolean isToBeEmptied) {
+        final boolean isClearing = wallet.isClearing() && !isToBeEmptied;
+        final long target =
+                wallet.isClearing() || isToBeEmptied ? 0 : targets.getOrDefault(wallet.id(), wallet.target());
+        final long have = wallet.have() + booked.getOrDefault(wallet.id(), 0L);
+        if (isClearing || target != have) {
+            positions.add(new Position(wallet.id(), isClearing, target, have, wallet.spendable()));
+        }
+    }
+
+    private static Map<Integer, Long> nextNonces(final List<OpenTransfer> transfers) {
+        final Map<Integer, Long> nonces = new LinkedHashMap<>();
+        for (final OpenTransfer transfer : transfers) {
+            if (transfer.sender() != null) {
+                nonces.merge(transfer.sender().id(), transfer.nonce() + 1, Math::max);
+            }
+        }
+        return nonces;
+    }
+
+    private List<OpenTransfer> transfers(
+            final List<Move> moves,
+            final List<Wallet> newWallets,
+            final SortedMap<String, Object> metadata,
+            final long[] ids,
+            final long nowMs) {
+        final Map<Integer, Long> nonces = new HashMap<>();
+        final List<OpenTransfer> transfers = new ArrayList<>();
+        for (final Move move : moves) {
+            final long id = ids[transfers.size() + 1];
+            final Wallet sender = move.from() == TransferPlanner.SYSTEM ? null : book.wallet(move.from());
+            final Wallet recipient = wallet(move.to(), newWallets);
+            // Identical unsigned transfers would share a transaction id, so use the unique transfer id as their nonce.
+            final long nonce =
+                    sender == null ? id : nonces.merge(sender.id(), sender.nextNonce(), (last, first) -> last + 1);
+            final Transfer transfer = new Transfer(
+                    sender == null ? Transfer.SYSTEM : sender.address(),
+                    recipient.address(),
+                    move.amount(),
+                    metadata,
+                    nonce,
+                    TimeUnit.MILLISECONDS.toSeconds(nowMs));
+            transfers.add(new OpenTransfer(
+                    id,
+                    ids[0],
+                    sender,
+                    recipient,
+                    move.amount(),
+                    nonce,
+                    transfer.id(),
+                    sender == null ? transfer.unsignedBody() : keys.signedBody(transfer, sender),
+                    OpenTransfer.State.PREPARED,
+                    0));
+        }
+        return transfers;
+    }
+
+    private Wallet wallet(final int id, final List<Wallet> newWallets) {
+        for (final Wallet wallet : newWallets) {
+            if (wallet.id() == id) {
+                return wallet;
+            }
+        }
+        return book.wallet(id);
+    }
+
+    private static SortedMap<String, Object> metadata(final long batchId, final long sequence, final byte[] root) {
+        final SortedMap<String, Object> metadata = new TreeMap<>();
+        metadata.put("batch", batchId);
+        metadata.put("fee", 0L);
+        metadata.put("sequence", sequence);
+        if (root != null) {
+            metadata.put("root", HexFormat.of().formatHex(root));
+        }
+        return metadata;
+    }
+}

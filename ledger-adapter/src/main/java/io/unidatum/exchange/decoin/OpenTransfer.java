@@ -1,0 +1,181 @@
+package io.unidatum.exchange.decoin;
+
+import java.util.Locale;
+
+/** A recorded transfer that is neither confirmed nor failed. Confined to the settlement thread. */
+final class OpenTransfer {
+    enum Kind {
+        /** Part of a netting window's batch. */
+        SETTLEMENT,
+        /** From a deposit address into its custody wallet. */
+        SWEEP,
+        /** A withdrawal's payment to an external address. */
+        PAYOUT,
+        /** A self-transfer that makes the node produce a block. */
+        BLOCK;
+
+        String code() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    enum State {
+        /** Recorded, but not known to have reached the node. */
+        PREPARED,
+        /** Accepted by the node, but not yet mined. */
+        PENDING,
+        /** Pending for longer than {@code stuckAfterMs}. */
+        STUCK
+    }
+
+    private final Kind kind;
+    private final long id;
+    private final long batchId;
+    private final Wallet sender;
+    private final Wallet recipient;
+    private final long amount;
+    private final long nonce;
+    private final String txId;
+    private final String body;
+    private final long networkFee;
+    private final long withdrawalId;
+    private State state;
+    private long acceptedAtMs;
+    private long lookUpAtMs;
+    private boolean owed;
+
+    /** Creates a transfer that belongs to a batch. */
+    OpenTransfer(
+            final long id,
+            final long batchId,
+            final Wallet sender,
+            final Wallet recipient,
+            final long amount,
+            final long nonce,
+            final String txId,
+            final String body,
+            final State state,
+            final long acceptedAtMs) {
+        this(Kind.SETTLEMENT, id, batchId, sender, recipient, amount, nonce, txId, body, state, acceptedAtMs, 0, 0);
+    }
+
+    /** A transfer of any kind; {@code batchId} and {@code withdrawalId} are 0 where there is none. */
+    OpenTransfer(
+            final Kind kind,
+            final long id,
+            final long batchId,
+            final Wallet sender,
+            final Wallet recipient,
+            final long amount,
+            final long nonce,
+            final String txId,
+            final String body,
+            final State state,
+            final long acceptedAtMs,
+            final long networkFee,
+            final long withdrawalId) {
+        this.kind = kind;
+        this.networkFee = networkFee;
+        this.withdrawalId = withdrawalId;
+        this.owed = kind == Kind.PAYOUT;
+        this.id = id;
+        this.batchId = batchId;
+        this.sender = sender;
+        this.recipient = recipient;
+        this.amount = amount;
+        this.nonce = nonce;
+        this.txId = txId;
+        this.body = body;
+        this.state = state;
+        this.acceptedAtMs = acceptedAtMs;
+    }
+
+    Kind kind() {
+        return kind;
+    }
+
+    long id() {
+        return id;
+    }
+
+    /** Returns the batch id; 0 if the transfer is not part of a batch. */
+    long batchId() {
+        return batchId;
+    }
+
+    /** Returns the sending wallet; null for development funding. */
+    Wallet sender() {
+        return sender;
+    }
+
+    /** Returns the receiving wallet; null for a payout. */
+    Wallet recipient() {
+        return recipient;
+    }
+
+    /** Returns the amount received, in base units. */
+    long amount() {
+        return amount;
+    }
+
+    /** Returns the fee that the chain burns in addition to the amount, in base units. */
+    long networkFee() {
+        return networkFee;
+    }
+
+    /** Returns the amount plus the network fee, in base units. */
+    long spend() {
+        return amount + networkFee;
+    }
+
+    /** The withdrawal that a payout is for, else 0. */
+    long withdrawalId() {
+        return withdrawalId;
+    }
+
+    /** Whether this is a payout whose withdrawal is still open, so that the ledger still counts its funds. */
+    boolean isOwed() {
+        return owed;
+    }
+
+    void owed(final boolean value) {
+        owed = value;
+    }
+
+    long nonce() {
+        return nonce;
+    }
+
+    String txId() {
+        return txId;
+    }
+
+    String body() {
+        return body;
+    }
+
+    State state() {
+        return state;
+    }
+
+    void state(final State value) {
+        state = value;
+    }
+
+    long acceptedAtMs() {
+        return acceptedAtMs;
+    }
+
+    void acceptedAtMs(final long value) {
+        acceptedAtMs = value;
+    }
+
+    /** The time at which to look the transfer up by id if no block has shown it. The default, 0, means immediately. */
+    long lookUpAtMs() {
+        return lookUpAtMs;
+    }
+
+    void lookUpAtMs(final long value) {
+        lookUpAtMs = value;
+    }
+}

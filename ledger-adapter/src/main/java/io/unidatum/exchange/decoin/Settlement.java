@@ -1,0 +1,109 @@
+package io.unidatum.exchange.decoin;
+
+import io.unidatum.exchange.ledger.LedgerCompanion;
+import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.Watchdog;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.agrona.concurrent.AgentRunner;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The ledger companion for DeCoin settlement. It runs a {@link SettlementAgent} on its own thread. Thread safe. */
+public final class Settlement implements LedgerCompanion {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Settlement.class);
+
+    private final SettlementContext context;
+    private final Watchdog watchdog = new Watchdog("decoin", Watchdog.DEFAULT_LIMIT);
+    private AgentRunner runner;
+    private Terms terms = Terms.always();
+    private volatile SettlementAgent agent;
+    private volatile DataSource source;
+
+    /**
+     * Validates the configuration without starting settlement.
+     *
+     * @throws IllegalArgumentException if a setting is missing or wrong.
+     */
+    public Settlement(final SettlementContext context) {
+        context.conclude();
+        this.context = context;
+    }
+
+    @Override
+    public String name() {
+        return "decoin";
+    }
+
+    @Override
+    public Map<String, Object> health() {
+        if (context.nodeUrl == null) {
+            return SettlementHealth.waiting("there is no DeCoin node: set DECOIN_NODE_URL");
+        }
+        return agent == null
+                ? SettlementHealth.waiting("PostgreSQL is not available yet")
+                : watchdog.health(agent.health());
+    }
+
+    /** Whether settlement trusts the chain and its own records. Otherwise it pays nothing. */
+    public boolean isRunning() {
+        return "RUNNING".equals(health().get("state"));
+    }
+
+    @Override
+    public boolean settlesDec() {
+        final SettlementAgent started = agent;
+        return context.nodeUrl != null && (started == null || !started.isPosting());
+    }
+
+    @Override
+    public void serve(final StatusServer server) {
+        server.serve(TradeProofs.PATH, new TradeProofs(() -> source));
+    }
+
+    @Override
+    public void measure(final Metrics metrics) {
+        SettlementMetrics.register(metrics, this::health);
+        watchdog.measure(metrics);
+    }
+
+    @Override
+    public synchronized void terms(final Terms newTerms) {
+        terms = newTerms;
+    }
+
+    @Override
+    public synchronized void start(final DataSource dataSource) {
+        source = dataSource;
+        if (context.nodeUrl == null) {
+            LOGGER.warn("DECOIN_NODE_URL is not set: trades are not settled");
+            return;
+        }
+        agent = new SettlementAgent(context, dataSource, terms);
+        runner = new AgentRunner(
+                context.idleStrategySupplier == null ? agent.wakeup() : context.idleStrategySupplier.get(),
+                ex -> LOGGER.error("unhandled error in the settlement thread", ex),
+                null,
+                watchdog.watch(agent));
+        AgentRunner.startOnThread(runner, Daemons.named("settlement"));
+    }
+
+    @Override
+    public void onCommitted(final long sequence) {
+        final SettlementAgent started = agent;
+        if (started != null) {
+            started.onCommitted(sequence);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (runner != null) {
+            runner.close();
+            runner = null;
+        }
+    }
+}

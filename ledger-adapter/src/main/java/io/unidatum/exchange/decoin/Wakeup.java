@@ -1,0 +1,57 @@
+package io.unidatum.exchange.decoin;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.IdleStrategy;
+
+/**
+ * An idle strategy that parks until a node response or a ledger commit signals it, or a short timeout allows timed work
+ * to run. This gives low latency without spinning. {@link #signal()} is thread safe.
+ */
+final class Wakeup implements IdleStrategy {
+    private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long QUIET_PARK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final int QUIET_AFTER = 5;
+
+    private final AtomicBoolean signalled = new AtomicBoolean();
+    private volatile Thread idler;
+    private int idles;
+
+    /** Wakes the idling thread. */
+    void signal() {
+        if (!signalled.getAndSet(true)) {
+            LockSupport.unpark(idler);
+        }
+    }
+
+    @Override
+    public void idle(final int workCount) {
+        if (workCount > 0) {
+            reset();
+        } else {
+            idle();
+        }
+    }
+
+    @Override
+    public void idle() {
+        idler = Thread.currentThread();
+        if (signalled.getAndSet(false)) {
+            reset();
+            return;
+        }
+        idles = Math.min(idles + 1, QUIET_AFTER);
+        LockSupport.parkNanos(idles < QUIET_AFTER ? PARK_NS : QUIET_PARK_NS);
+    }
+
+    @Override
+    public void reset() {
+        idles = 0;
+    }
+
+    @Override
+    public String alias() {
+        return "wakeup";
+    }
+}

@@ -1,0 +1,111 @@
+package io.unidatum.exchange.decoin.funds;
+
+import io.unidatum.exchange.custody.WithdrawalChecks;
+import io.unidatum.exchange.ledger.cluster.ClusterCommands;
+import io.unidatum.exchange.ledger.cluster.CommandGateway;
+import io.unidatum.exchange.decoin.CrashPoints.FundsStep;
+import io.unidatum.exchange.decoin.FundsWork;
+import io.unidatum.exchange.decoin.TransferService;
+import java.sql.SQLException;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+
+/**
+ * The funds work of one settlement session: it finds, credits and sweeps deposits, and pays and completes withdrawals.
+ * All state derives from PostgreSQL, so it can restart at any point. Confined to the settlement thread.
+ */
+final class FundsCycle implements FundsWork {
+    private final TransferService transfers;
+    private final ChainScanner scanner;
+    private final DepositCredits credits;
+    private final PayoutHistory history;
+    private final WithdrawalChecks checks;
+    private final Payouts payouts;
+    private final WithdrawalFinalizer ends;
+    private final Sweeps sweeps;
+    private final BlockTrigger blockTrigger;
+    private final ClusterCommands[] commands;
+    private volatile long nextHeight = -1;
+    private volatile int waiting;
+    private volatile String trouble;
+
+    FundsCycle(
+            final FundsContext context,
+            final TransferService transfers,
+            final CommandGateway gateway,
+            final Executor executor,
+            final Executor refunds) {
+        final ClusterCommands deposits =
+                commands(context, gateway, executor, FundsStep.BEFORE_DEPOSIT, FundsStep.AFTER_DEPOSIT);
+        final ClusterCommands failures = commands(context, gateway, refunds, FundsStep.BEFORE_END, FundsStep.AFTER_END);
+        final ClusterCommands completions =
+                commands(context, gateway, executor, FundsStep.BEFORE_END, FundsStep.AFTER_END);
+        final ClusterCommands refusals = commands(context, gateway, refunds, FundsStep.BEFORE_END, FundsStep.AFTER_END);
+        commands = new ClusterCommands[] {deposits, refusals, failures, completions};
+        this.transfers = transfers;
+        scanner = new ChainScanner(context, transfers);
+        credits = new DepositCredits(context, transfers, deposits);
+        history = new PayoutHistory(transfers, context.retryMs);
+        checks = new WithdrawalChecks(
+                context.checks, refusals, "a.name = 'DEC'", "true", history::isClear, context.pollMs);
+        payouts = new Payouts(context, transfers, failures);
+        ends = new WithdrawalFinalizer(context, transfers, completions);
+        sweeps = new Sweeps(context, transfers);
+        blockTrigger = new BlockTrigger(context, transfers);
+    }
+
+    private static ClusterCommands commands(
+            final FundsContext context,
+            final CommandGateway gateway,
+            final Executor executor,
+            final FundsStep before,
+            final FundsStep after) {
+        return new ClusterCommands(
+                gateway,
+                executor,
+                context.retryMs,
+                context.commandTimeoutMs,
+                () -> context.crashPoints.at(before),
+                () -> context.crashPoints.at(after));
+    }
+
+    @Override
+    public int doWork(final long nowMs) throws SQLException {
+        int work = scanner.doWork(nowMs);
+        work += credits.doWork(nowMs);
+        if (transfers.isTrusted()) {
+            work += checks.doWork(transfers.database(), nowMs);
+        } else {
+            history.forget();
+        }
+        work += payouts.doWork(nowMs);
+        work += ends.doWork(nowMs);
+        work += sweeps.doWork(nowMs, payouts.fundsAreMissing());
+        work += blockTrigger.doWork(nowMs);
+        if (work > 0 || trouble != null || waiting != payouts.waiting()) {
+            nextHeight = scanner.nextHeight();
+            waiting = payouts.waiting();
+            trouble = Stream.of(commands)
+                    .map(ClusterCommands::trouble)
+                    .filter(text -> text != null)
+                    .findFirst()
+                    .orElse(payouts.reason());
+        }
+        return work;
+    }
+
+    /** Returns the height of the next block to scan; -1 until it is known. Thread safe. */
+    long nextHeight() {
+        return nextHeight;
+    }
+
+    /** The number of withdrawals that could not be paid yet. Any thread may call this. */
+    int waiting() {
+        return waiting;
+    }
+
+    /** Returns the problem to report to operators; null if there is none. Thread safe. */
+    String trouble() {
+        return trouble;
+    }
+}

@@ -1,0 +1,160 @@
+package io.unidatum.exchange.decoin.funds;
+
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.decoin.TransferService;
+import io.unidatum.exchange.decoin.node.NodeTransaction;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+
+/**
+ * Checks the chain before a withdrawal is paid, for unrecorded transfers from our wallets to its address. Such a
+ * transfer means that the records are out of date, as after a restore, and the withdrawal may already have been paid.
+ * If the node cannot list the address's history, the blocks since the withdrawal request are searched instead.
+ */
+final class PayoutHistory {
+    private static final int MAX_LOOKUPS = 16;
+    private static final long FORGET_MS = 30_000;
+    private static final long FORGET_FAILURE_MS = 3_600_000;
+    private static final int MAX_DOUBLINGS = 8;
+
+    /** A block from before the withdrawal was requested. The hour allows for clocks that differ. */
+    private static final String EARLIER_BLOCK = """
+            SELECT block_height FROM settlement_transfers WHERE chain = ? AND state = 'confirmed'
+              AND confirmed_at < (SELECT requested_at FROM withdrawals WHERE withdrawal_id = ?) - interval '1 hour'
+            ORDER BY transfer_id DESC LIMIT 1""";
+
+    private final TransferService transfers;
+    private final Map<Long, Lookup> lookups = new HashMap<>();
+    private final Map<String, Failure> failures = new HashMap<>();
+    private final long retryMs;
+
+    PayoutHistory(final TransferService transfers, final long retryMs) {
+        this.transfers = transfers;
+        this.retryMs = retryMs;
+    }
+
+    /** Polls the check, and returns true if it found no unrecorded transfer. The result is not cached. */
+    boolean isClear(final long withdrawalId, final String address, final long nowMs) throws SQLException {
+        final Lookup lookup = lookups.get(withdrawalId);
+        if (lookup == null) {
+            forget(old -> nowMs - old.awaitedAtMs() > FORGET_MS);
+            failures.values().removeIf(old -> nowMs - old.retryAtMs() > FORGET_FAILURE_MS);
+            if (lookups.size() < MAX_LOOKUPS && mayRequest(address, nowMs)) {
+                request(withdrawalId, address, nowMs);
+            }
+            return false;
+        }
+        if (!lookup.response().isDone()) {
+            lookups.put(withdrawalId, new Lookup(address, nowMs, lookup.isSearch(), lookup.response()));
+            return false;
+        }
+        lookups.remove(withdrawalId);
+        try {
+            final List<String> ids = lookup.response().join().stream()
+                    .filter(transaction -> transfers.isWallet(transaction.sender()))
+                    .map(NodeTransaction::id)
+                    .distinct()
+                    .toList();
+            if (lookup.isSearch()) {
+                failures.put(address, new Failure(1, nowMs, true, null));
+            } else {
+                failures.remove(address);
+            }
+            final long known = ids.isEmpty() ? 0 : transfers.database().transact(connection -> known(connection, ids));
+            if (known != ids.size()) {
+                transfers.stop("a wallet has sent something to " + address
+                        + " that is not in the records, or has failed there: "
+                        + "they are older than the chain. Run 'exchange "
+                        + "settlement adopt' before withdrawal " + withdrawalId + " is paid");
+            }
+            return known == ids.size();
+        } catch (final CompletionException ex) {
+            onFailure(lookup, "no history of " + address + ": " + ex.getCause(), nowMs);
+            return false;
+        }
+    }
+
+    /** Returns the error if both the history request and the block search have failed; otherwise empty. */
+    Optional<String> doubt(final String address) {
+        return Optional.ofNullable(failures.get(address)).map(Failure::doubt);
+    }
+
+    /** Resets the back-off for an address. */
+    void retry(final String address, final long nowMs) {
+        failures.computeIfPresent(address, (key, old) -> new Failure(1, nowMs, old.isSearchNext(), old.doubt()));
+    }
+
+    /** Cancels all lookups. Their results are invalid once the node is untrusted. */
+    void forget() {
+        forget(lookup -> true);
+    }
+
+    private void forget(final Predicate<Lookup> isObsolete) {
+        lookups.values().stream().filter(isObsolete).forEach(lookup -> lookup.response()
+                .cancel(false));
+        lookups.values().removeIf(isObsolete);
+    }
+
+    /** A search takes a request for each block, so only one runs at a time. */
+    private void request(final long withdrawalId, final String address, final long nowMs) throws SQLException {
+        if (!failures.containsKey(address) || !failures.get(address).isSearchNext()) {
+            lookups.put(
+                    withdrawalId,
+                    new Lookup(address, nowMs, false, transfers.node().transactions(address)));
+        } else if (!isInFlight(Lookup::isSearch)) {
+            final long from = transfers
+                    .database()
+                    .byIndex(connection -> Sql.number(connection, EARLIER_BLOCK, transfers.chain(), withdrawalId));
+            lookups.put(
+                    withdrawalId,
+                    new Lookup(address, nowMs, true, BlockSearch.start(transfers.node(), address, from)));
+        }
+    }
+
+    private boolean isInFlight(final Predicate<Lookup> which) {
+        return lookups.values().stream().filter(which).anyMatch(lookup -> !lookup.response()
+                .isDone());
+    }
+
+    private boolean mayRequest(final String address, final long nowMs) {
+        return !failures.containsKey(address)
+                || nowMs >= failures.get(address).retryAtMs()
+                        && !isInFlight(lookup -> lookup.address().equals(address));
+    }
+
+    /**
+     * Only an address's first failure triggers a node recheck, or a customer's address could keep stalling all payouts.
+     */
+    private void onFailure(final Lookup lookup, final String message, final long nowMs) {
+        final Failure before = failures.getOrDefault(lookup.address(), Failure.NONE);
+        final long retryAtMs = nowMs + (retryMs << Math.min(before.count(), MAX_DOUBLINGS));
+        final boolean isSearchNext = before.count() > 0 && !lookup.isSearch();
+        final String doubt = lookup.isSearch() ? message : before.doubt();
+        failures.put(lookup.address(), new Failure(before.count() + 1, retryAtMs, isSearchNext, doubt));
+        if (before.count() == 0) {
+            transfers.recheck(message);
+        }
+    }
+
+    private static long known(final Connection connection, final List<String> ids) throws SQLException {
+        return Sql.number(
+                connection,
+                "SELECT count(*) FROM settlement_transfers WHERE tx_id = ANY (?) AND state <> 'failed'",
+                (Object) ids.toArray(String[]::new));
+    }
+
+    /** An address's back-off state. {@code doubt} is null until a block search has also failed. */
+    private record Failure(int count, long retryAtMs, boolean isSearchNext, String doubt) {
+        static final Failure NONE = new Failure(0, 0, false, null);
+    }
+
+    private record Lookup(
+            String address, long awaitedAtMs, boolean isSearch, CompletableFuture<List<NodeTransaction>> response) {}
+}

@@ -1,0 +1,239 @@
+package io.unidatum.exchange.decoin.funds;
+
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.custody.WaitReason;
+import io.unidatum.exchange.ledger.cluster.AdapterCommands;
+import io.unidatum.exchange.ledger.cluster.ClusterCommands;
+import io.unidatum.exchange.ledger.cluster.RequestId;
+import io.unidatum.exchange.ledger.held.HeldItem;
+import io.unidatum.exchange.ledger.held.HeldItems;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses;
+import io.unidatum.exchange.network.address.Destination;
+import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.decoin.TransferService;
+import io.unidatum.exchange.decoin.TransferService.Payout;
+import io.unidatum.exchange.decoin.node.DecoinAddress;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Pays accepted DEC withdrawals that have no open or confirmed transfer. Withdrawals to unusable addresses are failed,
+ * and those that cannot be paid yet are retried.
+ */
+final class Payouts {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Payouts.class);
+    private static final int PAGE = 64;
+    private static final long LOOKUP_POLL_MS = 5;
+    static final String UNPAID = """
+            SELECT w.withdrawal_id, w.account_id, w.address, w.amount, w.fee,
+              (SELECT c.wait_reason FROM withdrawal_checks c WHERE c.withdrawal_id = w.withdrawal_id),
+              (SELECT h.state FROM held_items h WHERE h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text)
+            FROM withdrawals w
+            WHERE w.state = 1 AND w.asset_id = (SELECT asset_id FROM assets WHERE name = 'DEC') AND w.withdrawal_id > ?
+              AND NOT EXISTS (SELECT FROM settlement_transfers t WHERE t.withdrawal_id = w.withdrawal_id
+                AND t.state <> 'failed')
+              AND (SELECT c.state FROM withdrawal_checks c WHERE c.withdrawal_id = w.withdrawal_id) = 'accepted'
+            ORDER BY w.withdrawal_id LIMIT\s""" + PAGE;
+
+    private final FundsContext context;
+    private final TransferService transfers;
+    private final ClusterCommands commands;
+    private final PayoutHistory history;
+
+    private long nextMs;
+    private long after;
+    private int waitingInRound;
+    private String reasonInRound;
+    private boolean isLookupPending;
+    private int waiting;
+    private long waitingSinceMs = Long.MAX_VALUE;
+    private String reason;
+
+    Payouts(final FundsContext context, final TransferService transfers, final ClusterCommands commands) {
+        this.context = context;
+        this.transfers = transfers;
+        this.commands = commands;
+        history = new PayoutHistory(transfers, context.retryMs);
+    }
+
+    /** Returns the number of withdrawals that could not be paid in the last round. */
+    int waiting() {
+        return waiting;
+    }
+
+    /** Returns the reason for a long delay, for operators; null if no withdrawal has waited that long. */
+    String reason() {
+        return reason;
+    }
+
+    /** Whether any withdrawal is waiting, in which case sweeps should include small deposits. */
+    boolean fundsAreMissing() {
+        return waiting > 0;
+    }
+
+    int doWork(final long nowMs) throws SQLException {
+        int work = commands.collect(Payouts::onOutcome);
+        if (!transfers.isTrusted()) {
+            history.forget();
+            return work;
+        }
+        if (nowMs < nextMs || nowMs < transfers.notBeforeMs()) {
+            return work;
+        }
+        final List<Withdrawal> unpaid = transfers.database().byIndex(this::unpaid);
+        if (unpaid.isEmpty()) {
+            commands.trouble(null);
+        }
+        final boolean isPaused = !unpaid.isEmpty()
+                && transfers.database().byIndex(WithdrawalPauses::assets).contains("DEC");
+        for (final Withdrawal withdrawal : unpaid) {
+            work += pay(withdrawal, isPaused, nowMs);
+        }
+        if (unpaid.size() == PAGE) {
+            after = unpaid.get(PAGE - 1).id();
+        } else {
+            after = 0;
+            nextMs = nowMs + (isLookupPending ? LOOKUP_POLL_MS : context.pollMs);
+            isLookupPending = false;
+            waiting = waitingInRound;
+            waitingSinceMs = waiting == 0 ? Long.MAX_VALUE : Math.min(waitingSinceMs, nowMs);
+            reason = nowMs - waitingSinceMs > context.timeoutMs ? reasonInRound : null;
+            waitingInRound = 0;
+            reasonInRound = null;
+        }
+        return work;
+    }
+
+    private int pay(final Withdrawal withdrawal, final boolean isPaused, final long nowMs) throws SQLException {
+        if (!DecoinAddress.isValid(withdrawal.address())) {
+            return fail(withdrawal, "not a DeCoin address: DEC or DECMS and 40 hex digits, lower case", nowMs);
+        }
+        if (transfers.isWallet(withdrawal.address())) {
+            return fail(withdrawal, "the address is a wallet of the exchange itself", nowMs);
+        }
+        final Optional<String> hazard = Destination.hazard(withdrawal.address(), List.of());
+        if (hazard.isPresent()) {
+            return fail(withdrawal, hazard.get(), nowMs);
+        }
+        if (withdrawal.is(HeldItem.State.REJECTED)) {
+            return isClear(withdrawal, nowMs)
+                    ? fail(withdrawal, "rejected by the operator", nowMs)
+                    : await(
+                            withdrawal,
+                            WaitReason.REFUND,
+                            "withdrawal " + withdrawal.id()
+                                    + " is not refunded until the chain shows that it was not paid");
+        }
+        if (isPaused) {
+            return 0;
+        }
+        final long networkFee = Math.min(context.networkFee, withdrawal.fee());
+        final OptionalInt payer = transfers.payer(withdrawal.account(), withdrawal.amount() + networkFee);
+        if (transfers.roomForOne() < withdrawal.amount()) {
+            return await(
+                    withdrawal,
+                    WaitReason.NETWORK,
+                    "withdrawal " + withdrawal.id() + " of " + Decimal8.format(withdrawal.amount())
+                            + " DEC waits until a block of the node has room for it; if that never happens, raise the "
+                            + "stake of the node's validator");
+        }
+        if (payer.isEmpty()) {
+            return await(
+                    withdrawal,
+                    WaitReason.FUNDS,
+                    "withdrawal " + withdrawal.id() + " of " + Decimal8.format(withdrawal.amount())
+                            + " DEC waits until a wallet's confirmed balance covers it");
+        }
+        if (!isClear(withdrawal, nowMs)) {
+            return 0;
+        }
+        transfers.pay(
+                new Payout(
+                        withdrawal.id(), withdrawal.account(), withdrawal.address(), withdrawal.amount(), networkFee),
+                payer.getAsInt());
+        LOGGER.info(
+                "withdrawal={} account={} amount={} address={} wallet={} is paid",
+                withdrawal.id(),
+                withdrawal.account(),
+                withdrawal.amount(),
+                withdrawal.address(),
+                payer.getAsInt());
+        return 1;
+    }
+
+    /** Whether the chain shows that the withdrawal is unpaid. Operators cannot override this check. */
+    private boolean isClear(final Withdrawal withdrawal, final long nowMs) throws SQLException {
+        if (history.isClear(withdrawal.id(), withdrawal.address(), nowMs)) {
+            return !withdrawal.is(HeldItem.State.HELD)
+                    || transfers.database().transact(connection -> HeldItems.clear(connection, withdrawal.item()));
+        }
+        final Optional<String> doubt = history.doubt(withdrawal.address());
+        if (doubt.isEmpty()) {
+            isLookupPending = true;
+        } else if (withdrawal.hold() == null || withdrawal.is(HeldItem.State.RELEASED)) {
+            transfers.database().transact(connection -> {
+                HeldItems.reopen(connection, withdrawal.item());
+                HeldItems.hold(connection, withdrawal.item(), "the address's history cannot be checked", doubt.get());
+                return null;
+            });
+            if (withdrawal.is(HeldItem.State.RELEASED)) {
+                history.retry(withdrawal.address(), nowMs);
+            }
+        }
+        return false;
+    }
+
+    private int await(final Withdrawal withdrawal, final WaitReason shown, final String why) throws SQLException {
+        if (!shown.text().equals(withdrawal.waitReason())) {
+            shown.record(transfers.database(), withdrawal.id());
+        }
+        waitingInRound++;
+        reasonInRound = reasonInRound == null ? why : reasonInRound;
+        return 0;
+    }
+
+    private int fail(final Withdrawal withdrawal, final String why, final long nowMs) {
+        return commands.send(
+                String.valueOf(withdrawal.id()),
+                AdapterCommands.failWithdrawal(withdrawal.account(), withdrawal.id(), why),
+                RequestId.derived("fail-withdrawal", String.valueOf(withdrawal.id())),
+                nowMs);
+    }
+
+    private static void onOutcome(final String id, final CommandResult result) {
+        LOGGER.warn("withdrawal={} account={} ended as failed: {}", id, result.account(), result.rejectReason());
+    }
+
+    private List<Withdrawal> unpaid(final Connection connection) throws SQLException {
+
+        return Sql.list(
+                connection,
+                UNPAID,
+                row -> new Withdrawal(
+                        row.getLong(1),
+                        row.getLong(2),
+                        row.getString(3),
+                        row.getLong(4),
+                        row.getLong(5),
+                        row.getString(6),
+                        row.getString(7)),
+                after);
+    }
+
+    private record Withdrawal(
+            long id, long account, String address, long amount, long fee, String waitReason, String hold) {
+        boolean is(final HeldItem.State state) {
+            return state.text().equals(hold);
+        }
+
+        HeldItem item() {
+            return HeldItem.withdrawal(id, "decoin", account, "DEC", amount);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.unidatum.exchange.decoin.funds;
+
+import io.unidatum.exchange.ledger.held.HeldItem;
+import io.unidatum.exchange.ledger.held.HeldItems;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.decoin.node.NodeBlock;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Holds DeCoin blocks with an unparseable transaction that may be a deposit. A release restarts a block's retries, and
+ * a rejection stops them.
+ */
+record UnreadableBlocks(ScanRecords records) {
+    private static final String NETWORK = "decoin";
+
+    /** With the default back-off, these attempts take about a day. */
+    private static final int MAX_ATTEMPTS = 700;
+
+    /** An attempt counts from its start, so that a block which the node no longer serves backs off too. */
+    private static final String NEXT = """
+            UPDATE held_items SET checked_at = clock_timestamp(), state = 'held',
+                   attempts = CASE state WHEN 'held' THEN attempts + 1 ELSE 1 END,
+                   proposal = CASE state WHEN 'held' THEN proposal END
+            WHERE state <> 'rejected' AND held_id = (SELECT held_id FROM held_items h
+              WHERE kind = 'block' AND starts_with(item, ?)
+                AND (state = 'released' OR state = 'held' AND attempts < ?) AND %s
+              ORDER BY checked_at LIMIT 1)
+            RETURNING split_part(item, ':', 3)::bigint""".formatted(HeldItems.IS_DUE);
+
+    /** Holds a block if it has an unparseable transaction that may be a deposit. */
+    void hold(final Connection connection, final NodeBlock block) throws SQLException {
+        final Optional<NodeBlock.Unreadable> doubt = doubt(connection, block);
+        if (doubt.isPresent()) {
+            HeldItems.hold(
+                    connection,
+                    item(block),
+                    "some of its transactions could not be read",
+                    "a transaction in block " + block.height() + " has an unknown shape: "
+                            + doubt.get().excerpt());
+        }
+    }
+
+    /** Clears a block's hold if the retry could parse all relevant transactions. */
+    void clear(final Connection connection, final NodeBlock block) throws SQLException {
+        if (doubt(connection, block).isEmpty()) {
+            HeldItems.clear(connection, item(block));
+        }
+    }
+
+    /** Returns the height of a block to read again; null if none is due. */
+    Long nextRetry(final Connection connection, final long firstPauseMs) throws SQLException {
+        return Sql.find(connection, NEXT, row -> row.getLong(1), prefix(), MAX_ATTEMPTS, firstPauseMs);
+    }
+
+    private Optional<NodeBlock.Unreadable> doubt(final Connection connection, final NodeBlock block)
+            throws SQLException {
+        final List<String> recipients = block.unreadable().stream()
+                .map(NodeBlock.Unreadable::recipient)
+                .filter(Objects::nonNull)
+                .toList();
+        final Set<String> ours = records.accounts(connection, recipients).keySet();
+        return block.unreadable().stream().filter(each -> each.mayPay(ours)).findFirst();
+    }
+
+    private HeldItem item(final NodeBlock block) {
+        return HeldItem.block(prefix() + block.height(), NETWORK);
+    }
+
+    private String prefix() {
+        return NETWORK + ":" + records.chain() + ":";
+    }
+}

@@ -1,0 +1,68 @@
+package io.unidatum.exchange.decoin.gate;
+
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+
+/** The gate's blocking client for the node. It never retries. Thread safe. */
+final class GatedNode {
+    private static final String JSON = "application/json";
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
+
+    private final String url;
+    private final BoundedHttpClient http;
+    private volatile boolean isReachable = true;
+
+    GatedNode(final URI url, final long timeoutMs) {
+        this.url = url.toString();
+        http = new BoundedHttpClient(Duration.ofMillis(timeoutMs), MAX_RESPONSE_BYTES);
+    }
+
+    /** Whether the node responded to the last request. */
+    boolean isReachable() {
+        return isReachable;
+    }
+
+    /**
+     * Posts a transfer.
+     *
+     * @throws ConnectException if the node has certainly not seen it.
+     * @throws IOException if it may have arrived.
+     */
+    GateResponse post(final PostedTransfer transfer) throws IOException {
+        return send(HttpRequest.newBuilder(URI.create(url + "/transaction"))
+                .header("Content-Type", JSON)
+                .POST(HttpRequest.BodyPublishers.ofByteArray(transfer.body())));
+    }
+
+    /** Whether the node has a transfer, pending or in a block. */
+    boolean knows(final String id) throws IOException {
+        final int status = get("/transaction/" + id).status();
+        if (status != 200 && status != 404) {
+            throw new IOException("the node answers " + status + " when it is asked for a transfer");
+        }
+        return status == 200;
+    }
+
+    GateResponse get(final String pathAndQuery) throws IOException {
+        return send(HttpRequest.newBuilder(URI.create(url + pathAndQuery)).GET());
+    }
+
+    private GateResponse send(final HttpRequest.Builder request) throws IOException {
+        try {
+            final HttpResponse<byte[]> response = http.sendForBytes(request.build());
+            isReachable = true;
+            return GateResponse.ofNode(
+                    response.statusCode(),
+                    response.headers().firstValue("Content-Type").orElse(JSON),
+                    response.body());
+        } catch (final IOException ex) {
+            isReachable = false;
+            throw ex;
+        }
+    }
+}

@@ -1,0 +1,301 @@
+package io.unidatum.exchange.decoin.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * An asynchronous HTTP client for a DeCoin node. Every future completes within a bounded time: a request's timeout,
+ * plus one second for a post through the gate. The client never retries; the caller decides whether to repeat a post,
+ * after a lookup by id. Reads fail if there is no response or an invalid one ({@link NodeException}). Thread safe.
+ */
+public final class DecoinNodeClient implements AutoCloseable {
+    private static final int THREADS = 2;
+    private static final int OK = 200;
+    private static final int FIRST_REFUSAL = 400;
+    private static final int NOT_FOUND = 404;
+    private static final int FIRST_ERROR = 500;
+    private static final long GRACE_MS = 1_000;
+
+    /** The node returns the whole history of an address in one response. */
+    private static final int MAX_RESPONSE_BYTES = 256 * 1024 * 1024;
+
+    private final String url;
+    private final Duration timeout;
+    private final Runnable onResponse;
+    private final GateAccess gate;
+    private final ExecutorService executor;
+    private final BoundedHttpClient http;
+    private volatile long token;
+    private volatile long greatestToken;
+
+    /** Constructs a client; connects when needed. */
+    public DecoinNodeClient(final URI url, final Duration timeout) {
+        this(url, timeout, () -> {});
+    }
+
+    /**
+     * Constructs a client with a completion callback; connects when needed.
+     *
+     * @param onResponse called after each future's completion, from any thread; must not block.
+     */
+    public DecoinNodeClient(final URI url, final Duration timeout, final Runnable onResponse) {
+        this(url, timeout, onResponse, null);
+    }
+
+    /**
+     * Constructs a client whose posts go through a gate; connects when needed.
+     *
+     * @param onResponse called after each future's completion, from any thread; must not block.
+     * @param gate that posts go to; null to post to the node itself.
+     */
+    public DecoinNodeClient(final URI url, final Duration timeout, final Runnable onResponse, final GateAccess gate) {
+        this.gate = gate;
+        this.onResponse = onResponse;
+        final String text = url.toString();
+        this.url = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
+        this.timeout = timeout;
+        executor = Executors.newFixedThreadPool(THREADS, Daemons.named("decoin-client"));
+        final BoundedHttpClient.Context limits = new BoundedHttpClient.Context(timeout, MAX_RESPONSE_BYTES);
+        limits.executor = executor;
+        http = new BoundedHttpClient(limits);
+    }
+
+    /** The node's URL without a trailing slash. */
+    public String url() {
+        return url;
+    }
+
+    /** Posts a transfer directly to the node, once. The future always completes normally. */
+    public CompletableFuture<PostOutcome> post(final String body) {
+        return post(HttpRequest.newBuilder(URI.create(url + "/transaction")), body, timeout);
+    }
+
+    /**
+     * Posts a transfer once, through the gate if there is one, under the last announced term.
+     *
+     * @return the outcome; the future always completes normally.
+     */
+    public CompletableFuture<PostOutcome> post(final String body, final String id) {
+        return gate == null
+                ? post(body)
+                : post(atGate("/transaction").header(GateAccess.TRANSFER, id), body, timeout.plusMillis(GRACE_MS));
+    }
+
+    /**
+     * Announces a term to the gate. Once the gate accepts it, no post from an earlier term is still in flight.
+     *
+     * @return an empty string on success, or else the reason; the future always completes normally. See also
+     *     {@link #greatestToken()}.
+     */
+    public CompletableFuture<String> announce(final long newToken) {
+        token(newToken);
+        if (gate == null) {
+            return CompletableFuture.completedFuture("");
+        }
+        final HttpRequest request = atGate(GateAccess.ANNOUNCE)
+                .timeout(timeout.multipliedBy(2))
+                .POST(HttpRequest.BodyPublishers.noBody())
+                .build();
+        return announced(http.sendAsync(request).handle((response, failure) -> {
+            if (failure != null) {
+                return "the gate does not answer (" + NodeResponses.shortened(String.valueOf(failure.getCause())) + ")";
+            }
+            noteToken(response);
+            return response.statusCode() == OK
+                    ? ""
+                    : "the gate refused the term: " + response.statusCode() + " "
+                            + NodeResponses.shortened(response.body());
+        }));
+    }
+
+    /** Sets the token for posts without announcing it. The gate still treats a higher token as a new term. */
+    public void token(final long newToken) {
+        token = newToken;
+    }
+
+    /** Returns the highest token that the gate has reported; 0 if it has reported none. */
+    public long greatestToken() {
+        return greatestToken;
+    }
+
+    private HttpRequest.Builder atGate(final String path) {
+        final HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(gate.url() + path)).header(GateAccess.TOKEN, Long.toString(token));
+        return gate.secret().isEmpty() ? request : request.header("Authorization", "Bearer " + gate.secret());
+    }
+
+    private void noteToken(final HttpResponse<String> response) {
+        response.headers().firstValue(GateAccess.GREATEST).map(Long::parseLong).ifPresent(greatest -> {
+            if (greatest > greatestToken) {
+                greatestToken = greatest;
+            }
+        });
+    }
+
+    /** Maps a response generated by the gate, which must not be mistaken for a rejection by the node. */
+    private PostOutcome ofGate(final String code, final HttpResponse<String> response) {
+        noteToken(response);
+        boolean maybePosted = true;
+        try {
+            maybePosted = GateCode.valueOf(code).maybePosted();
+        } catch (final IllegalArgumentException ex) {
+            // An unknown code from a newer gate leaves the post in doubt.
+        }
+        return new PostOutcome(
+                maybePosted ? PostOutcome.Kind.IN_DOUBT : PostOutcome.Kind.NOT_SENT,
+                "gate: " + NodeResponses.shortened(response.body()));
+    }
+
+    private CompletableFuture<PostOutcome> post(
+            final HttpRequest.Builder to, final String body, final Duration atMost) {
+        final HttpRequest request = to.timeout(atMost)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return announced(http.sendAsync(request).handle((response, failure) -> {
+            if (failure != null) {
+                return outcomeOf(failure, gate == null ? "" : "the gate at " + gate.url() + " does not answer: ");
+            }
+            final Optional<String> code = response.headers().firstValue(GateAccess.CODE);
+            if (code.isPresent()) {
+                return ofGate(code.get(), response);
+            }
+            final int status = response.statusCode();
+            if (status == OK) {
+                return new PostOutcome(PostOutcome.Kind.ACCEPTED, "");
+            }
+            final boolean refused = status >= FIRST_REFUSAL && status < FIRST_ERROR;
+            return new PostOutcome(
+                    refused ? PostOutcome.Kind.REFUSED : PostOutcome.Kind.IN_DOUBT,
+                    "HTTP " + status + " " + NodeResponses.shortened(response.body()));
+        }));
+    }
+
+    /**
+     * Looks up a transfer by id. The node scans from its first block, so request the block instead if it is known.
+     *
+     * @return the first transfer with this id; empty if there is none.
+     */
+    public CompletableFuture<Optional<NodeTransaction>> transaction(final String id) {
+        return announced(get("/transaction/" + id)
+                .thenApply(response -> response.statusCode() == NOT_FOUND
+                        ? Optional.empty()
+                        : Optional.of(NodeResponses.transaction(NodeResponses.json(response)))));
+    }
+
+    /** The height of the chain, which is the index of its last block. */
+    public CompletableFuture<Long> height() {
+        return height(0);
+    }
+
+    /**
+     * Finds the chain height by probing for blocks, which is fast on a chain of any length. The node's own height query
+     * takes seconds on a long chain, and blocks its other work.
+     *
+     * @param near a previous height; the closer it is, the fewer requests are needed.
+     * @return the index of its last block.
+     */
+    public CompletableFuture<Long> height(final long near) {
+        return announced(has(near).thenCompose(there -> there ? search(near, Long.MAX_VALUE, 1) : search(0, near, 1)));
+    }
+
+    /** Finds the tip in [{@code present}, {@code absent}): doubles the step until a block is missing, then bisects. */
+    private CompletableFuture<Long> search(final long present, final long absent, final long step) {
+        if (absent - present <= 1) {
+            return CompletableFuture.completedFuture(present);
+        }
+        final boolean isBounded = absent != Long.MAX_VALUE;
+        final long next = isBounded ? present + (absent - present) / 2 : present + step;
+        return has(next).thenCompose(there -> there ? search(next, absent, 2 * step) : search(present, next, step));
+    }
+
+    private CompletableFuture<Boolean> has(final long height) {
+        return get("/block/" + height).thenApply(response -> {
+            if (response.statusCode() != OK && response.statusCode() != NOT_FOUND) {
+                throw NodeResponses.failure(response, NodeResponses.shortened(response.body()));
+            }
+            return response.statusCode() == OK;
+        });
+    }
+
+    /** Returns the confirmed balance less pending spends, in base units. See {@link FloatStep} for rounding. */
+    public CompletableFuture<Long> balance(final String address) {
+        return announced(get("/balance/" + address).thenApply(NodeResponses::balance));
+    }
+
+    /** Returns the block at a height; empty if the height is above the tip. */
+    public CompletableFuture<Optional<NodeBlock>> block(final long height) {
+        return announced(get("/block/" + height)
+                .thenApply(response -> response.statusCode() == NOT_FOUND
+                        ? Optional.empty()
+                        : Optional.of(NodeResponses.block(NodeResponses.json(response)))));
+    }
+
+    /**
+     * All transfers from and to an address, pending ones included. The node looks through its whole chain for them.
+     *
+     * @return in the node's order.
+     */
+    public CompletableFuture<List<NodeTransaction>> transactions(final String address) {
+        return announced(
+                get("/transactions/" + address).thenApply(response -> NodeResponses.history(NodeResponses.json(response))));
+    }
+
+    /** Returns all pending transfers, in the node's order. */
+    public CompletableFuture<List<NodeTransaction>> mempool() {
+        return announced(get("/mempool").thenApply(response -> NodeResponses.transactions(NodeResponses.json(response))));
+    }
+
+    /** The validators, which make the blocks: the node's own and those that it knows of. */
+    public CompletableFuture<List<NodeValidator>> validators() {
+        return announced(get("/validators").thenApply(response -> NodeResponses.validators(NodeResponses.json(response))));
+    }
+
+    /** The number of other nodes that the node is connected to. */
+    public CompletableFuture<Integer> peers() {
+        return announced(
+                get("/peers").thenApply(response -> NodeResponses.json(response).size()));
+    }
+
+    /** Returns the raw JSON at a path such as {@code /block/7}; empty on HTTP 404. */
+    public CompletableFuture<Optional<JsonNode>> read(final String path) {
+        return announced(get(path)
+                .thenApply(response -> response.statusCode() == NOT_FOUND
+                        ? Optional.empty()
+                        : Optional.of(NodeResponses.json(response))));
+    }
+
+    @Override
+    public void close() {
+        executor.shutdownNow();
+    }
+
+    private <T> CompletableFuture<T> announced(final CompletableFuture<T> future) {
+        future.whenComplete((result, failure) -> onResponse.run());
+        return future;
+    }
+
+    private CompletableFuture<HttpResponse<String>> get(final String path) {
+        return http.sendAsync(HttpRequest.newBuilder(URI.create(url + path)).build());
+    }
+
+    private static PostOutcome outcomeOf(final Throwable failure, final String whose) {
+        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        final boolean connected = !(cause instanceof ConnectException);
+        return new PostOutcome(
+                connected ? PostOutcome.Kind.IN_DOUBT : PostOutcome.Kind.NOT_SENT,
+                whose + NodeResponses.shortened(String.valueOf(cause)));
+    }
+}

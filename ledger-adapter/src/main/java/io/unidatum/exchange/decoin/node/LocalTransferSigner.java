@@ -1,0 +1,61 @@
+package io.unidatum.exchange.decoin.node;
+
+import io.unidatum.exchange.network.keys.Bip32Key;
+import io.unidatum.exchange.network.keys.MasterSeed;
+import io.unidatum.exchange.network.keys.Secp256k1;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Signs with keys derived from master seeds in this process. Thread safe. */
+public final class LocalTransferSigner implements TransferSigner {
+    /** The master keys: the current seed's first, then those of retired seeds. */
+    private final List<Bip32Key> masters;
+
+    private final Map<KeyPath, Key> keys = new ConcurrentHashMap<>();
+
+    /** The public key is kept, too: deriving it costs as much as a signature, and each transfer needs it twice. */
+    private static final class Key {
+        private final BigInteger secret;
+        private final byte[] publicKey;
+
+        Key(final BigInteger secret) {
+            this.secret = secret;
+            publicKey = Secp256k1.publicKey(secret);
+        }
+    }
+
+    public LocalTransferSigner(final MasterSeed seed) {
+        this(seed, List.of());
+    }
+
+    public LocalTransferSigner(final MasterSeed seed, final List<MasterSeed> oldSeeds) {
+        masters = Stream.concat(Stream.of(seed), oldSeeds.stream())
+                .map(each -> Bip32Key.master(each))
+                .toList();
+    }
+
+    @Override
+    public int oldSeeds() {
+        return masters.size() - 1;
+    }
+
+    @Override
+    public byte[] publicKey(final KeyPath path) {
+        return key(path).publicKey.clone();
+    }
+
+    @Override
+    public byte[] sign(final KeyPath path, final byte[] signedBytes) {
+        return Secp256k1.sign(key(path).secret, signedBytes);
+    }
+
+    private Key key(final KeyPath path) {
+        return keys.computeIfAbsent(
+                path,
+                absent -> new Key(
+                        masters.get(path.oldSeed()).descend(path.childNumbers()).secret()));
+    }
+}

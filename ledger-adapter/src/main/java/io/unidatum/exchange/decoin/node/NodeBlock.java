@@ -1,0 +1,39 @@
+package io.unidatum.exchange.decoin.node;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A block as reported by a node.
+ *
+ * @param transactions the transactions that could be parsed.
+ * @param unreadable those that could not.
+ */
+public record NodeBlock(
+        long height,
+        String hash,
+        String previousHash,
+        List<NodeTransaction> transactions,
+        List<Unreadable> unreadable) {
+    /**
+     * A transaction of an unknown shape. Its id and recipient are null if they are unknown too.
+     *
+     * @param excerpt the start of its JSON.
+     */
+    public record Unreadable(String id, String recipient, String excerpt) {
+        public boolean mayPay(final Set<String> addresses) {
+            return recipient == null || addresses.contains(recipient);
+        }
+    }
+
+    /** The ids of the block's transactions, as far as they are known. */
+    public List<String> transactionIds() {
+        return Stream.concat(
+                        transactions.stream().map(NodeTransaction::id),
+                        unreadable.stream().map(Unreadable::id))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * Settles DEC on chain. In each short window, a few netted transfers bring the custody wallets in line with the ledger.
+ *
+ * <p>Start with {@code SettlementAgent}, the duty cycle. The central invariant is that a transfer's nonce, id and
+ * signed body are committed to PostgreSQL before it is posted, and that a transfer in doubt is looked up by id before
+ * it is posted again. The operator's guide is {@code docs/settlement.md}; the tables are in
+ * {@code db/migration/V2__settlement.sql}.
+ */
+package io.unidatum.exchange.decoin;

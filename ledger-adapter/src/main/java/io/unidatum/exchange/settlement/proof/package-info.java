@@ -1,6 +1,0 @@
-/**
- * The proof of reserves. {@link io.unidatum.exchange.settlement.proof.Proofs} builds a {@code SumTree} over each
- * asset's balances, publishes the signed roots, and serves customers their leaves. docs/proof-of-reserves.md describes
- * the formats.
- */
-package io.unidatum.exchange.settlement.proof;

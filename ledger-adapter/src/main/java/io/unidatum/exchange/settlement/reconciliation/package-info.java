@@ -1,5 +1,0 @@
-/**
- * Verifies that the state machine, the ledger and the chains agree to the base unit. Start with
- * {@link io.unidatum.exchange.settlement.reconciliation.Reconciler}, which writes nothing except its checkpoints.
- */
-package io.unidatum.exchange.settlement.reconciliation;

@@ -1,0 +1,121 @@
+package io.unidatum.exchange.audit.proof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.fence.Term;
+import io.unidatum.exchange.ledger.fence.TermEndedException;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.network.address.Addresses;
+import io.unidatum.exchange.network.proof.Statement;
+import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.vault.TestVault;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PublisherTest {
+    private final ProofContext context = new ProofContext();
+    private HikariDataSource source;
+
+    @BeforeEach
+    void fillTheLedger() throws SQLException {
+        final TestPostgres postgres = TestPostgres.shared();
+        source = postgres.dataSource(postgres.createPartitionedDatabase(), 2);
+        context.adapterKey = Ed25519Key.generate();
+        execute("""
+                INSERT INTO assets VALUES (5, 'BTC', 1, now()), (6, 'NONE', 2, now());
+                INSERT INTO balances VALUES (1001, 5, 100000000, 50000000, 3), (1002, 5, 1, 0, 4), (1003, 6, 0, 0, 5);
+                DELETE FROM journal_position;
+                INSERT INTO journal_position VALUES ('ledger', 5, 0, 0, 0, 0, 0)""");
+    }
+
+    @AfterEach
+    void close() {
+        source.close();
+    }
+
+    @Test
+    void shouldSignWithTheAdaptersKeyAndBuildOnlyWhenTheLedgerHasMoved() throws Exception {
+        final Publisher publisher = new Publisher(context, source, Term.unfenced());
+        final Edition first = publisher.publish();
+        final Edition idle = publisher.publish();
+        execute("UPDATE balances SET available = 2 WHERE account_id = 1002; UPDATE journal_position SET sequence = 6");
+        final Edition moved = publisher.publish();
+
+        assertThat(first.statement())
+                .contains("\nnumber 1\n", "\nsequence 5\n", "\nasset BTC 1.50000001 ")
+                .doesNotContain("NONE");
+        assertThat(Ed25519Key.verify(
+                        context.adapterKey.publicKey(),
+                        first.statement().getBytes(StandardCharsets.US_ASCII),
+                        HexFormat.of().parseHex(first.signature())))
+                .isTrue();
+        assertThat(idle.liabilities()).isSameAs(first.liabilities());
+        assertThat(moved.statement())
+                .contains("\nnumber 3\n", "\nsequence 6\n", " 1.50000002 ", Statement.hash(idle.statement()));
+    }
+
+    @Test
+    void shouldPublishNothingAfterItsTermHasEnded() {
+        assertThatThrownBy(() -> new Publisher(context, source, Term.of(99)).publish())
+                .isInstanceOf(TermEndedException.class);
+    }
+
+    @Test
+    void shouldListUnspentCoinsThoughAnotherNetworksNodeFails(@TempDir final Path folder) throws Exception {
+        try (StatusServer noNode = StatusServer.launch("127.0.0.1", 0, "no-node", Map::of)) {
+            final URI url = URI.create("http://127.0.0.1:" + noNode.port());
+            final NetworkSettings bitcoin = TestNetwork.bitcoin(url, "");
+            final String wallet = new Addresses(bitcoin).wallets().get(0);
+            final String deposit = new Addresses(bitcoin).deposit(1001);
+            final String cold = TestNetwork.bitcoinAddress(7);
+            execute("""
+                    INSERT INTO network_scans VALUES ('bitcoin', '', 11);
+                    INSERT INTO network_coins VALUES ('bitcoin', 'a:0', '%1$s', 0, 30, false, 1, NULL),
+                      ('bitcoin', 'b:0', '%1$s', 0, 900, false, 1, 2),
+                      ('bitcoin', 'c:0', '%2$s', 1001, 5, false, 1, NULL),
+                      ('bitcoin', 'd:0', '%2$s', 1001, 6, false, 1, NULL),
+                      ('bitcoin', 'e:0', '%3$s', -1, 7, false, 1, NULL)
+                    """.formatted(wallet, deposit, cold));
+            try (TestVault vault = new TestVault(TestNetwork.SEED, bitcoin, folder.resolve("signed"))) {
+                context.custody.networks = List.of(TestNetwork.settings(List.of(url), TestNetwork.PAYING), bitcoin);
+                context.custody.vaultUrl = vault.url();
+                context.custody.vaultSecret = TestVault.SECRET;
+
+                final Edition edition = new Publisher(context, source, Term.unfenced()).publish();
+
+                assertThat(edition.unreachable()).containsExactly("ethereum");
+                assertThat(edition.reserves())
+                        .map(each -> tuple(
+                                each.get("address"),
+                                each.get("amount"),
+                                each.get("height"),
+                                each.get("signature") != null))
+                        .containsExactly(
+                                tuple(wallet, "0.0000003", 10L, true),
+                                tuple(deposit, "0.00000011", 10L, true),
+                                tuple(cold, "0.00000007", 10L, false));
+            }
+        }
+    }
+
+    private void execute(final String sql) throws SQLException {
+        new Database(source).change(connection -> Sql.execute(connection, sql));
+    }
+}

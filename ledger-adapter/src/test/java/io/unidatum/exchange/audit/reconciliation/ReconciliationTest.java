@@ -1,0 +1,17 @@
+package io.unidatum.exchange.audit.reconciliation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ReconciliationTest {
+    /** Otherwise no alert would notice that none ever ends. */
+    @Test
+    void shouldAgeBeforeTheFirstRunHasEnded() {
+        assertThat(new Reconciliation(Duration.ZERO, null, List.of(), Set::of, false).health())
+                .containsEntry("ageSeconds", 0L);
+    }
+}

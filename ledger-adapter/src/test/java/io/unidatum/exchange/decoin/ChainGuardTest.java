@@ -1,0 +1,36 @@
+package io.unidatum.exchange.decoin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.unidatum.exchange.devnet.DecoinDevnet;
+import io.unidatum.exchange.decoin.node.DecoinNodeClient;
+import io.unidatum.exchange.decoin.node.NodeBlock;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Over a development node that answers what is asked at any time, while blocks are found by other questions. */
+class ChainGuardTest {
+    private static final long FAR_AHEAD = 1_000_000;
+
+    @Test
+    void shouldStopForAHeightThatItHadBeforeItWasAskedAndForNoLaterOne() throws Exception {
+        try (DecoinDevnet node = DecoinDevnet.launch(SettlementHarness.fastNode());
+                DecoinNodeClient client = new DecoinNodeClient(URI.create(node.url()), Duration.ofSeconds(10))) {
+            final ChainGuard guard = new ChainGuard(SettlementHarness.fastContext(), client, 0, Optional.empty());
+            guard.doWork(0);
+            // A block that came after the node had read its height, and whose news was faster.
+            guard.seen(new NodeBlock(FAR_AHEAD, "hash", "previous", List.of(), List.of()));
+            await().until(() -> guard.doWork(0) == 1);
+            assertThat(guard.verdict()).isNull();
+
+            guard.recheck("it is asked again");
+            guard.doWork(0);
+            await().until(() -> guard.doWork(0) == 1);
+            assertThat(guard.verdict()).contains("height went back from " + FAR_AHEAD);
+        }
+    }
+}

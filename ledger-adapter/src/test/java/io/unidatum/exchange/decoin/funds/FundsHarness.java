@@ -1,0 +1,224 @@
+package io.unidatum.exchange.decoin.funds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.devnet.DecoinDevnetContext;
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.network.keys.MasterSeed;
+import io.unidatum.exchange.decoin.ChainHarness;
+import io.unidatum.exchange.decoin.SettlementAgent;
+import io.unidatum.exchange.decoin.SettlementContext;
+import io.unidatum.exchange.decoin.node.DecoinAddress;
+import io.unidatum.exchange.decoin.node.KeyPath;
+import io.unidatum.exchange.decoin.node.LocalTransferSigner;
+import io.unidatum.exchange.decoin.node.TransferSigner;
+import io.unidatum.exchange.decoin.recovery.Adoption;
+import java.io.IOException;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/** A scripted exchange, and an adapter's settlement with funds that is stepped by hand, dies and starts again. */
+final class FundsHarness extends ChainHarness {
+    static final long FIRST = 1_001;
+
+    /** Each after those that it refers to. */
+    private static final List<String> RECORDS = List.of(
+            "settlement_control",
+            "settlement_wallets",
+            "settlement_batches",
+            "settlement_transfers",
+            "settlement_external_flows",
+            "settlement_adoptions",
+            "deposit_addresses",
+            "chain_scan",
+            "chain_deposits",
+            "withdrawal_payouts");
+
+    private static final List<String> SEQUENCES = List.of("settlement_batch_ids", "settlement_transfer_ids");
+
+    private static final TransferSigner OUTSIDE = new LocalTransferSigner(MasterSeed.of(new byte[16]));
+
+    private final ScriptedExchange exchange;
+    private Funds funds;
+    private SettlementAgent agent;
+    private int outsiders;
+
+    FundsHarness() throws Exception {
+        this(fastNode());
+    }
+
+    FundsHarness(final DecoinDevnetContext nodeContext) throws Exception {
+        super(nodeContext);
+        exchange = new ScriptedExchange(dataSource());
+        for (long account = FIRST; account < FIRST + 4; account++) {
+            exchange.createAccount(account);
+        }
+    }
+
+    static FundsContext fastFunds() {
+        final FundsContext ctx = new FundsContext();
+        ctx.signer = SIGNER;
+        ctx.depositConfirmations = 1;
+        ctx.sweepMinimum = 1_000;
+        ctx.pollMs = 20;
+        ctx.retryMs = 100;
+        ctx.commandTimeoutMs = 1_000;
+        ctx.timeoutMs = 200;
+        return ctx;
+    }
+
+    static SettlementContext fastSettlement() {
+        final SettlementContext ctx = fastContext();
+        ctx.custodyWallets = 2;
+        ctx.clearingWallets = 1;
+        ctx.stuckAfterMs = 5_000;
+        ctx.recovery = new Adoption();
+        return ctx;
+    }
+
+    // The node -------------------------------------------------------------------------------------------------------
+
+    /** An address that nobody of the exchange has the key of, another one each time. */
+    String outsider() {
+        return DecoinAddress.of(OUTSIDE.publicKey(new KeyPath(KeyPath.Branch.DEPOSIT, ++outsiders)));
+    }
+
+    /** Pays money in from outside, and returns the transfer's id. */
+    String pay(final String address, final long amount) {
+        return payFromOutside(address, amount).id();
+    }
+
+    /** Somebody else has the key of a custody wallet. */
+    void spendBehindTheBack(final int custody, final String recipient, final long amount) {
+        spendBehindTheBack(
+                new KeyPath(KeyPath.Branch.CUSTODY, custody),
+                recipient,
+                amount,
+                number("SELECT next_nonce FROM settlement_wallets WHERE wallet_id = " + custody));
+    }
+
+    /** What an address received, from all blocks. */
+    long received(final String address) {
+        return client().transactions(address).join().stream()
+                .filter(transaction ->
+                        transaction.confirmed() && transaction.recipient().equals(address))
+                .count();
+    }
+
+    // The adapter ----------------------------------------------------------------------------------------------------
+
+    void start() {
+        start(fastFunds(), fastSettlement());
+    }
+
+    void start(final FundsContext fundsContext, final SettlementContext settlementContext) {
+        funds = new Funds(fundsContext);
+        funds.cluster(exchange);
+        funds.start(dataSource());
+        settlementContext.nodeUrl = URI.create(node().url());
+        settlementContext.funds = funds;
+        settlementContext.conclude();
+        agent = new SettlementAgent(settlementContext, dataSource(), Terms.always());
+    }
+
+    @Override
+    public void crash() {
+        agent.onClose();
+        funds.close();
+    }
+
+    ScriptedExchange exchange() {
+        return exchange;
+    }
+
+    @Override
+    public SettlementAgent agent() {
+        return agent;
+    }
+
+    Funds funds() {
+        return funds;
+    }
+
+    @Override
+    protected String describe() {
+        return "settlement " + health() + "; funds " + funds.health();
+    }
+
+    void runFor(final int steps) {
+        for (int i = 0; i < steps; i++) {
+            agent.doWork();
+            LockSupport.parkNanos(200_000);
+        }
+    }
+
+    boolean isAtRest() {
+        return isSettledUpTo(exchange.sequence());
+    }
+
+    // PostgreSQL -----------------------------------------------------------------------------------------------------
+
+    String depositAddress(final long account) throws SQLException {
+        return new Database(dataSource()).transact(connection -> {
+            try {
+                return new DepositAddresses(fastFunds()).of(connection, Math.toIntExact(account));
+            } catch (final IOException ex) {
+                throw new IllegalStateException(ex);
+            }
+        });
+    }
+
+    /** Keeps what settlement's records say now, as a backup does. */
+    void backUpRecords() {
+        execute("CREATE SCHEMA night");
+        RECORDS.forEach(table -> execute("CREATE TABLE night." + table + " AS TABLE " + table));
+        SEQUENCES.forEach(name -> execute("CREATE TABLE night." + name + " AS SELECT last_value FROM " + name));
+    }
+
+    /** Has the records say that again, while the books follow the journal. The adapter must not run. */
+    void restoreRecords() {
+        execute("TRUNCATE " + String.join(", ", RECORDS));
+        RECORDS.forEach(table -> execute("INSERT INTO " + table + " SELECT * FROM night." + table));
+        SEQUENCES.forEach(name -> execute("SELECT setval('" + name + "', last_value) FROM night." + name));
+    }
+
+    /** As 'exchange settlement adopt' does. */
+    void resume(final String word) {
+        execute("UPDATE settlement_control SET resume = '" + word + "', resume_sequence = " + exchange.sequence());
+    }
+
+    long ledger(final long account) {
+        return number("SELECT available + held FROM balances WHERE account_id = " + account + " AND asset_id = 1");
+    }
+
+    /**
+     * What the exchange's wallets hold on chain is what the ledger says, to the last base unit, once what was found but
+     * cannot be credited is left out; records and chain agree on each wallet.
+     */
+    void assertChainEqualsLedger() throws SQLException {
+        long chain = 0;
+        try (Connection connection = dataSource().getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(
+                        "SELECT w.address, w.confirmed + coalesce((SELECT sum(amount) FROM chain_deposits d WHERE"
+                                + " d.address = w.address AND d.state <> 'credited'), 0)::bigint"
+                                + " FROM settlement_wallets w")) {
+            while (rows.next()) {
+                final long held = balance(rows.getString(1));
+                assertThat(held).as(rows.getString(1)).isEqualTo(rows.getLong(2));
+                chain += rows.getLong(2);
+            }
+        }
+        final long uncredited = number("SELECT coalesce(sum(d.amount), 0) FROM chain_deposits d JOIN settlement_wallets"
+                + " w USING (address) WHERE d.state <> 'credited'");
+        assertThat(chain - uncredited)
+                .as("DEC on chain and in the ledger")
+                .isEqualTo(number("SELECT coalesce(sum(available + held), 0) FROM balances WHERE asset_id = 1"));
+    }
+}

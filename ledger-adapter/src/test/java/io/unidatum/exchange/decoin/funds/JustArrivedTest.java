@@ -1,0 +1,56 @@
+package io.unidatum.exchange.decoin.funds;
+
+import static io.unidatum.exchange.decoin.ChainHarness.DEC;
+import static io.unidatum.exchange.decoin.funds.FundsHarness.FIRST;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** A wallet can send on only what is in a block: the rest must follow once it is, though nobody trades any more. */
+@Execution(ExecutionMode.CONCURRENT)
+class JustArrivedTest {
+    private static final int ROUNDS = 4;
+    /** Longer than a window, a block and an answer of the node take: each step finds all that it waits for. */
+    private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(30);
+
+    /** The last trade comes right before the step that finds the block and opens a window: one step or two after it. */
+    @Test
+    void shouldSendOnWhatHasJustArrived() throws Exception {
+        try (FundsHarness harness = new FundsHarness()) {
+            harness.exchange().book(FIRST, 100 * DEC);
+            harness.start();
+            harness.runUntil("at rest", harness::isAtRest);
+            for (int round = 0; round < ROUNDS; round++) {
+                give(harness, 10 * DEC);
+                harness.runUntil("in a block", () -> {
+                    LockSupport.parkNanos(STEP_NS);
+                    return isInABlockThatIsNotRead(harness);
+                });
+                for (int steps = 1 + round % 2; steps > 0; steps--) {
+                    harness.agent().doWork();
+                    LockSupport.parkNanos(STEP_NS);
+                }
+                give(harness, -DEC);
+                harness.runUntil("at rest in round " + round, harness::isAtRest);
+                give(harness, -9 * DEC);
+                harness.runUntil("all is back", harness::isAtRest);
+            }
+            harness.assertChainEqualsLedger();
+        }
+    }
+
+    /** To an account whose DEC is in another wallet, which is empty at first. */
+    private static void give(final FundsHarness harness, final long amount) {
+        harness.exchange().book(FIRST, -amount);
+        harness.exchange().book(FIRST + 1, amount);
+    }
+
+    private static boolean isInABlockThatIsNotRead(final FundsHarness harness) {
+        return harness.column("SELECT address || ' ' || confirmed FROM settlement_wallets").stream()
+                .map(row -> row.split(" "))
+                .anyMatch(row -> harness.balance(row[0]) > Long.parseLong(row[1]));
+    }
+}

@@ -1,0 +1,124 @@
+package io.unidatum.exchange.decoin.funds;
+
+import static io.unidatum.exchange.decoin.funds.FundsHarness.FIRST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.unidatum.exchange.runtime.OperatorChecks;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Nothing is paid that the account's address book or the operator's program does not accept. */
+@Execution(ExecutionMode.CONCURRENT)
+class WithdrawalChecksTest {
+    private static final long DEC = 100_000_000;
+    private static final long FEE = 1_000;
+    private static final Path PEOPLE = Path.of("../apps/accounts/src/main/resources/db/people");
+
+    private FundsHarness harness;
+    private ScriptedExchange exchange;
+
+    @BeforeEach
+    void launch() throws Exception {
+        harness = new FundsHarness();
+        exchange = harness.exchange();
+        exchange.book(FIRST, 100 * DEC);
+        exchange.book(FIRST + 1, 50 * DEC);
+    }
+
+    @AfterEach
+    void close() {
+        harness.close();
+    }
+
+    @Test
+    void shouldPayToTheAddressBookAlone() throws Exception {
+        final String known = harness.outsider();
+        final String young = harness.outsider();
+        final String unknown = harness.outsider();
+        harness.execute(
+                "CREATE SCHEMA people; SET search_path = people;" + Files.readString(PEOPLE.resolve("V1__people.sql"))
+                        + Files.readString(PEOPLE.resolve("V2__address_books.sql")) + "; SET search_path = public");
+        harness.execute(
+                "INSERT INTO people.person (email, email_key, account) VALUES ('a@b.cd', 'a@b.cd', " + FIRST + ")");
+        harness.execute("INSERT INTO people.address_book SELECT person_id FROM people.person");
+        harness.execute("INSERT INTO people.withdrawal_address (person_id, label, asset, address, good_from, stop_hash)"
+                + " SELECT person_id, 'x', 'DEC', a, now() + w, a::bytea FROM people.person, (VALUES ('" + known
+                + "', interval '-1 hour'), ('" + young + "', interval '1 hour')) AS v (a, w)");
+        harness.start();
+
+        withdraw(FIRST, known);
+        withdraw(FIRST, young);
+        withdraw(FIRST, unknown);
+        withdraw(FIRST + 1, unknown);
+        runUntilEnded(4);
+
+        assertThat(harness.text("SELECT string_agg(state || coalesce(' ' || reason, ''), '; ' ORDER BY withdrawal_id)"
+                        + " FROM withdrawals"))
+                .isEqualTo("2; 3 the address is too new in your address book;"
+                        + " 3 the address is not in your address book; 2");
+        assertThat(harness.balance(young)).isZero();
+        assertThat(harness.balance(unknown)).isEqualTo(DEC);
+        harness.runUntil("at rest", harness::isAtRest);
+        harness.assertChainEqualsLedger();
+    }
+
+    @Test
+    void shouldDoWhatTheOperatorsProgramSays() throws Exception {
+        final HttpServer program = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        program.createContext("/", request -> {
+            final String question = new String(request.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            final String decision = question.contains("\"account\":\"" + FIRST + "\"") ? "wait" : "refuse";
+            final byte[] answer =
+                    ("{\"decision\":\"" + decision + "\",\"reason\":\"by the list\"}").getBytes(StandardCharsets.UTF_8);
+            request.sendResponseHeaders(200, answer.length);
+            request.getResponseBody().write(answer);
+            request.close();
+        });
+        program.start();
+        try {
+            final URI url =
+                    URI.create("http://127.0.0.1:" + program.getAddress().getPort() + "/");
+            final FundsContext ctx = FundsHarness.fastFunds();
+            ctx.checks = new OperatorChecks(url, "a secret");
+            harness.start(ctx, FundsHarness.fastSettlement());
+            final String address = harness.outsider();
+            withdraw(FIRST, address);
+            withdraw(FIRST + 1, address);
+            runUntilEnded(1);
+            harness.runUntil(
+                    "waiting",
+                    () -> harness.number("SELECT count(*) FROM withdrawal_checks WHERE state = 'waiting'") == 1);
+            harness.runFor(200);
+            assertThat(harness.balance(address)).isZero();
+
+            // As 'exchange admin checks withdrawal ... --accept' does.
+            harness.execute("UPDATE withdrawal_checks SET state = 'accepted' WHERE state = 'waiting'");
+            runUntilEnded(2);
+            assertThat(harness.text("SELECT string_agg(state || coalesce(' ' || reason, ''), '; ' ORDER BY"
+                            + " withdrawal_id) FROM withdrawals"))
+                    .isEqualTo("2; 3 by the list");
+            assertThat(harness.balance(address)).isEqualTo(DEC);
+        } finally {
+            program.stop(0);
+        }
+    }
+
+    private void withdraw(final long account, final String address) {
+        exchange.requestWithdrawal(account, ScriptedExchange.DEC, DEC, FEE, address);
+    }
+
+    private void runUntilEnded(final int count) {
+        harness.runUntil(
+                count + " ended", () -> harness.number("SELECT count(*) FROM withdrawals WHERE state <> 1") == count);
+    }
+}
