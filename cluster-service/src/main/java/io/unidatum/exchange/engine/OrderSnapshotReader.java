@@ -117,7 +117,9 @@ final class OrderSnapshotReader {
         switch (place) {
             case BOOK -> {
                 instrument.book.rest(order);
-                check(!OrderRules.acceptsTriggeredOrders(instrument) || !instrument.book.isCrossed(), "a book is crossed");
+                check(
+                        !OrderRules.acceptsTriggeredOrders(instrument) || !instrument.book.isCrossed(),
+                        "a book is crossed");
             }
             case WAITING -> {
                 check(order.stopTicks > 0 && trails == (order.trailingPeak > 0), "an order has no trigger");

@@ -1,8 +1,9 @@
 package io.unidatum.exchange.gateway;
 
+import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountChange;
 import io.unidatum.exchange.gateway.core.account.Executions;
-import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.history.GatewayPostgres;
 import io.unidatum.exchange.gateway.protocol.fix.copy.DropCopy;
 import io.unidatum.exchange.gateway.protocol.fix.market.MarketDataService;
 import io.unidatum.exchange.gateway.protocol.fix.order.FixOrders;
@@ -11,7 +12,6 @@ import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixService;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixVerticle;
 import io.unidatum.exchange.gateway.protocol.fix.session.Sessions;
-import io.unidatum.exchange.gateway.core.history.GatewayPostgres;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.EnumMap;

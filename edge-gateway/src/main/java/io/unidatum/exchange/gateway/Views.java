@@ -4,14 +4,14 @@ import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.history.History;
-import io.unidatum.exchange.gateway.core.history.OrderFinder;
 import io.unidatum.exchange.gateway.core.history.OrderBackfiller;
+import io.unidatum.exchange.gateway.core.history.OrderFinder;
 import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
-import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.core.view.ReadModelAgent;
+import io.unidatum.exchange.gateway.settings.Neighbours;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 

@@ -47,7 +47,8 @@ final class BinaryRetryClient implements RetryClient {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
         final CommandEncoder command = new CommandEncoder(buffer, 0)
                 .requestId(trader.account(), 0)
-                .validUntil(TimeUnit.MILLISECONDS.toNanos(trader.createdMs()) + OrderEntry.DEDUPLICATION_WINDOW.toNanos());
+                .validUntil(
+                        TimeUnit.MILLISECONDS.toNanos(trader.createdMs()) + OrderEntry.DEDUPLICATION_WINDOW.toNanos());
         encode(write, command);
         client.write(RawBinaryClient.framed(buffer, command.offset() + command.length()));
         return () -> {

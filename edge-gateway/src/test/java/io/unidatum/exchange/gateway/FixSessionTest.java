@@ -2,8 +2,8 @@ package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,9 +7,9 @@ import io.unidatum.exchange.gateway.RestClient.Answer;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
-import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.JsonRequest;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
@@ -188,7 +188,9 @@ class FundsOverRestTest {
 
     @Test
     void shouldSayThatThereIsNoSuchTradeOnceTheLedgerIsUpToDate() {
-        serve("/internal/settlement/trades", request -> JsonResponse.error(404, "UNKNOWN_TRADE", "there is no trade 4"));
+        serve(
+                "/internal/settlement/trades",
+                request -> JsonResponse.error(404, "UNKNOWN_TRADE", "there is no trade 4"));
         serve("/internal/withdrawals", Map.of("withdrawals", List.of(), "sequence", 1_000_000));
 
         final Answer answer = rest.as(1002).get("/api/v1/settlement/trades/4");

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.RestClient.Answer;
 import io.unidatum.exchange.node.TestCommands;
-import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonEndpoint;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
@@ -139,7 +139,8 @@ class NetworksOverRestTest {
     @Test
     void shouldNeverIgnoreANetworkAndKeepWhatItHasHeard() throws IOException {
         final AtomicBoolean isReady = new AtomicBoolean();
-        final StatusServer late = ledger(request -> isReady.get() ? NETWORKS : JsonResponse.error(503, "NO", "not yet"));
+        final StatusServer late =
+                ledger(request -> isReady.get() ? NETWORKS : JsonResponse.error(503, "NO", "not yet"));
         try (EdgeGateway other = gateway(late)) {
             final RestClient owner = new RestClient(other.restPort()).as(1005);
             assertRefused(withdraw(owner, "USD", "1", ADDRESS, "arbitrum"), 503, "LEDGER_UNAVAILABLE", "networks");

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.gateway.RetryClient.Trader;
 import io.unidatum.exchange.gateway.RetryClient.Write;
-import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.sbe.common.BooleanType;

@@ -82,7 +82,8 @@ final class CustodianApi implements HttpHandler {
     }
 
     private static JsonResponse answer(
-            final CustodianService books, final String method, final String path, final String body) throws SQLException {
+            final CustodianService books, final String method, final String path, final String body)
+            throws SQLException {
         final boolean isChange = "POST".equals(method);
         if (isChange && DEPOSITS.equals(path)) {
             return books.deposit(object(body));

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.ethereum.TransferSimulation;
 import java.math.BigInteger;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Block;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -164,7 +164,9 @@ final class EthereumTrial {
         if (transactions == 0) {
             report(Verdict.BEWARE, "its newest blocks are empty, so receipts and traces were not tested");
         } else if (setAside == 0) {
-            report(Verdict.OK, transactions + " transactions were understood" + (isTraced() ? " with their traces" : ""));
+            report(
+                    Verdict.OK,
+                    transactions + " transactions were understood" + (isTraced() ? " with their traces" : ""));
         } else {
             // Failed transactions need no trace, so even a useless tracer does not leave all of them in doubt.
             report(

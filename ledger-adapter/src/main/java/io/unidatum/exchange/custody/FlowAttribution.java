@@ -1,7 +1,7 @@
 package io.unidatum.exchange.custody;
 
-import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.AsyncRequest;
+import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.ethereum.TransactionParties;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;

@@ -1,12 +1,12 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Block;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.runtime.Finding;
 import io.unidatum.exchange.runtime.Finding.Verdict;

@@ -1,13 +1,13 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.network.Arrival;
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Block;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.ethereum.EthereumBalances;
 import io.unidatum.exchange.network.file.NetworkFile;
 import java.math.BigInteger;

@@ -113,7 +113,8 @@ final class Payouts {
             obstacle = wallets.raise(payment, isOld ? Wallets.Cause.OVERDUE : Wallets.Cause.REJECTED, head);
         }
         if (obstacle != null || payments.broadcastError(payment) != null) {
-            session.waits(about, about + " is stuck: " + (obstacle == null ? payments.broadcastError(payment) : obstacle));
+            session.waits(
+                    about, about + " is stuck: " + (obstacle == null ? payments.broadcastError(payment) : obstacle));
         } else {
             session.troubles().clear(about);
         }

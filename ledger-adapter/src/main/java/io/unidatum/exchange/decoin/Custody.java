@@ -1,7 +1,7 @@
 package io.unidatum.exchange.decoin;
 
-import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.decoin.node.KeyPath;
+import io.unidatum.exchange.protocol.ReservedAccounts;
 
 /**
  * Maps accounts to the wallets that hold their DEC. Wallet ids are internal. A pooled wallet's id is its index, and

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.decoin;
 
+import io.unidatum.exchange.decoin.node.NodeTransaction;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.decoin.node.NodeTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;

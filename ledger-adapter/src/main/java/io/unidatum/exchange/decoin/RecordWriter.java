@@ -1,7 +1,7 @@
 package io.unidatum.exchange.decoin;
 
-import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.decoin.CrashPoints.SettlementStep;
+import io.unidatum.exchange.ledger.fence.Database;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -1,14 +1,14 @@
 package io.unidatum.exchange.decoin;
 
+import io.unidatum.exchange.decoin.node.DecoinNodeClient;
+import io.unidatum.exchange.decoin.node.GateAccess;
+import io.unidatum.exchange.decoin.node.LocalTransferSigner;
+import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.TermEndedException;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.network.keys.MasterSeed;
-import io.unidatum.exchange.decoin.node.DecoinNodeClient;
-import io.unidatum.exchange.decoin.node.GateAccess;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
-import io.unidatum.exchange.decoin.node.TransferSigner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;

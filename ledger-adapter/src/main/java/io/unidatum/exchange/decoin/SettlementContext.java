@@ -1,11 +1,11 @@
 package io.unidatum.exchange.decoin;
 
+import io.unidatum.exchange.decoin.CrashPoints.SettlementStep;
+import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.SettingField;
 import io.unidatum.exchange.runtime.time.SteadyClock;
-import io.unidatum.exchange.decoin.CrashPoints.SettlementStep;
-import io.unidatum.exchange.decoin.node.TransferSigner;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

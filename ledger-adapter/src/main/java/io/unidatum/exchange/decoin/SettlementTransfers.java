@@ -1,11 +1,11 @@
 package io.unidatum.exchange.decoin;
 
-import io.unidatum.exchange.ledger.fence.Database;
-import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.decoin.CrashPoints.SettlementStep;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.Transfer;
 import io.unidatum.exchange.decoin.node.TransferSigner;
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Comparator;

@@ -2,9 +2,9 @@ package io.unidatum.exchange.decoin;
 
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.protocol.Decimal8;
-import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.JsonRequest;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.decoin;
 
-import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
+import io.unidatum.exchange.ledger.fence.Database;
 import java.sql.SQLException;
 import java.util.OptionalInt;
 

@@ -293,8 +293,7 @@ final class WalletAudit {
     }
 
     private static boolean allDone(final Map<Wallet, ? extends Lookup<?>> lookups) {
-        return lookups.values().stream()
-                .allMatch(lookup -> lookup.response().isDone());
+        return lookups.values().stream().allMatch(lookup -> lookup.response().isDone());
     }
 
     /** A request for a wallet, with the wallet's version at the time it was sent. */

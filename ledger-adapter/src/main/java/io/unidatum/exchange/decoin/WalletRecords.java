@@ -1,9 +1,9 @@
 package io.unidatum.exchange.decoin;
 
-import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.decoin.node.KeyPath;
 import io.unidatum.exchange.decoin.node.TransferSigner;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -2,9 +2,9 @@ package io.unidatum.exchange.ledger;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.runtime.postgres.KeepAliveSocketFactory;
 import io.unidatum.exchange.runtime.postgres.PostgresOptions;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
-import io.unidatum.exchange.runtime.postgres.KeepAliveSocketFactory;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;

@@ -3,12 +3,12 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.audit.reconciliation.GuardedRuns;
 import io.unidatum.exchange.network.Btcd;
 import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.bitcoin.BitcoinTransfer;
-import io.unidatum.exchange.audit.reconciliation.GuardedRuns;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.util.HashMap;

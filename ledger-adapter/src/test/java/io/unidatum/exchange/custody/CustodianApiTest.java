@@ -3,6 +3,7 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.decoin.funds.ScriptedExchange;
 import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
@@ -10,7 +11,6 @@ import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.decoin.funds.ScriptedExchange;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -3,6 +3,9 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.audit.reconciliation.NetworkReports;
+import io.unidatum.exchange.audit.reconciliation.Report;
+import io.unidatum.exchange.decoin.funds.ScriptedExchange;
 import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
@@ -15,9 +18,6 @@ import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
-import io.unidatum.exchange.decoin.funds.ScriptedExchange;
-import io.unidatum.exchange.audit.reconciliation.NetworkReports;
-import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.vault.TestVault;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -107,7 +107,8 @@ abstract class NetworkHarness {
 
     final String address(final long account) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
-            return new NetworkAddresses(settings, new NetworkAlerts("test")).issueAddress(connection, Math.toIntExact(account));
+            return new NetworkAddresses(settings, new NetworkAlerts("test"))
+                    .issueAddress(connection, Math.toIntExact(account));
         }
     }
 

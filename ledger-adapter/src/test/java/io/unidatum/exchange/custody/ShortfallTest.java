@@ -3,13 +3,13 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.audit.reconciliation.GuardedRuns;
+import io.unidatum.exchange.audit.reconciliation.Reconciliation;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.file.NetworkFile;
-import io.unidatum.exchange.audit.reconciliation.GuardedRuns;
-import io.unidatum.exchange.audit.reconciliation.Reconciliation;
 import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.time.Duration;

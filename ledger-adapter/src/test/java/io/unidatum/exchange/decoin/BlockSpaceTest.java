@@ -2,9 +2,9 @@ package io.unidatum.exchange.decoin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.NodeTransaction;
+import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.unidatum.exchange.decoin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.NodeBlock;
+import io.unidatum.exchange.devnet.DecoinDevnet;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

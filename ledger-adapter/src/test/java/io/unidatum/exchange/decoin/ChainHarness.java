@@ -1,17 +1,17 @@
 package io.unidatum.exchange.decoin;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.unidatum.exchange.devnet.DecoinDevnet;
-import io.unidatum.exchange.devnet.DecoinDevnetContext;
-import io.unidatum.exchange.ledger.TestPostgres;
-import io.unidatum.exchange.network.keys.MasterSeed;
-import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.KeyPath;
 import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.Transfer;
 import io.unidatum.exchange.decoin.node.TransferSigner;
+import io.unidatum.exchange.devnet.DecoinDevnet;
+import io.unidatum.exchange.devnet.DecoinDevnetContext;
+import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.network.keys.MasterSeed;
+import io.unidatum.exchange.node.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.Connection;

@@ -2,9 +2,9 @@ package io.unidatum.exchange.decoin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.Transfer;
+import io.unidatum.exchange.devnet.DecoinDevnet;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.unidatum.exchange.decoin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.decoin.CrashPoints.SettlementStep;
+import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.testing.Slow;
 import java.util.EnumSet;
 import java.util.Random;

@@ -2,10 +2,10 @@ package io.unidatum.exchange.decoin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.ledger.fence.Terms;
-import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.decoin.gate.DecoinGate;
 import io.unidatum.exchange.decoin.gate.GateContext;
+import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.node.FreePorts;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.decoin.node.KeyPath;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
-import io.unidatum.exchange.decoin.node.KeyPath;
 import io.unidatum.exchange.testing.Slow;
 import java.net.URI;
 import java.nio.file.Path;

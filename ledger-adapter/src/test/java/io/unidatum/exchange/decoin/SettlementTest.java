@@ -2,8 +2,8 @@ package io.unidatum.exchange.decoin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.decoin.node.LocalTransferSigner;
+import io.unidatum.exchange.network.keys.MasterSeed;
 import java.sql.Connection;
 import java.util.HexFormat;
 import java.util.Random;

@@ -3,8 +3,8 @@ package io.unidatum.exchange.decoin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonRequest;
+import io.unidatum.exchange.runtime.JsonResponse;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.unidatum.exchange.client.BalancesPage;
-import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.audit.reconciliation.Difference;
 import io.unidatum.exchange.audit.reconciliation.Reconciler;
 import io.unidatum.exchange.audit.reconciliation.Report;
+import io.unidatum.exchange.client.BalancesPage;
+import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;

@@ -57,7 +57,8 @@ final class StartPoints {
         }
         final JournalPoint imagePoint = image.get();
         final Markets markets = loader.markets();
-        final Optional<SavedTrades> saved = strategy == Strategy.IMAGE_AND_SAVED_TRADES ? loadSavedTrades() : Optional.empty();
+        final Optional<SavedTrades> saved =
+                strategy == Strategy.IMAGE_AND_SAVED_TRADES ? loadSavedTrades() : Optional.empty();
         if (saved.isPresent()) {
             final JournalPoint savedPoint = saved.get().point();
             markets.restoreTrades(saved.get());

@@ -11,7 +11,8 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param device the token that identifies the client's device, or null.
  * @param id the id in the request path, or 0.
  */
-record AccountsRequest(JsonNode body, String token, KeyTerms key, String address, String device, String agent, long id) {
+record AccountsRequest(
+        JsonNode body, String token, KeyTerms key, String address, String device, String agent, long id) {
     private static final int MAX_TEXT_LENGTH = 400;
     static final int MAX_LABEL_LENGTH = 60;
 
@@ -45,7 +46,8 @@ record AccountsRequest(JsonNode body, String token, KeyTerms key, String address
         if (!value.isTextual()
                 || value.textValue().length() > MAX_TEXT_LENGTH
                 || value.textValue().indexOf('\0') >= 0) {
-            throw Refusal.invalid(field, field + " must be a string of at most " + MAX_TEXT_LENGTH + " characters, none NUL");
+            throw Refusal.invalid(
+                    field, field + " must be a string of at most " + MAX_TEXT_LENGTH + " characters, none NUL");
         }
         return value.textValue();
     }

@@ -58,7 +58,8 @@ public final class AccountsService implements AutoCloseable {
         final PeopleEndpoint endpoint =
                 new LoginHandlers(ctx, links, people, keys, passkeys, check, devices).endpoint();
         new ProfileHandlers(people, firms, keys, factors, passkeys, check, support).addTo(endpoint);
-        new AddressBookHandlers(people, new AddressBook(ctx, database, notifier), keys, check, notifier).addTo(endpoint);
+        new AddressBookHandlers(people, new AddressBook(ctx, database, notifier), keys, check, notifier)
+                .addTo(endpoint);
         new PasskeyHandlers(people, passkeys, factors, check, attempts).addTo(endpoint);
         new WithdrawalConfirmations(database, people, check, firms).addTo(endpoint);
         try {

@@ -55,7 +55,8 @@ record AddressBook(AccountsContext context, Database database, SecurityNotifier 
             throw new Refusal(409, "ADDRESS_KNOWN", "this address is already in your address book");
         }
         if (before.size() >= MAX_ADDRESSES) {
-            throw new Refusal(409, "TOO_MANY_ADDRESSES", "an address book can have at most " + MAX_ADDRESSES + " addresses");
+            throw new Refusal(
+                    409, "TOO_MANY_ADDRESSES", "an address book can have at most " + MAX_ADDRESSES + " addresses");
         }
         final String token = Tokens.random();
         final String message = database.run(connection -> {
@@ -73,8 +74,8 @@ record AddressBook(AccountsContext context, Database database, SecurityNotifier 
                     connection,
                     person,
                     "New withdrawal address",
-                    "Withdrawals of " + asset + " from your account can go to " + address + " (" + SecurityNotifier.quote(label)
-                            + ") " + context.describeWaitingPeriod() + ".",
+                    "Withdrawals of " + asset + " from your account can go to " + address + " ("
+                            + SecurityNotifier.quote(label) + ") " + context.describeWaitingPeriod() + ".",
                     token);
         });
         LOGGER.info("event=withdrawal_address_added account={}", person.account());

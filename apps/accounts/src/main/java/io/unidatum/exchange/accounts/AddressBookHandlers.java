@@ -6,7 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Handles requests that read or change the user's withdrawal address book. Thread safe. */
-record AddressBookHandlers(People people, AddressBook book, UserKeys keys, FactorCheck factors, SecurityNotifier notifier) {
+record AddressBookHandlers(
+        People people, AddressBook book, UserKeys keys, FactorCheck factors, SecurityNotifier notifier) {
     void addTo(final PeopleEndpoint endpoint) {
         endpoint.with("GET addresses", this::list)
                 .with("POST addresses", this::add)

@@ -40,8 +40,7 @@ record LoginHandlers(
     }
 
     private AccountsResponse logIn(final AccountsRequest request) {
-        if (request.optional("email") == null
-                && request.body().path("passkey").isObject()) {
+        if (request.optional("email") == null && request.body().path("passkey").isObject()) {
             return begin(passkeys.check(request.body().path("passkey")), request);
         }
         return begin(
@@ -56,7 +55,10 @@ record LoginHandlers(
     private AccountsResponse begin(final Person person, final AccountsRequest request) {
         final String agent = request.agent();
         final People.NewSession session = people.begin(
-                person, agent.length() > AccountsRequest.MAX_LABEL_LENGTH ? agent.substring(0, AccountsRequest.MAX_LABEL_LENGTH) : agent);
+                person,
+                agent.length() > AccountsRequest.MAX_LABEL_LENGTH
+                        ? agent.substring(0, AccountsRequest.MAX_LABEL_LENGTH)
+                        : agent);
         final Map<String, Object> body = new LinkedHashMap<>();
         body.put("logged_in", true);
         body.put("account", Long.toString(person.account()));

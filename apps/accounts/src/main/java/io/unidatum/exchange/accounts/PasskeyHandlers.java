@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Handles requests that add or remove passkeys, and supplies the WebAuthn options for browsers. Thread safe. */
-record PasskeyHandlers(People people, Passkeys passkeys, SecondFactors factors, FactorCheck check, AttemptLimiter attempts) {
+record PasskeyHandlers(
+        People people, Passkeys passkeys, SecondFactors factors, FactorCheck check, AttemptLimiter attempts) {
     private static final int MAX_CHALLENGES = 100;
     private static final Duration LIMIT_WINDOW = Duration.ofMinutes(15);
     private static final String TYPE = "public-key";

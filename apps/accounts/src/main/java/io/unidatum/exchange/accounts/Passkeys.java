@@ -146,7 +146,10 @@ final class Passkeys {
                 throw new Refusal(404, "UNKNOWN_PASSKEY", "you have no such passkey");
             }
             notifier.inform(
-                    connection, person, "Passkey removed", "A passkey was removed: " + SecurityNotifier.quote(label) + ".");
+                    connection,
+                    person,
+                    "Passkey removed",
+                    "A passkey was removed: " + SecurityNotifier.quote(label) + ".");
             return null;
         });
     }

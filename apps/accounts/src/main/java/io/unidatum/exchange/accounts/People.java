@@ -107,7 +107,10 @@ record People(
      * count against a device that the user has logged in from before.
      */
     Person logIn(
-            final String email, final String password, final Consumer<Person> secondFactor, final AccountsRequest request) {
+            final String email,
+            final String password,
+            final Consumer<Person> secondFactor,
+            final AccountsRequest request) {
         final String key = Person.keyOf(email);
         final Person person = database.run(connection -> Person.find(connection, email));
         final boolean isKnownDevice = devices.knows(person, request.device());
@@ -131,7 +134,8 @@ record People(
         final String token = Tokens.random();
         final Instant end = Instant.now().plus(context.sessionLife);
         return new NewSession(
-                keys.begin(person, new UserKeys.KeyRequest(person.account(), token, label, true, true, "", end)), token);
+                keys.begin(person, new UserKeys.KeyRequest(person.account(), token, label, true, true, "", end)),
+                token);
     }
 
     /** Returns the user who owns the session token, and throws if there is no valid session. */

@@ -117,7 +117,8 @@ record ProfileHandlers(
         }
         if (networks.length() > MAX_NETWORKS_LENGTH) {
             throw Refusal.invalid(
-                    "addresses", "a key has room for " + MAX_NETWORKS_LENGTH + " characters of addresses: use a network");
+                    "addresses",
+                    "a key has room for " + MAX_NETWORKS_LENGTH + " characters of addresses: use a network");
         }
         return networks;
     }

@@ -21,7 +21,10 @@ final class SecondFactors {
     private final SecurityNotifier notifier;
 
     SecondFactors(
-            final Database database, final AttemptLimiter attempts, final Passwords passwords, final SecurityNotifier notifier) {
+            final Database database,
+            final AttemptLimiter attempts,
+            final Passwords passwords,
+            final SecurityNotifier notifier) {
         this.notifier = notifier;
         this.database = database;
         this.attempts = attempts;
@@ -162,7 +165,8 @@ final class SecondFactors {
     }
 
     /** Consumes a TOTP code. Returns false unless it is within one step of now and newer than the last code used. */
-    private boolean consumeTotp(final Connection connection, final Person person, final String column, final String code)
+    private boolean consumeTotp(
+            final Connection connection, final Person person, final String column, final String code)
             throws SQLException {
         final byte[] secret = Sql.find(
                 connection,

@@ -199,7 +199,15 @@ public final class SupportRequests {
             final String approvedBy)
             throws SQLException {
         final Long id = run(connection -> Sql.find(
-                connection, INSERT_REQUEST, row -> row.getLong(1), kind.text(), email, reason, askedBy, approvedBy, account));
+                connection,
+                INSERT_REQUEST,
+                row -> row.getLong(1),
+                kind.text(),
+                email,
+                reason,
+                askedBy,
+                approvedBy,
+                account));
         if (id == null) {
             throw new Refusal(404, "UNKNOWN_PERSON", "no registered customer owns account " + account);
         }

@@ -181,7 +181,8 @@ final class SupportWorker implements AutoCloseable {
                 connection,
                 person,
                 "Your account is about to change",
-                what + context.describeWaitingPeriod() + ". All your sessions and API keys will end. You can stop this until "
+                what + context.describeWaitingPeriod()
+                        + ". All your sessions and API keys will end. You can stop this until "
                         + (it.kind() == Kind.EMAIL ? "the new address is confirmed." : "then."),
                 token);
     }

@@ -124,7 +124,8 @@ final class UserKeys {
                     connection,
                     person,
                     "New API key",
-                    "An API key was created for your " + whose + ": " + SecurityNotifier.quote(request.label()) + "." + may,
+                    "An API key was created for your " + whose + ": " + SecurityNotifier.quote(request.label()) + "."
+                            + may,
                     token));
             return new CreatedKey(key, message);
         } catch (final Refusal ex) {
@@ -145,10 +146,15 @@ final class UserKeys {
                     person.id(),
                     request.account());
             if (request.token() == null && live >= MAX_KEYS) {
-                throw new Refusal(409, "TOO_MANY_KEYS", "this account has " + MAX_KEYS + " API keys: revoke some first");
+                throw new Refusal(
+                        409, "TOO_MANY_KEYS", "this account has " + MAX_KEYS + " API keys: revoke some first");
             }
             final long[] free = Sql.find(
-                    connection, FREE, row -> new long[] {row.getLong(1), row.getLong(2)}, person.id(), request.account());
+                    connection,
+                    FREE,
+                    row -> new long[] {row.getLong(1), row.getLong(2)},
+                    person.id(),
+                    request.account());
             final long now = Instant.now().getEpochSecond();
             final KeyTerms terms = new KeyTerms(
                     free == null ? random.nextLong(1, Long.MAX_VALUE) : free[0],

@@ -89,7 +89,8 @@ record VerificationLinks(AccountsContext context, Database database, AttemptLimi
 
     /** Looks up a link by its token, and throws if it has been used or has expired. */
     Link find(final String token) {
-        final Link link = database.find(FIND_VALID, row -> new Link(row.getString(1), row.getLong(2)), Tokens.hash(token));
+        final Link link =
+                database.find(FIND_VALID, row -> new Link(row.getString(1), row.getLong(2)), Tokens.hash(token));
         if (link == null) {
             throw new Refusal(410, "LINK_EXPIRED", "this link has been used or has expired: ask for another one");
         }

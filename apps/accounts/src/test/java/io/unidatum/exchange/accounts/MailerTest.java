@@ -130,7 +130,8 @@ class MailerTest {
 
     @Test
     void shouldBlameTheAddressForNothingElse() throws AddressException {
-        assertThat(Mailer.isRecipientInvalid(refused(550, "5.1.1 no such user"))).isTrue();
+        assertThat(Mailer.isRecipientInvalid(refused(550, "5.1.1 no such user")))
+                .isTrue();
         assertThat(Mailer.isRecipientInvalid(refused(554, "5.7.1 Relay access denied")))
                 .isFalse();
         assertThat(Mailer.isRecipientInvalid(refused(553, "5.7.1 Sender address rejected")))

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.vault;
 
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.Payment.Output;
 import io.unidatum.exchange.network.ethereum.PaymentOutcome;

@@ -2,8 +2,8 @@ package io.unidatum.exchange.vault;
 
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.DurableFiles;
-import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonRequest;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.node.membership;
 
 import io.aeron.cluster.RecordingLog;
-import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.JsonRequest;
+import io.unidatum.exchange.runtime.JsonResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

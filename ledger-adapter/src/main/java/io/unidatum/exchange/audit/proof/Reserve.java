@@ -1,5 +1,6 @@
 package io.unidatum.exchange.audit.proof;
 
+import io.unidatum.exchange.decoin.node.KeyPath;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
@@ -9,7 +10,6 @@ import io.unidatum.exchange.network.ethereum.EthereumPayments;
 import io.unidatum.exchange.network.proof.SigningRequest.Holder;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.decoin.node.KeyPath;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.sql.SQLException;

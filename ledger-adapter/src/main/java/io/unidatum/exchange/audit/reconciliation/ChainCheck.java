@@ -1,8 +1,8 @@
 package io.unidatum.exchange.audit.reconciliation;
 
-import io.unidatum.exchange.ledger.fence.Database;
-import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.audit.reconciliation.CustodyRecords.Wallet;
+import io.unidatum.exchange.decoin.node.DecoinNodeClient;
+import io.unidatum.exchange.ledger.fence.Database;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.ArrayList;

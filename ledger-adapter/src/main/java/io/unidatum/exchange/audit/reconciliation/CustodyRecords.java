@@ -1,7 +1,7 @@
 package io.unidatum.exchange.audit.reconciliation;
 
-import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.decoin.node.FloatStep;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;

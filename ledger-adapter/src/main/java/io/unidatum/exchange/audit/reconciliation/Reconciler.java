@@ -2,12 +2,12 @@ package io.unidatum.exchange.audit.reconciliation;
 
 import io.unidatum.exchange.client.BalancesPage;
 import io.unidatum.exchange.client.CommandFailedException;
+import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.audit.reconciliation;
 
+import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.ledger.LedgerCompanion;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.fence.Database;
@@ -12,7 +13,6 @@ import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.Watchdog;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;

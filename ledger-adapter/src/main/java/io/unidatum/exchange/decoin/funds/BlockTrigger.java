@@ -1,7 +1,7 @@
 package io.unidatum.exchange.decoin.funds;
 
-import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.decoin.TransferService;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.decoin.funds;
 
-import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.decoin.node.KeyPath;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

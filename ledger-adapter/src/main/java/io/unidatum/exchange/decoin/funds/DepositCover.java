@@ -1,11 +1,11 @@
 package io.unidatum.exchange.decoin.funds;
 
+import io.unidatum.exchange.decoin.TransferService;
+import io.unidatum.exchange.decoin.node.FloatStep;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.ledger.held.HeldItems;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.decoin.TransferService;
-import io.unidatum.exchange.decoin.node.FloatStep;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;

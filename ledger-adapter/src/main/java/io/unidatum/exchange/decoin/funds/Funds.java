@@ -1,13 +1,13 @@
 package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.custody.DepositRoute;
+import io.unidatum.exchange.decoin.FundsWork;
+import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.ledger.LedgerCompanion;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.Metrics;
-import io.unidatum.exchange.decoin.FundsWork;
-import io.unidatum.exchange.decoin.TransferService;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,15 +1,15 @@
 package io.unidatum.exchange.decoin.funds;
 
+import io.unidatum.exchange.decoin.CrashPoints;
+import io.unidatum.exchange.decoin.CrashPoints.FundsStep;
+import io.unidatum.exchange.decoin.node.LocalTransferSigner;
+import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.SettingField;
-import io.unidatum.exchange.decoin.CrashPoints;
-import io.unidatum.exchange.decoin.CrashPoints.FundsStep;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
-import io.unidatum.exchange.decoin.node.TransferSigner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;

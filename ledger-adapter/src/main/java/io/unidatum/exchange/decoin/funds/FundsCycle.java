@@ -1,11 +1,11 @@
 package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.custody.WithdrawalChecks;
-import io.unidatum.exchange.ledger.cluster.ClusterCommands;
-import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.decoin.CrashPoints.FundsStep;
 import io.unidatum.exchange.decoin.FundsWork;
 import io.unidatum.exchange.decoin.TransferService;
+import io.unidatum.exchange.ledger.cluster.ClusterCommands;
+import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import java.sql.SQLException;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.decoin.funds;
 
-import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.decoin.node.NodeTransaction;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -113,8 +113,7 @@ final class PayoutHistory {
                     .database()
                     .byIndex(connection -> Sql.number(connection, EARLIER_BLOCK, transfers.chain(), withdrawalId));
             lookups.put(
-                    withdrawalId,
-                    new Lookup(address, nowMs, true, BlockSearch.start(transfers.node(), address, from)));
+                    withdrawalId, new Lookup(address, nowMs, true, BlockSearch.start(transfers.node(), address, from)));
         }
     }
 

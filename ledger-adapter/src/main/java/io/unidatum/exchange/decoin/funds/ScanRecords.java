@@ -1,8 +1,8 @@
 package io.unidatum.exchange.decoin.funds;
 
-import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.decoin.node.NodeTransaction;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;

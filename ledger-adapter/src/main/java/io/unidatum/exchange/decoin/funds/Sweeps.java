@@ -1,7 +1,7 @@
 package io.unidatum.exchange.decoin.funds;
 
-import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.decoin.TransferService;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.SQLException;
 import java.util.List;
 

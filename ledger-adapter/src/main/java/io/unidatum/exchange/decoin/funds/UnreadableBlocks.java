@@ -1,9 +1,9 @@
 package io.unidatum.exchange.decoin.funds;
 
+import io.unidatum.exchange.decoin.node.NodeBlock;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.ledger.held.HeldItems;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.decoin.node.NodeBlock;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

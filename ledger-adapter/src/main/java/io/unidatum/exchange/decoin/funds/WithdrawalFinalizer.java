@@ -1,12 +1,12 @@
 package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.RequestId;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.order.RejectReason;
-import io.unidatum.exchange.decoin.TransferService;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HexFormat;

@@ -2,12 +2,12 @@ package io.unidatum.exchange.decoin.gate;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.unidatum.exchange.decoin.node.GateAccess;
+import io.unidatum.exchange.decoin.node.GateCode;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
-import io.unidatum.exchange.decoin.node.GateAccess;
-import io.unidatum.exchange.decoin.node.GateCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;

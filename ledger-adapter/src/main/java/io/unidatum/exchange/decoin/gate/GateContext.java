@@ -1,10 +1,10 @@
 package io.unidatum.exchange.decoin.gate;
 
+import io.unidatum.exchange.decoin.CrashPoints;
+import io.unidatum.exchange.decoin.CrashPoints.GateStep;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.SettingField;
-import io.unidatum.exchange.decoin.CrashPoints;
-import io.unidatum.exchange.decoin.CrashPoints.GateStep;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Objects;

@@ -152,7 +152,9 @@ final class PostGate {
             records.recordResponse(
                     transfer,
                     response.status(),
-                    response.status() == 200 ? "" : new String(response.body(), java.nio.charset.StandardCharsets.UTF_8));
+                    response.status() == 200
+                            ? ""
+                            : new String(response.body(), java.nio.charset.StandardCharsets.UTF_8));
         } catch (final IOException ex) {
             // The outcome can still be recovered from the node.
             recordProblem = String.valueOf(ex.getMessage());

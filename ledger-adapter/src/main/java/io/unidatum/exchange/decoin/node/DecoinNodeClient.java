@@ -249,18 +249,20 @@ public final class DecoinNodeClient implements AutoCloseable {
      * @return in the node's order.
      */
     public CompletableFuture<List<NodeTransaction>> transactions(final String address) {
-        return announced(
-                get("/transactions/" + address).thenApply(response -> NodeResponses.history(NodeResponses.json(response))));
+        return announced(get("/transactions/" + address)
+                .thenApply(response -> NodeResponses.history(NodeResponses.json(response))));
     }
 
     /** Returns all pending transfers, in the node's order. */
     public CompletableFuture<List<NodeTransaction>> mempool() {
-        return announced(get("/mempool").thenApply(response -> NodeResponses.transactions(NodeResponses.json(response))));
+        return announced(
+                get("/mempool").thenApply(response -> NodeResponses.transactions(NodeResponses.json(response))));
     }
 
     /** The validators, which make the blocks: the node's own and those that it knows of. */
     public CompletableFuture<List<NodeValidator>> validators() {
-        return announced(get("/validators").thenApply(response -> NodeResponses.validators(NodeResponses.json(response))));
+        return announced(
+                get("/validators").thenApply(response -> NodeResponses.validators(NodeResponses.json(response))));
     }
 
     /** The number of other nodes that the node is connected to. */

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.decoin.recovery;
 
-import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.decoin.RecoveryContext;
 import io.unidatum.exchange.decoin.node.KeyPath;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

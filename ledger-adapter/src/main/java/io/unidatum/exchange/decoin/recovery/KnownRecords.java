@@ -1,8 +1,8 @@
 package io.unidatum.exchange.decoin.recovery;
 
-import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.decoin.recovery.ChainTransfer.Kind;
 import io.unidatum.exchange.decoin.recovery.FoundTransfer.RecordedWithdrawal;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.decoin.recovery;
 
-import io.unidatum.exchange.protocol.ReservedAccounts;
-import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.decoin.RecoveryContext;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.decoin.node.KeyPath;
 import io.unidatum.exchange.decoin.node.TransferSigner;
+import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;

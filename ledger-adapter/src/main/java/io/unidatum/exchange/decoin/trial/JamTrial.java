@@ -1,11 +1,11 @@
 package io.unidatum.exchange.decoin.trial;
 
-import io.unidatum.exchange.runtime.Finding;
-import io.unidatum.exchange.runtime.Finding.Verdict;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.NodeValidator;
 import io.unidatum.exchange.decoin.node.PostOutcome;
 import io.unidatum.exchange.decoin.node.Transfer;
+import io.unidatum.exchange.runtime.Finding;
+import io.unidatum.exchange.runtime.Finding.Verdict;
 import java.time.Duration;
 import java.util.function.Consumer;
 

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.decoin.trial;
 
-import io.unidatum.exchange.protocol.Decimal8;
-import io.unidatum.exchange.runtime.Finding;
-import io.unidatum.exchange.runtime.Finding.Verdict;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.NodeBlock;
 import io.unidatum.exchange.decoin.node.NodeValidator;
+import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.runtime.Finding;
+import io.unidatum.exchange.runtime.Finding.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;

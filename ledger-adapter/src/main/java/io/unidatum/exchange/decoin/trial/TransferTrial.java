@@ -1,11 +1,11 @@
 package io.unidatum.exchange.decoin.trial;
 
-import io.unidatum.exchange.runtime.Finding;
-import io.unidatum.exchange.runtime.Finding.Verdict;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.NodeTransaction;
 import io.unidatum.exchange.decoin.node.PostOutcome;
 import io.unidatum.exchange.decoin.node.Transfer;
+import io.unidatum.exchange.runtime.Finding;
+import io.unidatum.exchange.runtime.Finding.Verdict;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -93,7 +93,10 @@ public final class TransferTrial {
         final boolean isNonceRefused = post(wallet.signed(used)) == PostOutcome.Kind.REFUSED;
         report(isNonceRefused, "used nonce", isNonceRefused ? "refused" : "accepted: transfers can be paid twice");
         final boolean isForgeryRefused = post(other.signed(next)) == PostOutcome.Kind.REFUSED;
-        report(isForgeryRefused, "another's key", isForgeryRefused ? "refused" : "accepted: anybody can spend anything");
+        report(
+                isForgeryRefused,
+                "another's key",
+                isForgeryRefused ? "refused" : "accepted: anybody can spend anything");
     }
 
     /** Checks the self-transfer with which the exchange triggers a block for a waiting deposit. */

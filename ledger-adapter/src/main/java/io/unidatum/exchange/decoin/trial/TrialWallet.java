@@ -1,11 +1,11 @@
 package io.unidatum.exchange.decoin.trial;
 
-import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.decoin.node.KeyPath;
 import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.Transfer;
 import io.unidatum.exchange.decoin.node.TransferSigner;
+import io.unidatum.exchange.network.keys.MasterSeed;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.TreeMap;

@@ -98,7 +98,8 @@ public final class ClusterCommands {
         notBeforeMs.put(subject, nowMs + retryMs);
         before.run();
         try {
-            inFlight.put(subject, CompletableFuture.supplyAsync(() -> gateway.execute(command, id, timeoutNs), executor));
+            inFlight.put(
+                    subject, CompletableFuture.supplyAsync(() -> gateway.execute(command, id, timeoutNs), executor));
             return 1;
         } catch (final RejectedExecutionException ex) {
             // The pool outlives sessions, so commands of ended ones pile up while the cluster is unreachable.

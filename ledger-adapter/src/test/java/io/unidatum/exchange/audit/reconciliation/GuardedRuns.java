@@ -1,11 +1,11 @@
 package io.unidatum.exchange.audit.reconciliation;
 
+import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.network.NetworkSettings;
-import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -4,9 +4,9 @@ import static io.unidatum.exchange.decoin.ChainHarness.DEC;
 import static io.unidatum.exchange.decoin.funds.FundsHarness.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.decoin.CustodyMode;
 import io.unidatum.exchange.decoin.SettlementContext;
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -5,11 +5,11 @@ import static io.unidatum.exchange.decoin.funds.FundsHarness.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.decoin.CrashPoints.FundsStep;
 import io.unidatum.exchange.decoin.CrashPoints.SettlementStep;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.SimulatedCrash;
+import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -2,10 +2,6 @@ package io.unidatum.exchange.decoin.funds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.devnet.DecoinDevnetContext;
-import io.unidatum.exchange.ledger.fence.Database;
-import io.unidatum.exchange.ledger.fence.Terms;
-import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.decoin.ChainHarness;
 import io.unidatum.exchange.decoin.SettlementAgent;
 import io.unidatum.exchange.decoin.SettlementContext;
@@ -14,6 +10,10 @@ import io.unidatum.exchange.decoin.node.KeyPath;
 import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.decoin.recovery.Adoption;
+import io.unidatum.exchange.devnet.DecoinDevnetContext;
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.network.keys.MasterSeed;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.Connection;

@@ -4,11 +4,11 @@ import static io.unidatum.exchange.decoin.ChainHarness.DEC;
 import static io.unidatum.exchange.decoin.funds.FundsHarness.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.decoin.CustodyMode;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.TransferSigner;
+import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.testing.Slow;
 import java.util.Arrays;
 import java.util.List;

@@ -5,12 +5,12 @@ import static io.unidatum.exchange.decoin.funds.FundsHarness.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.custody.PayoutViews;
-import io.unidatum.exchange.devnet.DevnetFaults.Fault;
-import io.unidatum.exchange.ledger.held.HeldItem;
-import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.decoin.CustodyMode;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
+import io.unidatum.exchange.devnet.DevnetFaults.Fault;
+import io.unidatum.exchange.ledger.held.HeldItem;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -2,11 +2,11 @@ package io.unidatum.exchange.decoin.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.runtime.Finding;
 import io.unidatum.exchange.runtime.Finding.Verdict;
-import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -232,7 +232,8 @@ final class ClusterClientAgent implements Agent, EgressListener {
         return clock.timeNs();
     }
 
-    private void onResponse(final DirectBuffer buffer, final int offset, final boolean isCurrentTerm, final long nowNs) {
+    private void onResponse(
+            final DirectBuffer buffer, final int offset, final boolean isCurrentTerm, final long nowNs) {
         if (header.templateId() == CommandOutcomeDecoder.TEMPLATE_ID) {
             recordResponse(nowNs);
             outcome.wrapAndApplyHeader(buffer, offset, header);

@@ -134,7 +134,9 @@ public record NetworkSettings(
                 name + ": requests_per_second must be 1 to " + MAX_REQUESTS_PER_SECOND + ", or 0 for no limit");
         for (final NetworkAsset asset : assets) {
             final Confirmations own = asset.confirmations() == null ? confirmations : asset.confirmations();
-            check(!isBitcoin || !own.requiresFinality(), name + ": Bitcoin has no finalized blocks: give a number of blocks");
+            check(
+                    !isBitcoin || !own.requiresFinality(),
+                    name + ": Bitcoin has no finalized blocks: give a number of blocks");
         }
     }
 

@@ -54,7 +54,8 @@ public final class HealthMetrics {
     }
 
     /** Registers one gauge per value of an enumerated field, labelled {@code state}. The current value's gauge is 1. */
-    public HealthMetrics states(final String name, final String description, final String path, final String... states) {
+    public HealthMetrics states(
+            final String name, final String description, final String path, final String... states) {
         for (final String state : states) {
             metrics.gauge(name, description, () -> state.equals(String.valueOf(fact(path))) ? 1 : 0, "state", state);
         }

@@ -109,7 +109,8 @@ public final class OperatorChecks {
             final JsonNode answer = MAPPER.readTree(body);
             final String decision = answer.path("decision").asText();
             final String sanitised = answer.path("reason").asText().replaceAll("[^ -~]", "?");
-            final String reason = sanitised.length() > MAX_REASON_LENGTH ? sanitised.substring(0, MAX_REASON_LENGTH) : sanitised;
+            final String reason =
+                    sanitised.length() > MAX_REASON_LENGTH ? sanitised.substring(0, MAX_REASON_LENGTH) : sanitised;
             if (status == 200) {
                 switch (decision) {
                     case "accept":

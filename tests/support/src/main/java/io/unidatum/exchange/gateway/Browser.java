@@ -226,9 +226,8 @@ public final class Browser implements AutoCloseable {
     public void awaitText(final String selector, final String part) {
         final String[] seen = {""};
         waiting()
-                .withMessage(
-                        () -> selector + " has no \"" + part + "\" but \"" + seen[0] + "\"; " + errors()
-                                + failureScreenshot())
+                .withMessage(() -> selector + " has no \"" + part + "\" but \"" + seen[0] + "\"; " + errors()
+                        + failureScreenshot())
                 .until(done -> {
                     seen[0] = String.join(
                             " | ",

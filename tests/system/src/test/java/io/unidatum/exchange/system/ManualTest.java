@@ -135,10 +135,11 @@ class ManualTest {
                 "in the harness",
                 "recovery time",
                 "`leader-kill`");
-        final String measured =
-                Files.readString(Path.of("../../docs/benchmarks.md")) + Files.readString(Path.of("../../docs/drills.md"));
-        final String figures =
-                Files.readString(Path.of("../../README.md")).split("## Figures")[1].split("\n## ")[0];
+        final String measured = Files.readString(Path.of("../../docs/benchmarks.md"))
+                + Files.readString(Path.of("../../docs/drills.md"));
+        final String figures = Files.readString(Path.of("../../README.md"))
+                .split("## Figures")[1]
+                .split("\n## ")[0];
 
         assertThat(figures.lines().filter(line -> line.startsWith("| ")).skip(1))
                 .hasSize(measuredAs.size());

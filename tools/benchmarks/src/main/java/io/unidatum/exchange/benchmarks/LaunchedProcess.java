@@ -30,8 +30,8 @@ public final class LaunchedProcess implements AutoCloseable {
         this.output = output;
         name = program.getSimpleName();
         final String home = System.getenv("EXCHANGE_HOME");
-        final ProcessBuilder builder =
-                new ProcessBuilder(home == null ? plainJavaCommand(program) : List.of(home + "/bin/exchange", component));
+        final ProcessBuilder builder = new ProcessBuilder(
+                home == null ? plainJavaCommand(program) : List.of(home + "/bin/exchange", component));
         final Map<String, String> environment = builder.environment();
         environment.putAll(settings);
         if (home != null) {

@@ -107,7 +107,9 @@ final class RetriesDrill {
         verdict.check("no order is there twice", doubled);
         verdict.check("every order was answered, and is there as it was answered", lost);
         verdict.check(
-                "most orders were sent more than once", requests > acknowledged.size() * 3L / 2, requests + " requests only");
+                "most orders were sent more than once",
+                requests > acknowledged.size() * 3L / 2,
+                requests + " requests only");
         console.figure("orders", acknowledged.size(), "orders");
         console.figure("requests", requests, "requests");
         console.figure("trades", trades, "trades");

@@ -20,7 +20,8 @@ public record OwnOrigin(boolean developmentMode) {
             return false;
         }
         final String requested = authority.toString();
-        final boolean same = origin.equalsIgnoreCase("http://" + requested) || origin.equalsIgnoreCase("https://" + requested);
+        final boolean same =
+                origin.equalsIgnoreCase("http://" + requested) || origin.equalsIgnoreCase("https://" + requested);
         return same && (!developmentMode || LOCAL_NAME.matcher(authority.host()).matches());
     }
 }

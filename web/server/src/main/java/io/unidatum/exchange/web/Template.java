@@ -16,7 +16,8 @@ final class Template {
     private Template() {}
 
     static String fill(final String html, final Brand brand, final String language, final Map<String, String> texts) {
-        return PLACEHOLDER.matcher(html)
+        return PLACEHOLDER
+                .matcher(html)
                 .replaceAll(placeholder -> Matcher.quoteReplacement(
                         switch (placeholder.group(1)) {
                             case "name" -> escaped(brand.name.text());

@@ -130,7 +130,8 @@ class PageFilesTest {
                 assertThat(colour.readableOn(ground).contrast(ground)).isGreaterThanOrEqualTo(4.5);
             }
         });
-        assertThat(PageFiles.resource("theme.css")).contains(Colour.DARK_BACKGROUND + ";", Colour.LIGHT_BACKGROUND + ";");
+        assertThat(PageFiles.resource("theme.css"))
+                .contains(Colour.DARK_BACKGROUND + ";", Colour.LIGHT_BACKGROUND + ";");
     }
 
     private static int bytes(final List<String> names, final String ending) {

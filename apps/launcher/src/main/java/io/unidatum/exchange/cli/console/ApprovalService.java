@@ -1,10 +1,10 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.AdminConsole;
 import io.unidatum.exchange.cli.operator.admin.Movement;
-import io.unidatum.exchange.cli.base.UserError;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
@@ -139,10 +139,12 @@ final class ApprovalService {
     }
 
     private Preview shown(final String person, final ActionRequest wish, final AdminConsole.Plan plan) {
-        return new Preview(plan.command(), plan.effect(), fourEyes.approvalReason(person, wish.action(), plan.movement()));
+        return new Preview(
+                plan.command(), plan.effect(), fourEyes.approvalReason(person, wish.action(), plan.movement()));
     }
 
-    private String execute(final String person, final String second, final ActionRequest wish, final AdminConsole.Plan plan) {
+    private String execute(
+            final String person, final String second, final ActionRequest wish, final AdminConsole.Plan plan) {
         final Movement movement = plan.movement();
         final AuditLog.Entry entry = audit.begin(
                 person,

@@ -165,7 +165,8 @@ final class AuditLog implements AutoCloseable {
         if (newest.size() > MAX_CACHED_ENTRIES) {
             // Never evict fund movements of the last day: the daily limit is computed from them.
             newest.values().stream()
-                    .filter(old -> old.asset() == null || clock.millis() - old.time() > FourEyesRule.LIMIT_WINDOW.toMillis())
+                    .filter(old ->
+                            old.asset() == null || clock.millis() - old.time() > FourEyesRule.LIMIT_WINDOW.toMillis())
                     .findFirst()
                     .ifPresent(old -> newest.remove(old.id()));
         }

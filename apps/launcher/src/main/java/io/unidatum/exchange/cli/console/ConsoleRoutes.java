@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.Refusal;
-import io.unidatum.exchange.cli.operator.admin.AdminConsole;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.admin.AdminConsole;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

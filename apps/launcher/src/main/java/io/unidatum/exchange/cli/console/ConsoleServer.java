@@ -86,7 +86,10 @@ final class ConsoleServer implements AutoCloseable {
     }
 
     private void add(
-            final Router router, final String route, final Function<Call, Object> handler, final boolean requiresLogin) {
+            final Router router,
+            final String route,
+            final Function<Call, Object> handler,
+            final boolean requiresLogin) {
         final String[] words = route.split(" ");
         router.route(HttpMethod.valueOf(words[0]), words[1]).handler(ctx -> {
             final JsonNode body;
@@ -118,7 +121,8 @@ final class ConsoleServer implements AutoCloseable {
         final String agent = String.valueOf(request.getHeader("User-Agent"));
         final String from =
                 request.remoteAddress().hostAddress() + " " + agent.substring(0, Math.min(agent.length(), 120));
-        final Sessions.Session session = requiresLogin ? people.session(cookie == null ? null : cookie.getValue()) : null;
+        final Sessions.Session session =
+                requiresLogin ? people.session(cookie == null ? null : cookie.getValue()) : null;
         final Person person = session == null ? null : people.person(session);
         if (requiresLogin && person == null) {
             throw new Refusal(401, "LOG_IN", "log in first");

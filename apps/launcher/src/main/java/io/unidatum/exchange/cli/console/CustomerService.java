@@ -2,8 +2,8 @@ package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.Refusal;
 import io.unidatum.exchange.accounts.SupportRequests;
-import io.unidatum.exchange.cli.operator.admin.AdminConsole;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.admin.AdminConsole;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;

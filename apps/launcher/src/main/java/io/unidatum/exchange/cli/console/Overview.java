@@ -59,7 +59,8 @@ final class Overview implements AutoCloseable {
         if (!Double.isNaN(now.sequence())) {
             lags.note((long) now.sequence(), now.timeNs());
         }
-        response.put("lags", now.facts().stream().map(facts -> lagMs(facts, now)).toList());
+        response.put(
+                "lags", now.facts().stream().map(facts -> lagMs(facts, now)).toList());
         response.put("stages", stages(now));
         response.put("alarms", alarms.evaluate(now));
         return response;

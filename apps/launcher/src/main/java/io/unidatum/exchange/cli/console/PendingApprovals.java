@@ -27,14 +27,22 @@ final class PendingApprovals {
     }
 
     record Request(
-            long id, String person, long time, Role role, ApprovalService.ActionRequest wish, ApprovalService.Preview shown) {}
+            long id,
+            String person,
+            long time,
+            Role role,
+            ApprovalService.ActionRequest wish,
+            ApprovalService.Preview shown) {}
 
     /** The persisted state. Ids are never reused, because an operator's page may still show an old request. */
     record State(long lastId, List<Request> requests) {}
 
     /** Stores a request and returns its id. */
     synchronized long add(
-            final String person, final Role role, final ApprovalService.ActionRequest wish, final ApprovalService.Preview shown) {
+            final String person,
+            final Role role,
+            final ApprovalService.ActionRequest wish,
+            final ApprovalService.Preview shown) {
         final List<Request> requests = all();
         if (requests.size() >= MAX_REQUESTS) {
             throw new UserError("too many requests are waiting for approval: approve or reject some first");

@@ -68,6 +68,7 @@ final class Sessions {
     private void removeOld() {
         final long now = clock.millis();
         sessions.values()
-                .removeIf(session -> now - session.used > IDLE_TIMEOUT.toMillis() || now - session.since > MAX_AGE.toMillis());
+                .removeIf(session ->
+                        now - session.used > IDLE_TIMEOUT.toMillis() || now - session.since > MAX_AGE.toMillis());
     }
 }

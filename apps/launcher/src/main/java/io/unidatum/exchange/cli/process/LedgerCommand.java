@@ -1,5 +1,7 @@
 package io.unidatum.exchange.cli.process;
 
+import io.unidatum.exchange.audit.proof.Proofs;
+import io.unidatum.exchange.audit.reconciliation.Reconciliation;
 import io.unidatum.exchange.cli.settings.CheckSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
@@ -14,15 +16,13 @@ import io.unidatum.exchange.cli.settings.TracingSettings;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
 import io.unidatum.exchange.custody.Custody;
 import io.unidatum.exchange.custody.CustodyContext;
-import io.unidatum.exchange.ledger.LedgerAdapter;
-import io.unidatum.exchange.ledger.LedgerContext;
 import io.unidatum.exchange.decoin.Settlement;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.funds.Funds;
 import io.unidatum.exchange.decoin.funds.FundsContext;
-import io.unidatum.exchange.audit.proof.Proofs;
-import io.unidatum.exchange.audit.reconciliation.Reconciliation;
 import io.unidatum.exchange.decoin.recovery.Adoption;
+import io.unidatum.exchange.ledger.LedgerAdapter;
+import io.unidatum.exchange.ledger.LedgerContext;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;

@@ -47,7 +47,8 @@ final class StatusLines {
                     status.isEmpty() ? "DOWN" : status,
                     response.code() == 0 || line.isNode() ? ofNode(response) : of(response.body()));
         }
-        final boolean isHealthy = lines.stream().allMatch(line -> line.response().ok())
+        final boolean isHealthy = lines.stream()
+                        .allMatch(line -> line.response().ok())
                 && lines.stream().anyMatch(line -> line.response().text("role").equals("LEADER"));
         out.println();
         out.println("The exchange is " + (isHealthy ? "healthy." : "not healthy."));

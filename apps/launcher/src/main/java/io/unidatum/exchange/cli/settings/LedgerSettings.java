@@ -1,11 +1,11 @@
 package io.unidatum.exchange.cli.settings;
 
+import io.unidatum.exchange.audit.proof.ProofContext;
 import io.unidatum.exchange.custody.CustodyContext;
-import io.unidatum.exchange.ledger.LedgerContext;
-import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.funds.FundsContext;
-import io.unidatum.exchange.audit.proof.ProofContext;
+import io.unidatum.exchange.ledger.LedgerContext;
+import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 import java.util.List;
 

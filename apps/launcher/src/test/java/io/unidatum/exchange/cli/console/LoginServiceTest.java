@@ -43,7 +43,8 @@ class LoginServiceTest {
         final LoginService logins = logins(false);
         assertThatThrownBy(() -> logins.accept(token, null, null)).hasMessageContaining("password");
         assertThatThrownBy(() -> logins.accept(token, PASSWORD, "000000")).hasMessageContaining("code is wrong");
-        assertThatThrownBy(() -> logins.previewInvitation(token.replaceFirst("^..", "AA"))).hasMessageContaining("has expired");
+        assertThatThrownBy(() -> logins.previewInvitation(token.replaceFirst("^..", "AA")))
+                .hasMessageContaining("has expired");
         assertThatThrownBy(() -> logins.previewInvitation("")).hasMessageContaining("has expired");
         logins.accept(token, PASSWORD, code(token));
         assertThatThrownBy(() -> logins.previewInvitation(token)).hasMessageContaining("has been used or has expired");
@@ -51,8 +52,8 @@ class LoginServiceTest {
         final String late = invite("ben");
         now = now.plus(Invitation.LIFETIME).plusSeconds(1);
         assertThatThrownBy(() -> logins.previewInvitation(late)).hasMessageContaining("has expired");
-        assertThatThrownBy(
-                        () -> logins.previewInvitation(new Invitation("eve", ROLES, now.toEpochMilli()).sign(Ed25519Key.generate())))
+        assertThatThrownBy(() -> logins.previewInvitation(
+                        new Invitation("eve", ROLES, now.toEpochMilli()).sign(Ed25519Key.generate())))
                 .hasMessageContaining("has expired");
     }
 

@@ -182,7 +182,8 @@ public class AccountFeed implements ExchangeViewListener {
             case TradeDecoder.TEMPLATE_ID -> {
                 // Dispatched by onFill.
             }
-            default -> dispatch(own, order.status() == OrderStatus.EXPIRED ? Kind.EXPIRED : Kind.CANCELLED, order, null);
+            default ->
+                dispatch(own, order.status() == OrderStatus.EXPIRED ? Kind.EXPIRED : Kind.CANCELLED, order, null);
         }
     }
 

@@ -176,7 +176,8 @@ final class Follower implements AccountListener {
         }
         stored.read(Set.copyOf(accounts), cursor, until).thenAccept(page -> {
             deliverAll(page.changes());
-            deliveredPosition = Math.max(deliveredPosition, AccountChange.positionAfter(page.next().after()));
+            deliveredPosition = Math.max(
+                    deliveredPosition, AccountChange.positionAfter(page.next().after()));
             read(page.next());
         });
     }

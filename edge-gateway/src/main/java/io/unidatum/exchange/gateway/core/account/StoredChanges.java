@@ -48,8 +48,8 @@ public final class StoredChanges {
      * @return all changes between the cursor and the start of the following page.
      */
     CompletableFuture<Page> read(final Set<Long> accounts, final Cursor cursor, final long until) {
-        return history.retryUntilSuccess(() ->
-                history.query(new History.Need(until, TIMEOUT), connection -> read(connection, accounts, cursor, until)));
+        return history.retryUntilSuccess(() -> history.query(
+                new History.Need(until, TIMEOUT), connection -> read(connection, accounts, cursor, until)));
     }
 
     private Page read(final Connection connection, final Set<Long> accounts, final Cursor cursor, final long until)
@@ -92,8 +92,7 @@ public final class StoredChanges {
         return low;
     }
 
-    private static boolean isAfter(final PreparedStatement probe, final long id, final long after)
-            throws SQLException {
+    private static boolean isAfter(final PreparedStatement probe, final long id, final long after) throws SQLException {
         probe.setLong(1, id);
         try (ResultSet row = probe.executeQuery()) {
             return !row.next() || row.getLong(2) > after;

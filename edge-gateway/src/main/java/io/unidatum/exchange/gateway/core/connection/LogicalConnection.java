@@ -65,7 +65,8 @@ public final class LogicalConnection {
      * Whether the state must be sent to the cluster. An open connection is reported again in each new cluster session.
      */
     boolean needsReport(final long clusterSessionId) {
-        return !inFlight && (reported != wanted || wanted == ConnectionState.OPEN && reportedSessionId != clusterSessionId);
+        return !inFlight
+                && (reported != wanted || wanted == ConnectionState.OPEN && reportedSessionId != clusterSessionId);
     }
 
     /** Whether the connection has ended and the cluster has acknowledged that. */

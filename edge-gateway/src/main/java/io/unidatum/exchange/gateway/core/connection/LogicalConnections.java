@@ -172,8 +172,8 @@ public final class LogicalConnections {
                         connection.sessionId(),
                         state == ConnectionState.OPEN ? connection.gracePeriodNs() : 0,
                         state)
-                .whenComplete((result, failure) ->
-                        loop.runOnContext(ignored -> done.accept(onReported(connection, state, session, result, failure))));
+                .whenComplete((result, failure) -> loop.runOnContext(
+                        ignored -> done.accept(onReported(connection, state, session, result, failure))));
     }
 
     private ApiError onReported(

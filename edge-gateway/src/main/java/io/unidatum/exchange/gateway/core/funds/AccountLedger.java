@@ -1,9 +1,9 @@
 package io.unidatum.exchange.gateway.core.funds;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
+import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -76,7 +76,8 @@ final class LedgerRows {
     private static List<LedgerEntry> read(
             final Connection connection, final Array accounts, final String asset, final Span requested)
             throws SQLException {
-        final List<Row> rows = rows(connection, accounts, asset, TimedTable.LEDGER_ENTRIES.bounded(connection, requested));
+        final List<Row> rows =
+                rows(connection, accounts, asset, TimedTable.LEDGER_ENTRIES.bounded(connection, requested));
         if (rows.isEmpty()) {
             return List.of();
         }

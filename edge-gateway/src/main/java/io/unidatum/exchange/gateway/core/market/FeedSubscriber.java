@@ -68,7 +68,8 @@ public final class FeedSubscriber implements Agent {
             final String channel = FeedLayout.subscriptionChannel(
                     feed.substring(0, colon), Integer.parseInt(feed.substring(colon + 1)), localHost);
             lines.add(new PublisherSubscription(channel, FeedLayout.STREAM_ID, assembler, decoder::restart));
-            orderLines.add(new PublisherSubscription(channel, FeedLayout.ORDERS_STREAM_ID, orderAssembler, image -> {}));
+            orderLines.add(
+                    new PublisherSubscription(channel, FeedLayout.ORDERS_STREAM_ID, orderAssembler, image -> {}));
         }
     }
 

@@ -287,7 +287,8 @@ public final class Market {
     List<FeedMessage.Trade> publishedTrades(final int count) {
         final List<FeedMessage.Trade> all = Stream.concat(
                         trades.stream(),
-                        deduplicator.aheadOf(trades.isEmpty() ? 0 : trades.getLast().sequence()))
+                        deduplicator.aheadOf(
+                                trades.isEmpty() ? 0 : trades.getLast().sequence()))
                 .toList();
         return all.subList(Math.max(0, all.size() - count), all.size());
     }

@@ -35,7 +35,8 @@ final class PublisherSubscription {
     private long silentSinceNs;
 
     /** {@code onRestart} receives the session id of each new image. */
-    PublisherSubscription(final String channel, final int streamId, final FragmentAssembler assembler, final IntConsumer onRestart) {
+    PublisherSubscription(
+            final String channel, final int streamId, final FragmentAssembler assembler, final IntConsumer onRestart) {
         this.channel = channel;
         this.assembler = assembler;
         this.streamId = streamId;

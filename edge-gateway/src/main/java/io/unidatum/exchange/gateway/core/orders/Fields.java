@@ -67,7 +67,11 @@ public final class Fields {
 
     /** Returns an amount that is required if {@code isAllowed} is true, and forbidden otherwise. */
     static long requiredAmount(
-            final ObjectNode json, final String field, final String code, final boolean isAllowed, final String message) {
+            final ObjectNode json,
+            final String field,
+            final String code,
+            final boolean isAllowed,
+            final String message) {
         if (isAllowed) {
             return requiredAmount(json, field, code);
         }
@@ -77,7 +81,11 @@ public final class Fields {
 
     /** Returns an amount that is optional if {@code isAllowed} is true, and forbidden otherwise. */
     static long amount(
-            final ObjectNode json, final String field, final String code, final boolean isAllowed, final String message) {
+            final ObjectNode json,
+            final String field,
+            final String code,
+            final boolean isAllowed,
+            final String message) {
         if (isAllowed) {
             return amount(json, field, code);
         }
@@ -143,8 +151,7 @@ public final class Fields {
     }
 
     /** Returns an integer within inclusive bounds. */
-    static long number(
-            final ObjectNode json, final String field, final long absent, final long min, final long max) {
+    static long number(final ObjectNode json, final String field, final long absent, final long min, final long max) {
         return number(json, field, absent, min, max, "INVALID_FIELD");
     }
 

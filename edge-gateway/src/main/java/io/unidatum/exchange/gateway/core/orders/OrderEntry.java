@@ -253,7 +253,8 @@ public final class OrderEntry {
      * @return one future per entry, with its order or OCO pair; each can fail independently with an
      *     {@link ApiException}.
      */
-    public List<CompletableFuture<List<PlacedOrder>>> batch(final CommandOrigin origin, final List<BatchEntry> requested) {
+    public List<CompletableFuture<List<PlacedOrder>>> batch(
+            final CommandOrigin origin, final List<BatchEntry> requested) {
         final List<BatchEntry> entries = requested.stream().map(this::sendable).toList();
         final int count = (int) entries.stream().filter(BatchEntry::isOrder).count();
         final long fingerprint = IntStream.range(0, entries.size())

@@ -58,11 +58,7 @@ public final class OrderRateLimit {
         final int max = accountLimit();
         if (orders > max) {
             throw new ApiError(
-                            429,
-                            "RATE_LIMITED",
-                            "at most " + max + " orders a second: make the batch smaller",
-                            1,
-                            null)
+                            429, "RATE_LIMITED", "at most " + max + " orders a second: make the batch smaller", 1, null)
                     .exception();
         }
         if (perAccountPerSecond > 0) {

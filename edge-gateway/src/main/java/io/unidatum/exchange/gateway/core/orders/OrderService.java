@@ -3,12 +3,12 @@ package io.unidatum.exchange.gateway.core.orders;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.view.ProtectionView;
-import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
@@ -122,7 +122,8 @@ public final class OrderService {
         return Failures.hasCode(failure, RejectReason.EXPIRED_COMMAND.name());
     }
 
-    public CompletableFuture<Response> amend(final CommandOrigin origin, final OrderRef target, final ObjectNode terms) {
+    public CompletableFuture<Response> amend(
+            final CommandOrigin origin, final OrderRef target, final ObjectNode terms) {
         admission.permit(origin.caller(), Access.TRADE);
         final AmendRequest request = parser.parseAmend(terms);
         return entry.amend(origin, target, request).thenApply(placed -> response(200, placed));

@@ -80,8 +80,9 @@ public final class AccountsClient {
     /** Fails over only if the request was not sent, because a sent request may have been executed. */
     private Future<BoundedVertxClient.Response> send(
             final String body, final int instance, final int left, final long deadlineNs) {
-        final RequestOptions request =
-                new RequestOptions().setMethod(HttpMethod.POST).setAbsoluteURI("http://" + addresses.get(instance) + PATH);
+        final RequestOptions request = new RequestOptions()
+                .setMethod(HttpMethod.POST)
+                .setAbsoluteURI("http://" + addresses.get(instance) + PATH);
         return client.send(request, body, Duration.ofNanos(deadlineNs - System.nanoTime()))
                 .onSuccess(response -> preferred = instance)
                 .recover(

@@ -8,8 +8,8 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.auth.SessionTokens;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
-import io.unidatum.exchange.web.OwnOrigin;
 import io.unidatum.exchange.runtime.Hmac;
+import io.unidatum.exchange.web.OwnOrigin;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -186,8 +186,8 @@ public final class PeopleRoutes {
         }
         final long startNs = System.nanoTime();
         return people.call(envelope)
-                .compose(
-                        response -> response.has(KEY_ID) ? onceKnown(ctx, response, startNs) : Future.succeededFuture(response))
+                .compose(response ->
+                        response.has(KEY_ID) ? onceKnown(ctx, response, startNs) : Future.succeededFuture(response))
                 .map(response -> finish(ctx, route, response));
     }
 

@@ -72,7 +72,8 @@ public record WithdrawalGuard(AccountsClient people) {
         });
     }
 
-    private Future<ObjectNode> call(final SessionTokens.Session session, final String operation, final ObjectNode body) {
+    private Future<ObjectNode> call(
+            final SessionTokens.Session session, final String operation, final ObjectNode body) {
         final ObjectNode request = Json.object().put("operation", operation).set("body", body);
         PeopleRoutes.putSession(request, session);
         return people.call(request).map(PeopleRoutes::bodyOf);

@@ -2,11 +2,11 @@ package io.unidatum.exchange.gateway.core.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.view.WithdrawalView;
+import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.core.account.AccountChange;
 import io.unidatum.exchange.gateway.core.account.FundFacts;
 import io.unidatum.exchange.gateway.core.account.Funding;
 import io.unidatum.exchange.gateway.core.account.StoredChanges;
-import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.core.history.FillRows;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
 import io.unidatum.exchange.gateway.core.history.TransferRow;

@@ -2,9 +2,9 @@ package io.unidatum.exchange.gateway.core.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.unidatum.exchange.gateway.core.account.AccountChange;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.gateway.core.account.AccountChange;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;

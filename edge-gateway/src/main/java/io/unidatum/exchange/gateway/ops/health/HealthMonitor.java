@@ -106,7 +106,9 @@ public final class HealthMonitor {
         final ObjectNode json = Json.object();
         json.put(
                 "status",
-                !notReadyReason.isServing() ? "unhealthy" : allUp && notReadyReason == NotReadyReason.NONE ? "healthy" : "degraded");
+                !notReadyReason.isServing()
+                        ? "unhealthy"
+                        : allUp && notReadyReason == NotReadyReason.NONE ? "healthy" : "degraded");
         json.put("accepting_orders", notReadyReason.isAcceptingOrders());
         json.put("stopping", notReadyReason == NotReadyReason.STOPPING);
         if (notReadyReason != NotReadyReason.NONE) {
@@ -239,7 +241,9 @@ public final class HealthMonitor {
                 view.ready() && view.connected() && view.problem().isEmpty() && !viewLate;
         final ObjectNode json = Json.object();
         final boolean isUnauthorised = view.loaded() && !view.authorised();
-        json.put("status", !connected || isUnauthorised || view.historyLost() ? "DOWN" : isViewHealthy ? "UP" : "DEGRADED");
+        json.put(
+                "status",
+                !connected || isUnauthorised || view.historyLost() ? "DOWN" : isViewHealthy ? "UP" : "DEGRADED");
         json.put("session", connected ? "connected" : "disconnected");
         if (!connected) {
             json.put("problem", session.problem().isEmpty() ? "no answer from the cluster" : session.problem());

@@ -2,10 +2,10 @@ package io.unidatum.exchange.gateway.protocol.binary;
 
 import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.core.market.Markets;
-import io.unidatum.exchange.gateway.settings.GatewayLimits;
+import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.protocol.socket.ClientWebSocket;
 import io.unidatum.exchange.gateway.protocol.socket.Sockets;
-import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.settings.GatewayLimits;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.publicdata.DataChannel;
 import io.unidatum.exchange.sbe.publicdata.SubscribeDecoder;

@@ -2,14 +2,14 @@ package io.unidatum.exchange.gateway.protocol.rest;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.Amounts;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.account.Balance;
 import io.unidatum.exchange.gateway.core.account.FeeFacts;
-import io.unidatum.exchange.gateway.api.Amounts;
-import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
-import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import java.util.concurrent.CompletableFuture;

@@ -1,15 +1,15 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.core.account.AccountFacts;
-import io.unidatum.exchange.gateway.core.account.Balance;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.account.AccountFacts;
+import io.unidatum.exchange.gateway.core.account.Balance;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
-import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.history.TransferRow;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;

@@ -2,16 +2,16 @@ package io.unidatum.exchange.gateway.protocol.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.core.account.FundFacts;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.account.FundFacts;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.auth.SessionTokens;
-import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.funds.AccountLedger;
 import io.unidatum.exchange.gateway.core.funds.KnownNetworks;
 import io.unidatum.exchange.gateway.core.funds.LedgerClient;

@@ -6,8 +6,8 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.market.MarketResponses;
 import io.unidatum.exchange.gateway.core.market.MarketJson;
+import io.unidatum.exchange.gateway.core.market.MarketResponses;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.Span;
 import java.util.List;
@@ -67,8 +67,8 @@ record MarketEndpoints(Core core) {
 
     /** Returns the 24-hour tickers of all markets. */
     CompletableFuture<Reply> tickers(final ApiRequest request) {
-        return query(responses ->
-                Json.object().set("tickers", responses.tickers(core.instruments().all())));
+        return query(responses -> Json.object()
+                .set("tickers", responses.tickers(core.instruments().all())));
     }
 
     CompletableFuture<Reply> bestPrices(final ApiRequest request) {

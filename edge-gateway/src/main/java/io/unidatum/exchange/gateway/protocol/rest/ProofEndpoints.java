@@ -1,10 +1,10 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.funds.LedgerClient;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;

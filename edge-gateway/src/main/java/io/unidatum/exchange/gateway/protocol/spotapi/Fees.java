@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.protocol.spotapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.protocol.FeeSchedule;
 

@@ -130,7 +130,10 @@ final class NewLists {
 
     private NewOrders.Shared shared(final String side, final String quantity) {
         return new NewOrders.Shared(
-                instrument, SpotEnums.side(parameters.requiredWord(side)), parameters.requiredAmount(quantity), prevention);
+                instrument,
+                SpotEnums.side(parameters.requiredWord(side)),
+                parameters.requiredAmount(quantity),
+                prevention);
     }
 
     private String name(final String parameter, final String unnamed) {

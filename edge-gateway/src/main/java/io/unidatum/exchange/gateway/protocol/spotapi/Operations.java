@@ -2,10 +2,10 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.api.ApiException;
-import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.Core;
-import io.unidatum.exchange.gateway.core.orders.OrderEntry;
+import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +24,8 @@ public final class Operations {
         final ClientIdAliases newNames = new ClientIdAliases();
         final OrderListJson lists = new OrderListJson(listNames);
         final AccountOrders orders = new AccountOrders(core, newNames);
-        final IdempotentOrders once = new IdempotentOrders(core.entry(), core.readModel(), core.finder(), core.instruments());
+        final IdempotentOrders once =
+                new IdempotentOrders(core.entry(), core.readModel(), core.finder(), core.instruments());
         addOrders(new Trading(core, once, newNames, lists), core.entry());
         addLists(new OrderLists(core, once, orders, lists));
         addAccount(new Accounts(core), orders);

@@ -2,8 +2,8 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
-import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

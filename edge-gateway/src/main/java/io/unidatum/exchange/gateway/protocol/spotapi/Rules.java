@@ -93,7 +93,10 @@ public record Rules(Core core) {
                 .put("baseCommissionPrecision", DECIMALS)
                 .put("quoteCommissionPrecision", DECIMALS);
         final ArrayNode types = json.putArray("orderTypes");
-        OrderTypes.ALL.stream().map(type -> SpotEnums.of(type, false)).distinct().forEach(types::add);
+        OrderTypes.ALL.stream()
+                .map(type -> SpotEnums.of(type, false))
+                .distinct()
+                .forEach(types::add);
         types.add(SpotEnums.of(OrderType.LIMIT, true));
         json.put("icebergAllowed", true)
                 .put("ocoAllowed", true)

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.protocol.spotapi;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
+import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 
 /** The order that a request refers to. If {@code clientOrderId} is not null, it must also match the order. */

@@ -10,10 +10,10 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.AmendRequest;
 import io.unidatum.exchange.gateway.core.orders.Cancellation;
-import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
-import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
+import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
@@ -73,7 +73,8 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
                 .thenCompose(name -> replace(request, new Cancellation(name, status), wanted));
     }
 
-    private CompletableFuture<Replaced> replace(final Request request, final Cancellation old, final ParsedOrder wanted) {
+    private CompletableFuture<Replaced> replace(
+            final Request request, final Cancellation old, final ParsedOrder wanted) {
         return once.replace(request, keyOf(old, wanted), old, wanted.order())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(cancelFailure(failure)))
                 .thenCompose(IdempotentOrders.Outcome::orders)

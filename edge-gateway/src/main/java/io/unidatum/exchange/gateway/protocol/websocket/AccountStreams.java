@@ -3,16 +3,16 @@ package io.unidatum.exchange.gateway.protocol.websocket;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import io.unidatum.exchange.gateway.api.Amounts;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.account.AccountListener;
 import io.unidatum.exchange.gateway.core.account.Balance;
 import io.unidatum.exchange.gateway.core.account.FundFacts;
 import io.unidatum.exchange.gateway.core.account.Funding;
-import io.unidatum.exchange.gateway.api.Amounts;
-import io.unidatum.exchange.gateway.api.ApiException;
-import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.view.AssetNetworks;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
@@ -90,7 +90,11 @@ public final class AccountStreams implements AccountListener {
                 throw cannotResume();
             }
             return AccountFacts.query(
-                    readModel, account, from, wait, current -> initialMessages(current.require(), from, readModel.warning()));
+                    readModel,
+                    account,
+                    from,
+                    wait,
+                    current -> initialMessages(current.require(), from, readModel.warning()));
         });
     }
 

@@ -8,10 +8,10 @@ import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnection;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
-import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.CandleStreams;
 import io.unidatum.exchange.gateway.core.market.Channel;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
@@ -96,7 +96,8 @@ public final class Subscriptions {
     void onMessage(final Connection connection, final ClientMessage message) {
         switch (message.kind()) {
             case PING -> connection.send(pong(message));
-            case HEARTBEAT -> connection.send(response("heartbeat", message.id()).put("time", Times.now()));
+            case HEARTBEAT ->
+                connection.send(response("heartbeat", message.id()).put("time", Times.now()));
             case AUTH -> authenticate(connection, message);
             case LOGOUT -> logOut(connection, message);
             case SUBSCRIBE -> subscribe(connection, message);

@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 /** Finds and reads the newest complete snapshot of the exchange's state in the members' archives. */
 public final class StateImage {
     private static final Logger LOG = LoggerFactory.getLogger(StateImage.class);
-    private static final SnapshotMessageHandler NO_OP_HANDLER = (templateId, buffer, offset, blockLength, version) -> {};
+    private static final SnapshotMessageHandler NO_OP_HANDLER =
+            (templateId, buffer, offset, blockLength, version) -> {};
 
     /** Time to wait for the other members after the first one has connected. */
     private static final long CONNECT_GRACE_NS = TimeUnit.SECONDS.toNanos(1);
@@ -116,7 +117,8 @@ public final class StateImage {
                 return Optional.empty();
             }
             try {
-                String damage = newest.archive.read(newest.recordings.peekFirst(), new SnapshotReader(NO_OP_HANDLER), false);
+                String damage =
+                        newest.archive.read(newest.recordings.peekFirst(), new SnapshotReader(NO_OP_HANDLER), false);
                 final SnapshotReader reader = new SnapshotReader(handler);
                 if (damage == null) {
                     damage = newest.archive.read(newest.recordings.peekFirst(), reader, false);

@@ -10,4 +10,5 @@ import java.util.List;
  * @param triggeredTime when its trigger fired, cluster time, ns; 0 if it has not.
  * @param fills its fills, oldest first; those after the image are ignored.
  */
-public record OrderBackfill(long orderId, long lastSequence, long updatedTime, long triggeredTime, List<FillView> fills) {}
+public record OrderBackfill(
+        long orderId, long lastSequence, long updatedTime, long triggeredTime, List<FillView> fills) {}

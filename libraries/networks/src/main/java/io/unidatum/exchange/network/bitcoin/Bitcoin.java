@@ -192,8 +192,7 @@ public final class Bitcoin implements Network {
 
     private long number(final JsonNode value) throws NodeException {
         if (!value.isIntegralNumber()) {
-            throw new NodeException(
-                    "the node at " + node.place() + " returned an invalid number", Kind.MALFORMED);
+            throw new NodeException("the node at " + node.place() + " returned an invalid number", Kind.MALFORMED);
         }
         return value.asLong();
     }
@@ -203,8 +202,7 @@ public final class Bitcoin implements Network {
             return reader.apply(bytes);
         } catch (final IllegalArgumentException ex) {
             throw new NodeException(
-                    "the node at " + node.place() + " returned malformed data: " + ex.getMessage(),
-                    Kind.MALFORMED);
+                    "the node at " + node.place() + " returned malformed data: " + ex.getMessage(), Kind.MALFORMED);
         }
     }
 

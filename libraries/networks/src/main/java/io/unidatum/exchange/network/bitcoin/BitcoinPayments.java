@@ -2,10 +2,10 @@ package io.unidatum.exchange.network.bitcoin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.AsyncRequest;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.net.URI;

@@ -76,7 +76,10 @@ final class BlockBuilder {
     Block build(final BlockBody body) {
         if (!STAKED_IN_A_TOKEN.contains(settings.chainId())) {
             for (final BlockBody.Withdrawal each : body.withdrawals()) {
-                add("validator-withdrawal-" + each.index(), ether, new Movement(ZERO_ADDRESS, each.address(), each.units()));
+                add(
+                        "validator-withdrawal-" + each.index(),
+                        ether,
+                        new Movement(ZERO_ADDRESS, each.address(), each.units()));
             }
         }
         final List<Arrival> arrivals = new ArrayList<>();

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.network.ethereum;
 
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Block;
 import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
-import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Reply;
 import io.unidatum.exchange.network.RpcCall;
 import io.unidatum.exchange.network.ethereum.CallTraces.Trace;
@@ -100,7 +100,8 @@ final class BlockReader {
             }
             if (body.height() != height) {
                 throw new NodeException(
-                        "the node at " + node.place() + " returned the wrong block for height " + height, Kind.MALFORMED);
+                        "the node at " + node.place() + " returned the wrong block for height " + height,
+                        Kind.MALFORMED);
             }
             bodies.add(body);
             gas += body.gasUsed();

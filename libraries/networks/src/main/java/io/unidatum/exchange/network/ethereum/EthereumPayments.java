@@ -1,11 +1,11 @@
 package io.unidatum.exchange.network.ethereum;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
-import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.RpcError;
 import java.math.BigInteger;

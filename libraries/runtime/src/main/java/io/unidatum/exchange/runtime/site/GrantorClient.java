@@ -1,7 +1,7 @@
 package io.unidatum.exchange.runtime.site;
 
-import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.runtime.ErrorResponseException;
+import io.unidatum.exchange.runtime.JsonClient;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -185,7 +185,8 @@ public final class LeaseGrantor {
         return refusal(REVOKED, TAKEN_OVER, "epoch", record.epochOf(request.site()));
     }
 
-    private static JsonResponse refusal(final String code, final String message, final String name, final Object value) {
+    private static JsonResponse refusal(
+            final String code, final String message, final String name, final Object value) {
         return new JsonResponse(CONFLICT, Map.of("error", Map.of("code", code, "message", message, name, value)));
     }
 }

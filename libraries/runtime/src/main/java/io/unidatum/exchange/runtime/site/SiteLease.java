@@ -2,8 +2,8 @@ package io.unidatum.exchange.runtime.site;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.runtime.Daemons;
-import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.runtime.ErrorResponseException;
+import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.runtime.Metrics;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.runtime.site;
 
 import io.unidatum.exchange.runtime.DurableFiles;
-import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.JsonClient;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.runtime.ErrorResponseException;
+import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.site.LeaseGrantor.State;

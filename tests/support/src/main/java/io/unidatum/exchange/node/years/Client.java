@@ -179,8 +179,8 @@ final class Client {
             buffer.getBytes(offset, answer);
             final ByteBuffer command = checker.reference.commandOf(answer);
             if (command == null) {
-                checker.report("a response unknown to the model: "
-                        + HexFormat.of().formatHex(answer));
+                checker.report(
+                        "a response unknown to the model: " + HexFormat.of().formatHex(answer));
             } else if (open.remove(command) != null) {
                 unanswered--;
                 answered++;

@@ -62,8 +62,7 @@ final class Flows {
         final long step = flow.random.nextInt(50) == 0 ? -distance : flow.random.nextInt(3) - 1 - distance / 10;
         final long moved = distance + step;
         final long min = step == -distance ? 0 : 1;
-        return away(
-                side, flow.best(side.opposite(), MIDDLE), Math.max(min, moved == distance ? distance + 1 : moved));
+        return away(side, flow.best(side.opposite(), MIDDLE), Math.max(min, moved == distance ? distance + 1 : moved));
     }
 
     /** Generates adds and cancels spread uniformly over a deep book of 100,000 prices. */

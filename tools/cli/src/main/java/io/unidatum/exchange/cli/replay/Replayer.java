@@ -2,8 +2,8 @@ package io.unidatum.exchange.cli.replay;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.rest.OrderedRestClient;
-import io.unidatum.exchange.cli.rest.RestResponse;
 import io.unidatum.exchange.cli.rest.RestRequest;
+import io.unidatum.exchange.cli.rest.RestResponse;
 import io.unidatum.exchange.cli.rest.TopOfBook;
 import java.io.IOException;
 import java.io.PrintWriter;

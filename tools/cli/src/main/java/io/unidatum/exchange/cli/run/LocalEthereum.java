@@ -2,9 +2,9 @@ package io.unidatum.exchange.cli.run;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.anvil.EthereumDevnet;
-import io.unidatum.exchange.cli.operator.admin.StandardExchange;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.devnet.EthereumSettings;
+import io.unidatum.exchange.cli.operator.admin.StandardExchange;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.network.keys.MasterSeed;
@@ -40,8 +40,8 @@ record LocalEthereum(Path program, Path folder, String host, int port) {
         }
         final Optional<Path> program = EthereumDevnet.program(settings.program);
         if (program.isEmpty() && settings.program != null) {
-            throw new UserError("ANVIL=" + settings.program + " is not executable: npm install -g " + EthereumDevnet.PACKAGE
-                    + " puts one on the PATH");
+            throw new UserError("ANVIL=" + settings.program + " is not executable: npm install -g "
+                    + EthereumDevnet.PACKAGE + " puts one on the PATH");
         }
         return program.map(path -> new LocalEthereum(path, folder, host, port));
     }

@@ -266,7 +266,8 @@ final class LocalExchange {
     }
 
     ProcessSpec ethereum(final LocalEthereum node) {
-        return server(ProcessNames.ETHEREUM, "TERM", withLowPriority(node.command(options.network.bindHost)), node::isReady);
+        return server(
+                ProcessNames.ETHEREUM, "TERM", withLowPriority(node.command(options.network.bindHost)), node::isReady);
     }
 
     ProcessSpec node(final MemberEndpoints member) {

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.cli.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.cli.operator.admin.Bootstrap;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.embedded.PostgresServer;
 import io.unidatum.exchange.cli.embedded.RedisServer;
+import io.unidatum.exchange.cli.operator.admin.Bootstrap;
 import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.running.ProcessNames;

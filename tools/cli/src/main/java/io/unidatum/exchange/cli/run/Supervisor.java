@@ -125,7 +125,8 @@ public final class Supervisor implements AutoCloseable {
         managed.start();
         final Process process = managed.process();
         ProcessIdentity.of(process.pid())
-                .ifPresent(identity -> updatePidFile(() -> pids.put(managed.spec().name(), identity)));
+                .ifPresent(
+                        identity -> updatePidFile(() -> pids.put(managed.spec().name(), identity)));
         process.onExit().thenAccept(ended -> died(managed, ended));
     }
 

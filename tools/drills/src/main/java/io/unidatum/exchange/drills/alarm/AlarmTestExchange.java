@@ -150,8 +150,8 @@ public final class AlarmTestExchange implements AutoCloseable {
     /** Waits until a process's log contains the given text. */
     void awaitLogged(final String process, final String part) {
         final Path log = exchange.dataFolder().resolve("logs").resolve(process + ".log");
-        Await.until(
-                log + " has '" + part + "'", TIMEOUT, () -> Files.readString(log).contains(part));
+        Await.until(log + " has '" + part + "'", TIMEOUT, () -> Files.readString(log)
+                .contains(part));
         notes.accept("the log of " + process + " says: " + part);
     }
 

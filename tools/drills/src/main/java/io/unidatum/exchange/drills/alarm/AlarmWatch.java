@@ -73,8 +73,8 @@ public final class AlarmWatch {
             current.addAll(expected);
             watched.addAll(expected);
             await(fires, alerts -> expected.stream().allMatch(AlertObservation::hasFired));
-            expected.forEach(
-                    observation -> log.accept(observation.alarm() + (observation.hasFired() ? " fires" : " DOES NOT FIRE")));
+            expected.forEach(observation ->
+                    log.accept(observation.alarm() + (observation.hasFired() ? " fires" : " DOES NOT FIRE")));
         }
         watched.removeIf(observation -> !observation.hasFired());
         await(RESOLVE_TIMEOUT, alerts -> current.stream()
@@ -132,6 +132,7 @@ public final class AlarmWatch {
 
     private static void update(final Collection<AlertObservation> observations, final Map<String, String> alerts) {
         final long nowNs = System.nanoTime();
-        observations.forEach(observation -> observation.update("firing".equals(alerts.get(observation.alarm())), nowNs));
+        observations.forEach(
+                observation -> observation.update("firing".equals(alerts.get(observation.alarm())), nowNs));
     }
 }

@@ -67,8 +67,8 @@ final class DiskCases {
     /** Slows all nodes, because readers could otherwise use a healthy node's journal. */
     static AlarmCase slowJournals() {
         return AlarmCase.when(
-                        MANY_ORDERS + " orders are cancelled at once while the nodes' disks write " + KILOBYTES_PER_SECOND
-                                + " kB a second",
+                        MANY_ORDERS + " orders are cancelled at once while the nodes' disks write "
+                                + KILOBYTES_PER_SECOND + " kB a second",
                         DiskCases::cancelAtOnce,
                         "JournalBehind",
                         "GatewayBehind")

@@ -40,7 +40,8 @@ final class LedgerCases {
         return AlarmCase.when("kill -9 of PostgreSQL", target -> target.killOnly(POSTGRES), "PostgresDown")
                 .follow(
                         "`postgresProblem` in the adapter's `/health`",
-                        target -> target.awaitHealthField(target.exchange()::ledgerHealth, "/postgresProblem", "onnect"))
+                        target ->
+                                target.awaitHealthField(target.exchange()::ledgerHealth, "/postgresProblem", "onnect"))
                 .follow("start PostgreSQL", AlarmTestExchange::heal);
     }
 
@@ -84,8 +85,8 @@ final class LedgerCases {
                         "BackupTooOld")
                 .follow(
                         "`problem` in the `/health` of `exchange backups`",
-                        target ->
-                                target.awaitHealthField(SideProcess.backups(target.exchange())::health, "/problem", "pg_dump"))
+                        target -> target.awaitHealthField(
+                                SideProcess.backups(target.exchange())::health, "/problem", "pg_dump"))
                 .follow("start PostgreSQL", AlarmTestExchange::healLast)
                 .needs(AlarmTestExchange.Need.BACKUPS);
     }

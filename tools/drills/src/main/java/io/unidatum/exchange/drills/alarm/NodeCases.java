@@ -39,9 +39,7 @@ final class NodeCases {
                         "the leader freezes for " + MOMENT.toMillis() + " ms now and then",
                         NodeCases::freezeForMoments,
                         "ElectionWithoutFault")
-                .follow(
-                        "check it for garbage collection, CPU steal time or a hanging disk",
-                        AlarmTestExchange::heal)
+                .follow("check it for garbage collection, CPU steal time or a hanging disk", AlarmTestExchange::heal)
                 .lingers("ElectionWithoutFault");
     }
 

@@ -10,7 +10,8 @@ public final class DeadFirstHost extends Kill {
     private final List<String> processNames;
     private final Map<String, String> settings;
 
-    public DeadFirstHost(final RunningExchange exchange, final List<String> processNames, final Map<String, String> settings) {
+    public DeadFirstHost(
+            final RunningExchange exchange, final List<String> processNames, final Map<String, String> settings) {
         super(exchange, "the first host of " + String.join(", ", settings.keySet()) + " does not answer", processNames);
         this.exchange = exchange;
         this.processNames = List.copyOf(processNames);

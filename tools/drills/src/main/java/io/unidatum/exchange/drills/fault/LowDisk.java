@@ -77,7 +77,10 @@ public final class LowDisk implements Fault {
                 "an order can be read",
                 DETECTION_TIMEOUT,
                 () -> trader().get("/api/v1/orders/" + order).status() == OK);
-        await("an order can be cancelled", DETECTION_TIMEOUT, () -> trader().cancel(order).status() == OK);
+        await(
+                "an order can be cancelled",
+                DETECTION_TIMEOUT,
+                () -> trader().cancel(order).status() == OK);
         if (!stopsService()) {
             await("orders are taken", DETECTION_TIMEOUT, this::isTaken);
         }

@@ -76,7 +76,9 @@ public final class NodeNetwork implements AutoCloseable {
 
     /** Drops all packets from one node to another, in that direction only. */
     void cut(final int from, final int to) {
-        within(namespace(from), "ip neigh replace " + addressOf(to) + " lladdr " + UNUSED_MAC + " nud permanent dev eth");
+        within(
+                namespace(from),
+                "ip neigh replace " + addressOf(to) + " lladdr " + UNUSED_MAC + " nud permanent dev eth");
     }
 
     /** Reverses {@link #cut}. */

@@ -34,7 +34,8 @@ public final class GuardedOrders implements AutoCloseable {
             orders.add(new GuardedOrder(exchange, copy, account++, AT_ONCE));
             orders.add(new GuardedOrder(exchange, copy, account++, LATER));
         }
-        orders.forEach(order -> scheduler.scheduleWithFixedDelay(order::maintain, 0, MAINTENANCE_INTERVAL_MS, TimeUnit.MILLISECONDS));
+        orders.forEach(order ->
+                scheduler.scheduleWithFixedDelay(order::maintain, 0, MAINTENANCE_INTERVAL_MS, TimeUnit.MILLISECONDS));
     }
 
     /**
@@ -53,7 +54,8 @@ public final class GuardedOrders implements AutoCloseable {
         // Wait for all clients to reconnect; otherwise a legitimate cancel could occur during the later checks.
         for (final GuardedOrder order : orders) {
             try {
-                Await.until("back", RECOVERY_TIMEOUT, () -> order.disconnectReason().isEmpty());
+                Await.until(
+                        "back", RECOVERY_TIMEOUT, () -> order.disconnectReason().isEmpty());
             } catch (final IllegalStateException ex) {
                 order.disconnectReason().ifPresent(wrong::add);
             }

@@ -146,7 +146,8 @@ public final class ChainLoad implements Callable<Void> {
                 .put("asset", transfer.asset())
                 .put("amount", BigDecimal.valueOf(transfer.amount(), 8).toPlainString())
                 .put("address", transfer.outside());
-        retryUntilAccepted(() -> exchange.trader(transfer.account()).post("/api/v1/account/withdrawals", body, transfer.outside()));
+        retryUntilAccepted(() ->
+                exchange.trader(transfer.account()).post("/api/v1/account/withdrawals", body, transfer.outside()));
     }
 
     private static Trader.Answer retryUntilAccepted(final Supplier<Trader.Answer> query) {

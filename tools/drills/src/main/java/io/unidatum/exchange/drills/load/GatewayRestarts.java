@@ -51,7 +51,8 @@ final class GatewayRestarts {
      */
     void pollStopping() {
         for (int copy = 0; copy < copies; copy++) {
-            if (isAvailable(name(copy)) && exchange.health(copy).path("stopping").asBoolean()) {
+            if (isAvailable(name(copy))
+                    && exchange.health(copy).path("stopping").asBoolean()) {
                 noteLeaving(name(copy));
             }
         }

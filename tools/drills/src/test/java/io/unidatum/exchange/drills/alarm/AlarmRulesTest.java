@@ -11,7 +11,8 @@ class AlarmRulesTest {
     void shouldChangeNothingButTimes() {
         final List<String> before = AlarmRules.resource("alerts.yml").lines().toList();
 
-        final List<String> after = AlarmRules.accelerated(10, Map.of("SNAPSHOT_INTERVAL_S", 60, "BACKUP_INTERVAL_S", 20))
+        final List<String> after = AlarmRules.accelerated(
+                        10, Map.of("SNAPSHOT_INTERVAL_S", 60, "BACKUP_INTERVAL_S", 20))
                 .lines()
                 .toList();
 

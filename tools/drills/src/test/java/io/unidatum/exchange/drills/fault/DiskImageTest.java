@@ -23,7 +23,8 @@ class DiskImageTest {
 
     @Test
     void shouldHaveWritersWaitWhileItStandsStill() throws Exception {
-        assumeTrue(DiskImage.unavailableReason().isEmpty(), () -> DiskImage.unavailableReason().get());
+        assumeTrue(DiskImage.unavailableReason().isEmpty(), () -> DiskImage.unavailableReason()
+                .get());
         final Path mounted = folder.resolve("disk");
         try (DiskImage disk = DiskImage.mount(mounted, MEGABYTES)) {
             DiskImage.stop(mounted);
@@ -36,7 +37,8 @@ class DiskImageTest {
 
     @Test
     void shouldLeaveLittleRoom() throws Exception {
-        assumeTrue(DiskImage.unavailableReason().isEmpty(), () -> DiskImage.unavailableReason().get());
+        assumeTrue(DiskImage.unavailableReason().isEmpty(), () -> DiskImage.unavailableReason()
+                .get());
         final Path mounted = folder.resolve("disk");
         try (DiskImage disk = DiskImage.mount(mounted, MEGABYTES)) {
             final Path filler = DiskImage.fill(mounted, 4);

@@ -16,7 +16,8 @@ class FullDiskTest {
 
     @Test
     void shouldFillADiskToTheLastByte() throws IOException {
-        assumeTrue(SmallDisk.unavailableReason().isEmpty(), () -> SmallDisk.unavailableReason().orElse(""));
+        assumeTrue(SmallDisk.unavailableReason().isEmpty(), () -> SmallDisk.unavailableReason()
+                .orElse(""));
         try (SmallDisk disk = SmallDisk.mount(folder.resolve("disk"), 1)) {
             FullDisk.fill(folder.resolve("disk").resolve("filler"));
 

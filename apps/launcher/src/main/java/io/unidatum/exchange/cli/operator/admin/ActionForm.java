@@ -78,7 +78,8 @@ public record ActionForm(String name, List<String> description, List<Field> fiel
         if (arg.completionCandidates() != null) {
             arg.completionCandidates().forEach(choice -> choices.add(choice.toLowerCase(Locale.ROOT)));
         }
-        final boolean isNumber = INTEGER_TYPES.contains(arg.type()) && !arg.paramLabel().matches("ACCOUNT|TIER|.*PPM");
+        final boolean isNumber =
+                INTEGER_TYPES.contains(arg.type()) && !arg.paramLabel().matches("ACCOUNT|TIER|.*PPM");
         final String kind = flag ? FLAG : isNumber ? "NUMBER" : arg.paramLabel();
         // Options in a group are alternatives, so none is required individually.
         final boolean required = arg.required() && arg.group() == null;

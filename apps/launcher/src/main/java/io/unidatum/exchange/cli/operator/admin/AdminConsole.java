@@ -78,8 +78,8 @@ public final class AdminConsole implements AutoCloseable {
         return commandLine(new AdminCommand()).getSubcommands().get(ADMIN).getSubcommands().values().stream()
                 .flatMap(action -> Stream.concat(Stream.of(action), action.getSubcommands().values().stream()))
                 .distinct()
-                .filter(action ->
-                        action.getCommand() instanceof AdminAction && !EXCLUDED_ACTIONS.contains(action.getCommandName()))
+                .filter(action -> action.getCommand() instanceof AdminAction
+                        && !EXCLUDED_ACTIONS.contains(action.getCommandName()))
                 .map(action -> ActionForm.of(action.getCommandSpec()))
                 .toList();
     }

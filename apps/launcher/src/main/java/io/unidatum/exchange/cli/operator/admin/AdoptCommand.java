@@ -1,11 +1,11 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
-import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
-import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import picocli.CommandLine.Command;

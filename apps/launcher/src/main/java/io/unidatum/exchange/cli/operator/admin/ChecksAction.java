@@ -2,8 +2,8 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import java.sql.Connection;
@@ -41,11 +41,7 @@ final class ChecksAction extends AdminAction implements UsesRunningSettings {
     @ArgGroup
     private Verdict verdict;
 
-    @Option(
-            names = "--reason",
-            paramLabel = "TEXT",
-            defaultValue = "",
-            description = "Reason shown to the customer")
+    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason shown to the customer")
     private String reason;
 
     static final class Verdict {
@@ -123,7 +119,8 @@ final class ChecksAction extends AdminAction implements UsesRunningSettings {
                 propose(client, (verdict.accept ? "Accept the " : "Refuse the ") + what + " " + which);
                 beforeChange(client, done);
                 // The operators' page prefixes the reason with the operator's name, which customers must not see.
-                final String customerReason = reason.startsWith(by() + ": ") ? reason.substring(by().length() + 2) : reason;
+                final String customerReason =
+                        reason.startsWith(by() + ": ") ? reason.substring(by().length() + 2) : reason;
                 records().decide(what, which, state, reason(customerReason), by());
                 out().println(done);
             }

@@ -5,8 +5,8 @@ import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.accounts.SupportRequests.Customer;
 import io.unidatum.exchange.accounts.SupportRequests.Kind;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AccountView;
 import java.sql.SQLException;
 import java.util.List;
@@ -223,7 +223,9 @@ final class PeopleActions implements Runnable, UsesRunningSettings {
         long request;
     }
 
-    @Command(name = "approve", description = "Approves a request that another operator made with 'exchange admin people'.")
+    @Command(
+            name = "approve",
+            description = "Approves a request that another operator made with 'exchange admin people'.")
     static final class Approve extends Decision {
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {

@@ -1,18 +1,18 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.operator.backup.LostRecords;
-import io.unidatum.exchange.cli.operator.backup.Replica;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.backup.LostRecords;
+import io.unidatum.exchange.cli.operator.backup.Replica;
+import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.FirstSiteSettings;
-import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
-import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.node.membership.TakeOver;
 import io.unidatum.exchange.node.standby.CopyCheck;
 import io.unidatum.exchange.node.standby.Fencing;

@@ -1,15 +1,15 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.audit.reconciliation.Reconciler;
+import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
-import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
-import io.unidatum.exchange.audit.reconciliation.Reconciler;
-import io.unidatum.exchange.audit.reconciliation.Report;
 import java.io.PrintWriter;
 import java.time.Duration;
 import picocli.CommandLine.Command;

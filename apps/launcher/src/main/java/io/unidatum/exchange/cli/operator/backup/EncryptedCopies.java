@@ -31,8 +31,15 @@ final class EncryptedCopies {
     /** Copies a backup to the repository and prunes all but the newest {@code kept} copies. */
     void add(final int kept, final Path... backup) throws IOException, InterruptedException {
         open();
-        run(TIMEOUT, with("backup", HOST_AND_TAG, Stream.of(backup).map(Path::toString).toArray(String[]::new)));
-        run(TIMEOUT, with("forget", HOST_AND_TAG, "--group-by", "host", "--keep-last", Integer.toString(kept), "--prune"));
+        run(
+                TIMEOUT,
+                with(
+                        "backup",
+                        HOST_AND_TAG,
+                        Stream.of(backup).map(Path::toString).toArray(String[]::new)));
+        run(
+                TIMEOUT,
+                with("forget", HOST_AND_TAG, "--group-by", "host", "--keep-last", Integer.toString(kept), "--prune"));
     }
 
     /**

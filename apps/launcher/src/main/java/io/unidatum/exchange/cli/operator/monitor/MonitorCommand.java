@@ -2,9 +2,9 @@ package io.unidatum.exchange.cli.operator.monitor;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
-import io.unidatum.exchange.cli.settings.InstanceCountSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
+import io.unidatum.exchange.cli.settings.InstanceCountSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import java.io.PrintWriter;
 import java.time.LocalTime;

@@ -68,8 +68,7 @@ record MachineCheck(Set<Part> parts, Findings findings) {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
             final long max = unix.getMaxFileDescriptorCount();
             if (max < MIN_OPEN_FILES) {
-                findings.fail(
-                        "open files", "a process may open " + max + ": raise 'ulimit -n' (LimitNOFILE) to 65536");
+                findings.fail("open files", "a process may open " + max + ": raise 'ulimit -n' (LimitNOFILE) to 65536");
             } else {
                 findings.ok("open files", "a process may open " + max);
             }

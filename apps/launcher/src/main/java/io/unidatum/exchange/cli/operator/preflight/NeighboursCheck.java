@@ -10,7 +10,8 @@ record NeighboursCheck(Findings findings) {
     void run(final String what, final List<String> endpoints) {
         for (final String endpoint : endpoints) {
             final Health.Answer response = Health.of(endpoint);
-            final String problem = response.text("problem").isEmpty() ? response.text("message") : response.text("problem");
+            final String problem =
+                    response.text("problem").isEmpty() ? response.text("message") : response.text("problem");
             if (response.code() == 0) {
                 findings.warn(what, endpoint + " does not answer: it is not running yet, or a firewall blocks it");
             } else if (!response.ok() || !problem.isEmpty()) {

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.cli.operator.preflight;
 
 import io.unidatum.exchange.accounts.AccountsContext;
-import io.unidatum.exchange.cli.operator.backup.PostgresDump;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.backup.PostgresDump;
 import io.unidatum.exchange.cli.running.PortCheck;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
 import io.unidatum.exchange.cli.settings.BackupSettings;
@@ -14,7 +14,6 @@ import io.unidatum.exchange.cli.settings.DeskSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
-import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.NeedsAllCommands;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
@@ -26,8 +25,10 @@ import io.unidatum.exchange.cli.settings.RedisSettings;
 import io.unidatum.exchange.cli.settings.ReportsSettings;
 import io.unidatum.exchange.cli.settings.SettingCheck;
 import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
 import io.unidatum.exchange.custody.NetworkTrial;
+import io.unidatum.exchange.decoin.gate.GateContext;
 import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
@@ -35,7 +36,6 @@ import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;
-import io.unidatum.exchange.decoin.gate.GateContext;
 import io.unidatum.exchange.vault.VaultContext;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -125,9 +125,8 @@ public final class PreflightCommand extends ClusterCommand
     @Parameters(
             paramLabel = "PROCESS",
             arity = "1..*",
-            description =
-                    "Processes to check: node, gateway, market-data, ledger, accounts, vault, decoin-gate, desk, "
-                            + "backups")
+            description = "Processes to check: node, gateway, market-data, ledger, accounts, vault, decoin-gate, desk, "
+                    + "backups")
     private List<String> processes;
 
     private final SettingSource source;
@@ -150,7 +149,8 @@ public final class PreflightCommand extends ClusterCommand
         out().println();
         out().println(
                         findings.failures() == 0
-                                ? "This host is ready" + (findings.warnings() == 0 ? "." : "; review the lines marked BEWARE.")
+                                ? "This host is ready"
+                                        + (findings.warnings() == 0 ? "." : "; review the lines marked BEWARE.")
                                 : "This host is not ready: " + findings.failures() + " FAILED.");
         return findings.failures() == 0 ? 0 : 1;
     }

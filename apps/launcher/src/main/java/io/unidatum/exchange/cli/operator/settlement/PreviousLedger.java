@@ -67,7 +67,8 @@ public final class PreviousLedger {
         }
     }
 
-    private <T> Optional<T> query(final String sql, final Sql.Row<T> mapper, final Object... values) throws SQLException {
+    private <T> Optional<T> query(final String sql, final Sql.Row<T> mapper, final Object... values)
+            throws SQLException {
         try (Connection connection = database.getConnection()) {
             return Optional.ofNullable(Sql.find(connection, sql, mapper, values));
         } catch (final SQLException ex) {

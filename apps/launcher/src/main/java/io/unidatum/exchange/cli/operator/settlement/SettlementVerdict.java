@@ -2,8 +2,8 @@ package io.unidatum.exchange.cli.operator.settlement;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.running.Health;
-import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.decoin.TradeProof;
+import io.unidatum.exchange.protocol.Decimal8;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.cli.operator.settlement;
 
 import io.unidatum.exchange.cli.base.BaseCommand;
-import io.unidatum.exchange.runtime.Finding;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.trial.JamTrial;
 import io.unidatum.exchange.decoin.trial.NodeTrial;
 import io.unidatum.exchange.decoin.trial.TransferTrial;
+import io.unidatum.exchange.runtime.Finding;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;

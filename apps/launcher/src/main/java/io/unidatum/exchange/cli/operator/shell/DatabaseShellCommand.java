@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.operator.shell;
 
 import io.unidatum.exchange.cli.settings.DataCommand;
-import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.unidatum.exchange.cli.operator.shell;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.DataCommand;
-import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.RedisSettings;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.runtime.RedisAddress;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,15 +1,15 @@
 package io.unidatum.exchange.gateway.protocol.fix.copy;
 
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.account.AccountChange;
 import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.core.account.Executions;
 import io.unidatum.exchange.gateway.core.account.Following;
 import io.unidatum.exchange.gateway.core.account.Funding;
-import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.auth.Caller;
-import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixService;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.gateway.protocol.fix.market;
 
-import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
-import io.unidatum.exchange.gateway.protocol.fix.session.FixService;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixService;
 import java.util.concurrent.Executor;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectTagValue;

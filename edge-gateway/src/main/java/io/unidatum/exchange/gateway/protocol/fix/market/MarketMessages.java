@@ -1,13 +1,13 @@
 package io.unidatum.exchange.gateway.protocol.fix.market;
 
 import io.unidatum.exchange.gateway.api.MarketNames;
-import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
-import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.FeedMessage.Levels;
 import io.unidatum.exchange.gateway.core.market.Market;
 import io.unidatum.exchange.gateway.core.market.SideChange;
 import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.List;
 import quickfix.Group;

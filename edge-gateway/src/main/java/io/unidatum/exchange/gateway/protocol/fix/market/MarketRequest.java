@@ -83,7 +83,8 @@ record MarketRequest(
         if (requested < 0 || requested > MAX_REQUESTED_DEPTH) {
             throw new RequestRejected(
                     MDReqRejReason.UNSUPPORTED_MARKETDEPTH,
-                    "MarketDepth (264) must be 0 for the whole book, 1 for the best price, or up to " + MAX_REQUESTED_DEPTH);
+                    "MarketDepth (264) must be 0 for the whole book, 1 for the best price, or up to "
+                            + MAX_REQUESTED_DEPTH);
         }
         for (final int depth : DEPTHS) {
             if (requested > 0 && depth >= requested) {

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.gateway.protocol.fix.market;
 
-import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.Market;
 import io.unidatum.exchange.gateway.core.market.MarketFollower;
 import io.unidatum.exchange.gateway.core.market.SideChange;
 import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.gateway.protocol.fix.market;
 
-import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import io.unidatum.exchange.gateway.core.market.Market;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

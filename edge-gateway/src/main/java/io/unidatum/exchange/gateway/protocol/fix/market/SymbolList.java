@@ -1,9 +1,9 @@
 package io.unidatum.exchange.gateway.protocol.fix.market;
 
 import io.unidatum.exchange.gateway.api.MarketNames;
-import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import java.util.List;
 import quickfix.FieldNotFound;
 import quickfix.Group;

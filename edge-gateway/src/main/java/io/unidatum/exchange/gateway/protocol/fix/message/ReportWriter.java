@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.fix.message;
 
-import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.api.MarketNames;
+import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.OrderDetails;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;

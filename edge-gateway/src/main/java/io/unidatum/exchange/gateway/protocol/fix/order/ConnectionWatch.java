@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
 import io.unidatum.exchange.gateway.core.connection.ConnectionHandle;
-import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixService;
-import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import java.util.HashMap;
 import java.util.Map;
 import quickfix.FieldNotFound;

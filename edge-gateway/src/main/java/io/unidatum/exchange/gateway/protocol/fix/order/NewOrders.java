@@ -41,7 +41,8 @@ final class NewOrders {
         new PendingPlacement(session, message, placement, order).start(number);
     }
 
-    private record NewOrder(IdempotentOrders once, OrderSession session, int number, Message message, Placement placement)
+    private record NewOrder(
+            IdempotentOrders once, OrderSession session, int number, Message message, Placement placement)
             implements PendingPlacement.Handler {
         @Override
         public CompletableFuture<IdempotentOrders.Outcome> send() {

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
-import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.sbe.common.ListType;
 import java.util.ArrayList;

@@ -1,19 +1,19 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
-import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.core.Core;
-import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
-import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.AmendRequest;
-import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
+import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.PlacedOrder;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.sbe.common.Side;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

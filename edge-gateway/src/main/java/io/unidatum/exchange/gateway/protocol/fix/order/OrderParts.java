@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
+import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.Executions;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
-import io.unidatum.exchange.gateway.core.Core;
 import io.vertx.core.Context;
 import java.util.function.Supplier;
 

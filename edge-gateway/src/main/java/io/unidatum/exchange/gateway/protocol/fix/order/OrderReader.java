@@ -1,12 +1,12 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
-import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.core.orders.AmendRequest;
 import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.ExitOptions;
 import io.unidatum.exchange.protocol.OrderTerms;

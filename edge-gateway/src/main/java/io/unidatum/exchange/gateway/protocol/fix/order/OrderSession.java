@@ -1,18 +1,18 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
-import io.unidatum.exchange.gateway.core.account.Execution;
-import io.unidatum.exchange.gateway.core.account.Following;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Failures;
-import io.unidatum.exchange.gateway.protocol.fix.message.ReportWriter;
-import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
+import io.unidatum.exchange.gateway.core.account.Execution;
+import io.unidatum.exchange.gateway.core.account.Following;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.EarlierOrders;
-import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.Placement;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.protocol.fix.message.ReportWriter;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.Placement;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import java.time.Duration;
@@ -124,7 +124,8 @@ final class PendingPlacement {
     private boolean isTooLate() {
         try {
             final LocalDateTime sent = message.getHeader().getUtcTimeStamp(OrigSendingTime.FIELD);
-            return Duration.between(sent, LocalDateTime.now(ZoneOffset.UTC)).compareTo(OrderEntry.DEDUPLICATION_WINDOW) > 0;
+            return Duration.between(sent, LocalDateTime.now(ZoneOffset.UTC)).compareTo(OrderEntry.DEDUPLICATION_WINDOW)
+                    > 0;
         } catch (final FieldNotFound ex) {
             return true;
         }

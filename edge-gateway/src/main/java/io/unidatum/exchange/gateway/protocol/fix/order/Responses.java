@@ -1,9 +1,9 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.protocol.fix.message.Reasons;
 import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
-import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import quickfix.FieldMap;
 import quickfix.Message;
 import quickfix.field.ClOrdID;

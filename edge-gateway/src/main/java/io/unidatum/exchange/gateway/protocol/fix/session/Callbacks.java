@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
-import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quickfix.Application;

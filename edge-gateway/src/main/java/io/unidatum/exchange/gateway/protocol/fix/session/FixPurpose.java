@@ -19,7 +19,11 @@ public enum FixPurpose {
     private final boolean isPersistent;
     private final Predicate<Caller> permission;
 
-    FixPurpose(final String text, final String dictionary, final boolean isPersistent, final Predicate<Caller> permission) {
+    FixPurpose(
+            final String text,
+            final String dictionary,
+            final boolean isPersistent,
+            final Predicate<Caller> permission) {
         this.text = text;
         this.dictionary = dictionary;
         this.isPersistent = isPersistent;

@@ -2,8 +2,8 @@ package io.unidatum.exchange.gateway.protocol.spotapi.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
-import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.core.people.ClientAddress;
 import io.unidatum.exchange.gateway.protocol.rest.MountedApi;

@@ -3,8 +3,8 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 import io.unidatum.exchange.gateway.core.history.AggregateTrade;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.Market;
-import io.unidatum.exchange.gateway.protocol.spotapi.TradeJson;
 import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.protocol.spotapi.TradeJson;
 
 /**
  * Streams aggregate trades. The feed sends all trades of an order before its book update, which therefore completes the

@@ -5,9 +5,9 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

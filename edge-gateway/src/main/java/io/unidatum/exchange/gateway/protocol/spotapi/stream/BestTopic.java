@@ -5,8 +5,8 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.Market;
-import io.unidatum.exchange.gateway.protocol.spotapi.MarketJson;
 import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.protocol.spotapi.MarketJson;
 
 /** Streams the best bid and ask whenever a price or quantity changes. */
 final class BestTopic extends Topic {

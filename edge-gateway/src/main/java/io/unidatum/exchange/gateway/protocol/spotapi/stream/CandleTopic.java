@@ -6,9 +6,9 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.Candle;
 import io.unidatum.exchange.gateway.core.history.CandleInterval;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
+import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -43,7 +43,8 @@ final class CandleTopic extends PollingTopic<List<Candle>> {
     CompletableFuture<List<Candle>> fetch() {
         return lastPublished == null
                 ? history.candles(instrument, interval, TradingHistory.LATEST, Long.MAX_VALUE, 1)
-                : history.candles(instrument, interval, lastPublished.startNs(), Long.MAX_VALUE, TradingHistory.MAX_ROWS);
+                : history.candles(
+                        instrument, interval, lastPublished.startNs(), Long.MAX_VALUE, TradingHistory.MAX_ROWS);
     }
 
     @Override

@@ -6,8 +6,8 @@ import io.unidatum.exchange.gateway.core.market.BookSide;
 import io.unidatum.exchange.gateway.core.market.DepthChanges;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.Market;
-import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import java.util.Map;
 
 /** Periodically streams the changed levels of the full book. */

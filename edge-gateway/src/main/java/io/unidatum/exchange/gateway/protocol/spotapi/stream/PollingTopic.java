@@ -40,8 +40,7 @@ abstract class PollingTopic<T> extends Topic {
         if (!isPolling && !isDeferred) {
             isPolling = true;
             IN_FLIGHT.incrementAndGet();
-            fetch()
-                    .whenCompleteAsync(
+            fetch().whenCompleteAsync(
                             (response, failure) -> {
                                 isPolling = false;
                                 IN_FLIGHT.decrementAndGet();

@@ -3,9 +3,9 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.sbe.common.Side;
 
 /** Streams each trade of a market. */

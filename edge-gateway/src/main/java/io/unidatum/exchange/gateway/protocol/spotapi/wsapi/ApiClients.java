@@ -2,13 +2,13 @@ package io.unidatum.exchange.gateway.protocol.spotapi.wsapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
-import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.protocol.spotapi.Operation;
 import io.unidatum.exchange.gateway.protocol.spotapi.Operations;
 import io.unidatum.exchange.gateway.protocol.spotapi.Parameters;

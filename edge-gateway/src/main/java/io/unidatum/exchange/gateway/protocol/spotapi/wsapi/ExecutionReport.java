@@ -2,13 +2,13 @@ package io.unidatum.exchange.gateway.protocol.spotapi.wsapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.MarketNames;
-import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
-import io.unidatum.exchange.gateway.protocol.spotapi.OrderJson;
-import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
-import io.unidatum.exchange.gateway.protocol.spotapi.SpotEnums;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.OrderDetails;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
+import io.unidatum.exchange.gateway.protocol.spotapi.OrderJson;
+import io.unidatum.exchange.gateway.protocol.spotapi.SpotEnums;
+import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
 

@@ -2,12 +2,12 @@ package io.unidatum.exchange.gateway.protocol.spotapi.wsapi;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.api.MarketNames;
+import io.unidatum.exchange.gateway.core.account.AccountFeed;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.protocol.spotapi.Operations;
 import io.unidatum.exchange.gateway.protocol.spotapi.OrderListJson;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
-import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.protocol.OrderListing;
 import java.util.LinkedHashMap;
 import java.util.List;
