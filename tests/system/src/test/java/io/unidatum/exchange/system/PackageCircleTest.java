@@ -24,17 +24,17 @@ class PackageCircleTest {
 
     /** The binary port hands commands and private events on as they come, without a copy of each. */
     private static final String DIRECT =
-            GATEWAY + "binary\\.(Answer|BinaryCommandHandler|MessageEncoder|PrivateEvents)(\\$.*)?";
+            GATEWAY + "protocol.binary\\.(Answer|BinaryCommandHandler|MessageEncoder|PrivateEvents)(\\$.*)?";
 
     @ArchTest
     static final ArchRule PROTOCOLS_DO_NOT_KNOW_THE_CLUSTER_CLIENT = noClasses()
             .that()
             .resideInAnyPackage(
-                    GATEWAY + "rest..",
-                    GATEWAY + "websocket..",
-                    GATEWAY + "spotapi..",
-                    GATEWAY + "fix..",
-                    GATEWAY + "binary..")
+                    GATEWAY + "protocol.rest..",
+                    GATEWAY + "protocol.websocket..",
+                    GATEWAY + "protocol.spotapi..",
+                    GATEWAY + "protocol.fix..",
+                    GATEWAY + "protocol.binary..")
             .and()
             .haveNameNotMatching(DIRECT)
             .should()
