@@ -194,6 +194,18 @@
         <validValue name="WEEK" description="Begins on Monday">3</validValue>
         <validValue name="TOTAL" description="Never again">4</validValue>
     </enum>
+    <composite name="resourceCounts" description="A number for each kind of state that customers can grow">
+        <type name="orders" primitiveType="int64" description="Open orders, including stops, quotes and the orders of lists"/>
+        <type name="accounts" primitiveType="int64" description="Accounts, including sub-accounts and the reserved accounts"/>
+        <type name="balances" primitiveType="int64" description="Non-zero balances, one for each account and asset"/>
+        <type name="positions" primitiveType="int64" description="Pairs of account and instrument with a position, risk limits or maker protection"/>
+        <type name="apiKeys" primitiveType="int64" description="API keys, including disabled keys and those of sessions"/>
+        <type name="spendingLimits" primitiveType="int64" description="Spending limits, one for each API key and asset"/>
+        <type name="connections" primitiveType="int64" description="Logical connections"/>
+        <type name="withdrawals" primitiveType="int64" description="Open withdrawals"/>
+        <type name="requests" primitiveType="int64" description="Remembered requests, which all have the same size"/>
+        <type name="depositIds" primitiveType="int64" description="Ids of recent deposits. The ledger has the older ones"/>
+    </composite>
     <enum name="SpaceState" encodingType="uint8" description="Of a node's disk">
         <validValue name="AMPLE">1</validValue>
         <validValue name="SCARCE" description="Past the high-water mark of the journal's disk">2</validValue>

@@ -16,7 +16,7 @@
   Fields and messages of schema version 1 are written only where they say something: an event whose new fields would all be
   null is written in its block of version 0, so that what version 0 knows is encoded as it always was. They appear once
   encoding version 2 is switched on; those of schema version 2 with encoding version 3, of version 3 with encoding version 5,
-  of version 4 with encoding version 7, of version 5 with encoding version 8.
+  of version 4 with encoding version 7, of version 5 with encoding version 8, of 6 with 9, and of 7 with 10.
 
   What the exchange does by itself because a time has come (expiry, dead-man timer, end of a halt) stands in frames of its
   own before those of the command that the time came with; origins in them are zeros.
@@ -25,7 +25,7 @@
   is implied: each Trade credits makerFee + takerFee, which is never negative, to it in the quote asset.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.event" id="2" version="6" semanticVersion="1.6"
+                   package="io.unidatum.exchange.sbe.event" id="2" version="7" semanticVersion="1.7"
                    description="Event journal" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -475,5 +475,11 @@
         <field name="freezeNs" id="6" type="int64"/>
         <field name="frozenUntil" id="7" type="int64" description="0: it was set. Else cluster time, ns; 2^63 - 1: until it is set again"/>
         <field name="instrumentId" id="8" type="uint32"/>
+    </sbe:message>
+    <sbe:message name="CapacityChanged" id="65" sinceVersion="7">
+        <field name="origin" id="1" type="origin"/>
+        <field name="limits" id="2" type="resourceCounts" description="All limits after the change"/>
+        <field name="usage" id="3" type="resourceCounts" description="What the exchange holds, which may exceed a limit"/>
+        <field name="reason" id="4" type="reasonText"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -17,11 +17,11 @@
 
   Schema version 1 needs encoding version 2 to be switched on (SetEncodingVersion): until then its commands, order types,
   times in force, flags and fields are UNSUPPORTED. Schema version 2 needs encoding version 3 in the same way, schema
-  version 4 encoding version 5, schema version 5 encoding version 7, schema version 6 encoding version 8, and schema version 7
-  encoding version 9.
+  version 4 encoding version 5, schema version 5 encoding version 7, schema version 6 encoding version 8, schema version 7
+  encoding version 9, and schema version 8 encoding version 10.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.order" id="1" version="7" semanticVersion="1.7"
+                   package="io.unidatum.exchange.sbe.order" id="1" version="8" semanticVersion="1.8"
                    description="Order entry" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -54,6 +54,7 @@
             <validValue name="UNKNOWN_API_KEY" description="The account has no API key with this id">110</validValue>
             <validValue name="UNKNOWN_SUB_ACCOUNT" description="No account of the firm has this id">111</validValue>
             <validValue name="CANCEL_RESTRICTED" description="The order to be replaced does not have the required status">112</validValue>
+            <validValue name="DEPOSIT_NOT_CHECKED" sinceVersion="8" description="checkedSequence does not cover the deposit ids that only the ledger has; not remembered">113</validValue>
             <!-- 200 to 299: an order's values -->
             <validValue name="INVALID_PRICE" description="Missing, not positive, or given where there must be none">200</validValue>
             <validValue name="PRICE_NOT_ON_TICK" description="Not a multiple of the instrument's tick">201</validValue>
@@ -117,6 +118,16 @@
             <validValue name="INVALID_DURATION" description="Negative or too long">408</validValue>
             <validValue name="INVALID_POSITION" description="Ahead of the journal, or below what is kept of it">409</validValue>
             <validValue name="TOO_MANY_CONSUMERS">410</validValue>
+            <!-- 500 to 599: the exchange has no room for more of something. Not remembered. A command whose header has a
+                 schema version below 8 gets OVERLOADED instead. -->
+            <validValue name="ORDER_CAPACITY" sinceVersion="8">500</validValue>
+            <validValue name="ACCOUNT_CAPACITY" sinceVersion="8">501</validValue>
+            <validValue name="BALANCE_CAPACITY" sinceVersion="8">502</validValue>
+            <validValue name="POSITION_CAPACITY" sinceVersion="8">503</validValue>
+            <validValue name="API_KEY_CAPACITY" sinceVersion="8">504</validValue>
+            <validValue name="SPENDING_LIMIT_CAPACITY" sinceVersion="8">505</validValue>
+            <validValue name="CONNECTION_CAPACITY" sinceVersion="8">506</validValue>
+            <validValue name="WITHDRAWAL_CAPACITY" sinceVersion="8">507</validValue>
         </enum>
     </types>
 
@@ -419,6 +430,8 @@
         <field name="assetId" id="2" type="uint16"/>
         <field name="amount" id="3" type="int64" description="Above 0"/>
         <field name="depositId" id="4" type="hash256" description="The chain transaction; credited once, for ever"/>
+        <field name="checkedSequence" id="5" type="int64" sinceVersion="8" description="The sender has found no deposit with this
+            id in a ledger that is complete up to this event; 0: not checked"/>
     </sbe:message>
     <sbe:message name="AdjustBalance" id="39" description="An operator's correction of header.account">
         <field name="header" id="1" type="commandHeader"/>
@@ -529,6 +542,12 @@
         <field name="takerRate" id="4" type="int32" description="Parts per million, 0 to 100000"/>
         <field name="feeTier" id="5" type="uint8"/>
         <field name="enabled" id="6" type="BooleanType" description="FALSE: removes them"/>
+    </sbe:message>
+    <sbe:message name="SetCapacity" id="53" sinceVersion="8" description="Sets how much the exchange may hold. A limit below the
+        current usage removes nothing.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="limits" id="2" type="resourceCounts" description="0 leaves a limit unchanged"/>
+        <field name="reason" id="3" type="reasonText"/>
     </sbe:message>
 
     <!-- 100 and above: answers, by egress to the session that asked -->

@@ -2,11 +2,11 @@
 <!--
   A snapshot of the state machine, and so a state image for readers of the journal. Schema id 4, little-endian.
 
-  Order of messages: SnapshotHeader; then in this order and each sorted as stated: FeeTierState, AssetState,
+  Order of messages: SnapshotHeader; CapacityState; then in this order and each sorted as stated: FeeTierState, AssetState,
   InstrumentState (by id), PrincipalState (by key), AccountState (by id), ApiKeyState (by id), BalanceState (by account,
   asset), OrderState (by instrument: bids then asks, best price first, then queue order; then those that wait for their
   trigger by order id; then the triggered in the order of their queue; then those on standby, and the pending, each by
-  order id), DepositState (by id), RequestState (by the
+  order id), DepositState (by sequence, id), RequestState (by the
   tick of 2^20 ns that validUntil lies in; within one in the order of the machine's list, which restoring them in this order
   makes anew), PositionState (by account, instrument), OpenConnectionState (by account, id), WithdrawalRulesState (by asset),
   WithdrawalCounterState, OpenWithdrawalState (by id), WithdrawalDayState (by account, asset), RetentionState, ConsumerState
@@ -16,12 +16,13 @@
   MakerFillState (by account, instrument, slot); SnapshotEnd. One message is one Aeron
   fragment; all are fixed blocks.
   Until encoding version 3 is switched on, snapshots are written as version 2: without what schema version 2 added. Version 4,
-  with what schema version 3 added, comes with encoding version 5; version 5 with encoding version 7, 6 with 8, and 7 with 9.
+  with what schema version 3 added, comes with encoding version 5; version 5 with encoding version 7, 6 with 8, 7 with 9,
+  and 8 with 10.
   The state hash, algorithm 1, is ChainHash over all messages from SnapshotHeader up to SnapshotEnd, not included, starting
   from 0; SnapshotEnd carries it as the checksum.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.snapshot" id="4" version="6" semanticVersion="1.6"
+                   package="io.unidatum.exchange.sbe.snapshot" id="4" version="7" semanticVersion="1.7"
                    description="Snapshot" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
 
@@ -133,6 +134,8 @@
     </sbe:message>
     <sbe:message name="DepositState" id="10">
         <field name="depositId" id="1" type="hash256"/>
+        <field name="sequence" id="2" type="int64" sinceVersion="7" description="The event that credited it or, for an older
+            deposit, the one that switched encoding version 10 on"/>
     </sbe:message>
     <sbe:message name="RequestState" id="11" description="A remembered request and its outcome">
         <field name="requestIdHigh" id="1" type="int64"/>
@@ -152,6 +155,7 @@
         <field name="firstSequence" id="15" type="int64"/>
         <field name="lastSequence" id="16" type="int64"/>
         <field name="time" id="17" type="int64"/>
+        <field name="reserveFirm" id="18" type="uint64" sinceVersion="7" description="The firm whose share of the reserve it uses; 0: none"/>
     </sbe:message>
     <sbe:message name="PositionState" id="12" sinceVersion="1" description="Where there is a position, a history or a limit">
         <field name="account" id="1" type="uint64"/>
@@ -278,6 +282,13 @@
     <sbe:message name="FirmTimerState" id="32" sinceVersion="6" description="An account whose dead-man
         timer covers its sub-accounts">
         <field name="account" id="1" type="uint64"/>
+    </sbe:message>
+    <sbe:message name="CapacityState" id="33" sinceVersion="7" description="Follows the header, so that a process can check its
+        heap before it loads the rest">
+        <field name="limits" id="1" type="resourceCounts"/>
+        <field name="usage" id="2" type="resourceCounts" description="What this snapshot holds, which may exceed a limit"/>
+        <field name="forgottenDepositSequence" id="3" type="int64" description="Ids of deposits up to this event may be in the
+            ledger only; 0: none"/>
     </sbe:message>
     <sbe:message name="SnapshotEnd" id="20">
         <field name="messageCount" id="1" type="int64" description="Messages before this one"/>

@@ -84,6 +84,11 @@ final class ExchangeState {
         return encodingVersion >= EncodingVersions.LASTING_STOPS;
     }
 
+    /** Whether capacity limits are enabled. */
+    boolean knowsVersion10() {
+        return encodingVersion >= EncodingVersions.CAPACITY;
+    }
+
     /** The account that receives every fee. It exists from the genesis on. */
     Account feeAccount() {
         if (feeAccount == null) {

@@ -29,6 +29,7 @@ final class JournalFramer {
     static final int VERSION_5 = 5;
 
     static final int VERSION_6 = 6;
+    static final int VERSION_7 = 7;
 
     private static final int VERSION_0 = 0;
     static final int FIRST_ENCODING_VERSION = 1;

@@ -18,7 +18,7 @@ public final class EncodingVersions {
     public static final boolean IS_NEXT_BUILD = Boolean.getBoolean(NEXT_BUILD_PROPERTY);
 
     /** The highest version that this build supports. */
-    public static final int LAST = IS_NEXT_BUILD ? 10 : 9;
+    public static final int LAST = IS_NEXT_BUILD ? 11 : 10;
 
     /** Adds API key spending limits, order lists, and the rejection of stops that would trigger immediately. */
     public static final int LISTS_AND_LIMITS = 7;
@@ -29,8 +29,11 @@ public final class EncodingVersions {
     /** Adds stop-losses that persist until filled, and atomic cancel-and-replace. */
     public static final int LASTING_STOPS = 9;
 
+    /** Adds capacity limits that an operator sets, and bounds the deposit ids that the cluster keeps. */
+    public static final int CAPACITY = 10;
+
     /** The highest snapshot version. Each snapshot version takes effect with a new event encoding version. */
-    public static final int LAST_SNAPSHOT = 7;
+    public static final int LAST_SNAPSHOT = 8;
 
     private EncodingVersions() {}
 }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.protocol;
 
+import io.unidatum.exchange.sbe.snapshot.CapacityStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ConsumerStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FirmTimerStateDecoder;
@@ -13,6 +14,7 @@ import io.unidatum.exchange.sbe.snapshot.MarketFeesStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OpenWithdrawalStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.RetentionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotEndDecoder;
+import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.VolumeDayStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.VolumeTierStateDecoder;
@@ -52,6 +54,12 @@ public final class SnapshotOrder {
     public static int place(final int templateId) {
         if (templateId == SnapshotEndDecoder.TEMPLATE_ID) {
             return Integer.MAX_VALUE;
+        }
+        if (templateId == SnapshotHeaderDecoder.TEMPLATE_ID) {
+            return 0;
+        }
+        if (templateId == CapacityStateDecoder.TEMPLATE_ID) {
+            return 1;
         }
         for (int i = 0; i < PLACED.length; i++) {
             if (templateId == PLACED[i]) {
