@@ -33,7 +33,7 @@ final class AccountSnapshotReader {
             case AccountStateDecoder.TEMPLATE_ID -> AccountStateDecoder.maxOrderQuantityEncodingOffset();
             case BalanceStateDecoder.TEMPLATE_ID -> BalanceStateDecoder.BLOCK_LENGTH;
             case OrderStateDecoder.TEMPLATE_ID -> OrderStateDecoder.placeEncodingOffset();
-            case RequestStateDecoder.TEMPLATE_ID -> RequestStateDecoder.BLOCK_LENGTH;
+            case RequestStateDecoder.TEMPLATE_ID -> RequestStateDecoder.reserveFirmEncodingOffset();
             case FirmTimerStateDecoder.TEMPLATE_ID -> FirmTimerStateDecoder.BLOCK_LENGTH;
             default -> 0;
         };

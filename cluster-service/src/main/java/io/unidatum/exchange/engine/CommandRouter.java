@@ -253,6 +253,7 @@ final class CommandRouter {
             case AmendOrderDecoder.TEMPLATE_ID -> AmendOrderDecoder.newStopPriceEncodingOffset();
             case SetInstrumentStatusDecoder.TEMPLATE_ID -> SetInstrumentStatusDecoder.durationNsEncodingOffset();
             case SetApiKeyDecoder.TEMPLATE_ID -> SetApiKeyDecoder.expireTimeEncodingOffset();
+            case DepositDecoder.TEMPLATE_ID -> DepositDecoder.checkedSequenceEncodingOffset();
             default -> kind.sbeBlockLength();
         };
     }

@@ -33,7 +33,7 @@ final class RequestSnapshotWriter {
                     .firstSequence(table.get(record, RequestTable.FIRST_SEQUENCE))
                     .lastSequence(table.get(record, RequestTable.LAST_SEQUENCE))
                     .time(table.get(record, RequestTable.TIME));
-            output.emit(RequestStateEncoder.BLOCK_LENGTH);
+            output.emit(RequestStateEncoder.reserveFirmEncodingOffset());
         }
     }
 }

@@ -91,7 +91,7 @@ final class SnapshotReader {
     private int minimumBlockLength(final int templateId) {
         return switch (templateId) {
             case SnapshotHeaderDecoder.TEMPLATE_ID -> SnapshotHeaderDecoder.BLOCK_LENGTH;
-            case DepositStateDecoder.TEMPLATE_ID -> DepositStateDecoder.BLOCK_LENGTH;
+            case DepositStateDecoder.TEMPLATE_ID -> DepositStateDecoder.sequenceEncodingOffset();
             case SpendingLimitStateDecoder.TEMPLATE_ID -> SpendingLimitStateDecoder.BLOCK_LENGTH;
             case ChargedOrderStateDecoder.TEMPLATE_ID -> ChargedOrderStateDecoder.BLOCK_LENGTH;
             case ListedOrderStateDecoder.TEMPLATE_ID -> ListedOrderStateDecoder.exemptKeyEncodingOffset();

@@ -125,7 +125,7 @@ final class SnapshotWriter {
                     .w1(id[1])
                     .w2(id[2])
                     .w3(id[3]);
-            output.emit(DepositStateEncoder.BLOCK_LENGTH);
+            output.emit(DepositStateEncoder.sequenceEncodingOffset());
         }
     }
 }

@@ -33,6 +33,7 @@ import io.unidatum.exchange.sbe.order.RequestWithdrawalEncoder;
 import io.unidatum.exchange.sbe.order.SetAccountEncoder;
 import io.unidatum.exchange.sbe.order.SetAccountLimitsEncoder;
 import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
+import io.unidatum.exchange.sbe.order.SetCapacityEncoder;
 import io.unidatum.exchange.sbe.order.SetConnectionEncoder;
 import io.unidatum.exchange.sbe.order.SetConsumerEncoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerEncoder;
@@ -352,6 +353,10 @@ public final class CommandEncoder {
 
     public SetRetentionEncoder setRetention() {
         return begin(new SetRetentionEncoder());
+    }
+
+    public SetCapacityEncoder setCapacity() {
+        return begin(new SetCapacityEncoder());
     }
 
     public RaiseIdsEncoder raiseIds() {

@@ -6,6 +6,7 @@ import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedDecoder;
+import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConsumerChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
@@ -70,6 +71,10 @@ public interface EventListener {
     }
 
     default void onBalanceChanged(final BalanceChangedDecoder event) {
+        onOther(event);
+    }
+
+    default void onCapacityChanged(final CapacityChangedDecoder event) {
         onOther(event);
     }
 

@@ -6,6 +6,7 @@ import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedDecoder;
+import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConsumerChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
@@ -49,6 +50,7 @@ public final class EventReader {
     private final AssetCreatedDecoder assetCreated = new AssetCreatedDecoder();
     private final AuctionUncrossedDecoder auctionUncrossed = new AuctionUncrossedDecoder();
     private final BalanceChangedDecoder balanceChanged = new BalanceChangedDecoder();
+    private final CapacityChangedDecoder capacityChanged = new CapacityChangedDecoder();
     private final ConnectionChangedDecoder connectionChanged = new ConnectionChangedDecoder();
     private final ConsumerChangedDecoder consumerChanged = new ConsumerChangedDecoder();
     private final DeadManTimerSetDecoder deadManTimerSet = new DeadManTimerSetDecoder();
@@ -104,6 +106,8 @@ public final class EventReader {
                 listener.onAuctionUncrossed(auctionUncrossed.wrap(buffer, offset, blockLength, version));
             case BalanceChangedDecoder.TEMPLATE_ID ->
                 listener.onBalanceChanged(balanceChanged.wrap(buffer, offset, blockLength, version));
+            case CapacityChangedDecoder.TEMPLATE_ID ->
+                listener.onCapacityChanged(capacityChanged.wrap(buffer, offset, blockLength, version));
             case ConnectionChangedDecoder.TEMPLATE_ID ->
                 listener.onConnectionChanged(connectionChanged.wrap(buffer, offset, blockLength, version));
             case ConsumerChangedDecoder.TEMPLATE_ID ->
