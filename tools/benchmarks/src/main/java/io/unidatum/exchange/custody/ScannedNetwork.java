@@ -21,7 +21,7 @@ public final class ScannedNetwork {
         final NetworkAlerts troubles = new NetworkAlerts(settings.name());
         final NetworkAddresses addresses = new NetworkAddresses(settings, troubles);
         final Database database = new Database(dataSource);
-        database.transact(connection -> addresses.handOut(connection, account));
+        database.transact(connection -> addresses.issueAddress(connection, account));
         nodes = new Nodes(settings);
         scanner = new BlockScanner(new NetworkSession(settings, nodes, addresses, database, troubles, context));
     }
