@@ -118,8 +118,8 @@
             <validValue name="INVALID_DURATION" description="Negative or too long">408</validValue>
             <validValue name="INVALID_POSITION" description="Ahead of the journal, or below what is kept of it">409</validValue>
             <validValue name="TOO_MANY_CONSUMERS">410</validValue>
-            <!-- 500 to 599: the exchange has no room for more of something. Not remembered. A command whose header has a
-                 schema version below 8 gets OVERLOADED instead. -->
+            <!-- 500 to 599: the exchange has no room for more of something. Not remembered. The binary port reports these
+                 as a session-level reject, which older clients can decode. -->
             <validValue name="ORDER_CAPACITY" sinceVersion="8">500</validValue>
             <validValue name="ACCOUNT_CAPACITY" sinceVersion="8">501</validValue>
             <validValue name="BALANCE_CAPACITY" sinceVersion="8">502</validValue>

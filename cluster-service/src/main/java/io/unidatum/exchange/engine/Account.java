@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.FeeSchedule;
 import org.agrona.collections.ArrayUtil;
+import org.agrona.collections.MutableLong;
 
 /** An account, with its status, limits, balances, open orders and event sequence. */
 final class Account extends Balances implements Timed {
@@ -23,21 +24,23 @@ final class Account extends Balances implements Timed {
     /** The fee tier earned by the firm's volume. Set only on master accounts. */
     int earnedTier = FeeSchedule.NONE;
     /** The maximum number of open orders; 0 means the exchange's default. */
-    long maxOpenOrders;
+    int maxOpenOrders;
     /** The order rate limit; 0 means no limit. */
-    long maxOrdersPerSecond;
+    int maxOrdersPerSecond;
 
     long rateWindowStart;
-    long rateWindowCount;
+    int rateWindowCount;
     int openOrders;
 
     /** The number of open orders of the whole firm. Maintained only on master accounts. */
     int firmOrders;
 
     int openWithdrawals;
+    int positionCount;
+    int apiKeyCount;
 
-    /** The number of this account's API keys that have spending limits. */
-    int limitedKeys;
+    /** The number of spending limits of all of this account's API keys. */
+    int spendingLimitCount;
 
     /** The head of the list of open orders, sorted by id; see {@link AccountOrders}. */
     EngineOrder firstOrder;
@@ -76,7 +79,8 @@ final class Account extends Balances implements Timed {
 
     private int heapIndex = NOT_TIMED;
 
-    Account(final long id, final int slot) {
+    Account(final long id, final int slot, final MutableLong exchangeBalanceCount) {
+        super(exchangeBalanceCount);
         this.id = id;
         this.slot = slot;
     }

@@ -23,6 +23,15 @@ final class AccountPosition {
     /** The market-maker protection; null if it is off. */
     MakerProtection protection;
 
+    /** The number of orders that refer to this object. */
+    int references;
+
+    /** Whether it counts against the exchange's capacity; see {@link AccountPositions#recount}. */
+    boolean isCounted;
+
+    /** Whether it is queued to be dropped if it is still unused by then. */
+    boolean isQueued;
+
     AccountPosition(final Account account, final Instrument instrument) {
         this.account = account;
         this.instrument = instrument;

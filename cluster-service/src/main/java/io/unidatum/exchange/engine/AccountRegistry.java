@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.MutableLong;
 
 /**
  * All accounts, including the reserved ones. Ids below 2<sup>24</sup> index directly into paged arrays. Higher ids,
@@ -21,6 +22,7 @@ final class AccountRegistry {
     private final Account[][] pages = new Account[PAGES][];
     private final Long2ObjectHashMap<Account> others = new Long2ObjectHashMap<>();
     private final List<Account> all = new ArrayList<>();
+    private final MutableLong balanceCount = new MutableLong();
     private boolean isSorted = true;
 
     /** All sub-account ids below this one are in use. A search hint that is not part of the replicated state. */
@@ -43,12 +45,13 @@ final class AccountRegistry {
         return id < ReservedAccounts.FIRST_CUSTOMER ? RejectReason.RESERVED_ACCOUNT : RejectReason.UNKNOWN_ACCOUNT;
     }
 
-    boolean isFull() {
-        return all.size() >= EngineLimits.MAX_ACCOUNTS;
+    /** The number of non-zero balances of all accounts. */
+    long balanceCount() {
+        return balanceCount.get();
     }
 
     Account create(final long id) {
-        final Account account = new Account(id, all.size());
+        final Account account = new Account(id, all.size(), balanceCount);
         if (id < 0 || id >= PAGED_IDS) {
             others.put(id, account);
         } else {

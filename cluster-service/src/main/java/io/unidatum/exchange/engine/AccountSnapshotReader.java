@@ -95,10 +95,10 @@ final class AccountSnapshotReader {
         restored.sequence = account.accountSequence();
         restored.blocked = account.status() == AccountStatus.BLOCKED;
         restored.feeTier = account.feeTier();
-        restored.maxOpenOrders = account.maxOpenOrders();
-        restored.maxOrdersPerSecond = account.maxOrdersPerSecond();
+        restored.maxOpenOrders = (int) account.maxOpenOrders();
+        restored.maxOrdersPerSecond = (int) account.maxOrdersPerSecond();
         restored.rateWindowStart = account.rateWindowStart();
-        restored.rateWindowCount = account.rateWindowCount();
+        restored.rateWindowCount = (int) account.rateWindowCount();
         if (account.actingVersion() > 0) {
             readVersion1(restored);
         }
@@ -152,7 +152,7 @@ final class AccountSnapshotReader {
         outcome.fee = request.fee();
         outcome.firstSequence = request.firstSequence();
         outcome.lastSequence = request.lastSequence();
-        state.requests.remember(
+        final int record = state.requests.remember(
                 request.requestIdHigh(),
                 request.requestIdLow(),
                 request.contentHash(),
@@ -160,5 +160,8 @@ final class AccountSnapshotReader {
                 request.account(),
                 request.commandTemplateId(),
                 outcome);
+        if (state.knowsVersion10() && request.reserveFirm() != 0) {
+            state.requests.chargeToReserve(record, request.reserveFirm());
+        }
     }
 }

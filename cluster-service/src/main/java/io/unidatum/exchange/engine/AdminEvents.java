@@ -1,9 +1,11 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Hash256Encoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.event.AssetCreatedEncoder;
+import io.unidatum.exchange.sbe.event.CapacityChangedEncoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedEncoder;
 import io.unidatum.exchange.sbe.event.FeeTierChangedEncoder;
 import io.unidatum.exchange.sbe.event.GenesisAppliedEncoder;
@@ -22,6 +24,7 @@ final class AdminEvents {
     private final FeeTierChangedEncoder feeTierChanged = new FeeTierChangedEncoder();
     private final PrincipalChangedEncoder principalChanged = new PrincipalChangedEncoder();
     private final EncodingVersionChangedEncoder versionChanged = new EncodingVersionChangedEncoder();
+    private final CapacityChangedEncoder capacityChanged = new CapacityChangedEncoder();
     private final StateHashRecordedEncoder stateHashRecorded = new StateHashRecordedEncoder();
 
     AdminEvents(final JournalFramer framer, final OriginWriter origin) {
@@ -93,6 +96,15 @@ final class AdminEvents {
                 .wrapAndApplyHeader(framer.buffer(), framer.next(EncodingVersionChangedEncoder.BLOCK_LENGTH), header)
                 .encodingVersion(version);
         origin.write(versionChanged.origin());
+    }
+
+    void capacityChanged(final Capacity limits, final Capacity usage, final FixedText reason) {
+        final int offset = framer.next(CapacityChangedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_7);
+        capacityChanged.wrapAndApplyHeader(framer.buffer(), offset, header);
+        origin.write(capacityChanged.origin());
+        limits.encode(capacityChanged.limits());
+        usage.encode(capacityChanged.usage());
+        reason.write(framer.buffer(), capacityChanged.offset() + CapacityChangedEncoder.reasonEncodingOffset());
     }
 
     void stateHashRecorded(final long stateHash, final int algorithm) {

@@ -25,16 +25,18 @@ final class ApiKeys {
 
     private final TreeMap<Long, ApiKey> keys = new TreeMap<>();
 
-    boolean isFull() {
-        return keys.size() >= EngineLimits.MAX_API_KEYS;
+    int size() {
+        return keys.size();
     }
 
     ApiKey get(final long id) {
         return keys.get(id);
     }
 
-    void set(final ApiKey key) {
-        keys.put(key.id(), key);
+    void set(final Account owner, final ApiKey key) {
+        if (keys.put(key.id(), key) == null) {
+            owner.apiKeyCount++;
+        }
     }
 
     /** All keys by ascending id. */

@@ -1,8 +1,12 @@
 package io.unidatum.exchange.engine;
 
+import org.agrona.BitUtil;
+import org.agrona.collections.MutableLong;
+
 /**
  * An account's available and held balances. An account typically holds few assets, so balances are stored in a small
- * open-addressed table keyed by asset slot, with three words and no object per asset.
+ * open-addressed table keyed by asset slot, with three words and no object per asset. Zero balances are dropped
+ * whenever the table is resized, so its size follows what the account holds and not what it once held.
  */
 abstract class Balances {
     private static final int WORDS = 3;
@@ -11,10 +15,32 @@ abstract class Balances {
     private static final int INITIAL_ASSETS = 4;
     private static final long[] NOTHING = new long[WORDS];
 
+    /** Tables of up to this many entries never shrink, so that emptying and refilling a balance allocates nothing. */
+    private static final int SMALL_TABLE = 8;
+
+    private static final int SHRINK_RATIO = 8;
+
+    /** The number of non-zero balances of all accounts. */
+    private final MutableLong exchangeCount;
+
     /** A power-of-two number of entries, each holding the asset slot + 1 (0 if empty), available and held. */
     private long[] table = NOTHING;
 
     private int assets;
+    private int nonZero;
+
+    Balances(final MutableLong exchangeCount) {
+        this.exchangeCount = exchangeCount;
+    }
+
+    /** The number of assets with a non-zero balance. */
+    final int balanceCount() {
+        return nonZero;
+    }
+
+    final boolean holds(final Asset asset) {
+        return !isZero(table, find(asset));
+    }
 
     /** Prefetches the first, middle and last word of the table; see {@link Lookahead}. */
     final long touchBalances() {
@@ -30,7 +56,7 @@ abstract class Balances {
         return table[find(asset) + HELD];
     }
 
-    /** Returns the available balance at an index from {@link #find}. Adding an asset can invalidate the index. */
+    /** Returns the available balance at an index from {@link #find}. Any change can invalidate the index. */
     final long availableAt(final int place) {
         return table[place + AVAILABLE];
     }
@@ -43,6 +69,7 @@ abstract class Balances {
     final void addAvailable(final Asset asset, final long amount) {
         final int index = ensure(asset);
         table[index + AVAILABLE] += amount;
+        recount(index, amount);
     }
 
     /** Moves from available to held; a negative amount moves back. */
@@ -53,7 +80,9 @@ abstract class Balances {
     }
 
     final void takeHeld(final Asset asset, final long amount) {
-        table[find(asset) + HELD] -= amount;
+        final int index = find(asset);
+        table[index + HELD] -= amount;
+        recount(index, -amount);
     }
 
     /** Returns the index of the asset's entry, or of an empty one. The table always has an empty entry. */
@@ -72,7 +101,7 @@ abstract class Balances {
         int index = find(asset);
         if (table[index] == 0) {
             if ((assets + 1) * WORDS >= table.length) {
-                grow();
+                resize();
                 index = find(asset);
             }
             table[index] = asset.slot + 1L;
@@ -81,12 +110,36 @@ abstract class Balances {
         return index;
     }
 
-    private void grow() {
+    /** Updates the counts after an entry's total has changed by an amount. */
+    private void recount(final int index, final long amount) {
+        final long total = table[index + AVAILABLE] + table[index + HELD];
+        if (amount == 0 || total != 0 && total != amount) {
+            return;
+        }
+        final int change = total == 0 ? -1 : 1;
+        nonZero += change;
+        exchangeCount.addAndGet(change);
+        if (table.length > Math.max(SMALL_TABLE, nonZero * SHRINK_RATIO) * WORDS) {
+            resize();
+        }
+    }
+
+    private static boolean isZero(final long[] words, final int index) {
+        return (words[index + AVAILABLE] | words[index + HELD]) == 0;
+    }
+
+    private void resize() {
         final long[] old = table;
-        final int places = Math.max(INITIAL_ASSETS, old.length / WORDS * 2);
+        assets = 0;
+        for (int i = 0; i < old.length; i += WORDS) {
+            assets += isZero(old, i) ? 0 : 1;
+        }
+        final int places = old == NOTHING
+                ? INITIAL_ASSETS
+                : Math.max(SMALL_TABLE, BitUtil.findNextPositivePowerOfTwo(2 * (assets + 1)));
         table = new long[places * WORDS];
         for (int i = 0; i < old.length; i += WORDS) {
-            if (old[i] != 0) {
+            if (!isZero(old, i)) {
                 int place = (int) (old[i] - 1) & places - 1;
                 while (table[place * WORDS] != 0) {
                     place = place + 1 & places - 1;

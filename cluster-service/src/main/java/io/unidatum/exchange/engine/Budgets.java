@@ -32,7 +32,7 @@ final class Budgets {
 
     /** Whether a key of this account has any spending limit. */
     boolean isLimited(final Account account, final long apiKeyId) {
-        return account.limitedKeys != 0 && ofKey(apiKeyId).length != 0 && ofKey(apiKeyId)[0].account == account;
+        return account.spendingLimitCount != 0 && ofKey(apiKeyId).length != 0 && ofKey(apiKeyId)[0].account == account;
     }
 
     /** Returns the key's budget for an asset, or null if it has none. */
@@ -49,15 +49,15 @@ final class Budgets {
         return ofKey(apiKeyId).length;
     }
 
-    boolean isFull() {
-        return size >= EngineLimits.MAX_SPENDING_LIMITS;
+    int size() {
+        return size;
     }
 
     Budget create(final Account account, final long apiKeyId, final Asset asset) {
         final Budget[] before = ofKey(apiKeyId);
         final Budget budget = new Budget(this, apiKeyId, account, asset);
         byKey.put(apiKeyId, ArrayUtil.add(before, budget));
-        account.limitedKeys += before.length == 0 ? 1 : 0;
+        account.spendingLimitCount++;
         size++;
         return budget;
     }
@@ -68,7 +68,7 @@ final class Budgets {
         if (own == null) {
             return;
         }
-        account.limitedKeys--;
+        account.spendingLimitCount -= own.length;
         size -= own.length;
         for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
             if (order.budget != null && order.budget.apiKeyId == apiKeyId) {

@@ -29,6 +29,7 @@ import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.SetAccountDecoder;
 import io.unidatum.exchange.sbe.order.SetAccountLimitsDecoder;
 import io.unidatum.exchange.sbe.order.SetApiKeyDecoder;
+import io.unidatum.exchange.sbe.order.SetCapacityDecoder;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 import io.unidatum.exchange.sbe.order.SetConsumerDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
@@ -132,7 +133,7 @@ final class CommandRouter {
         add(new SetAccountDecoder(), 1, OPERATOR, new SetAccountHandler(state, accounts));
         add(new SetAccountLimitsDecoder(), 2, OPERATOR, new SetAccountLimitsHandler(state, protection));
 
-        add(new DepositDecoder(), 1, OPERATOR | ADAPTER, new DepositHandler(state, accounts));
+        add(new DepositDecoder(), 1, OPERATOR | ADAPTER, new DepositHandler(state, framer, accounts));
         add(new AdjustBalanceDecoder(), 1, OPERATOR, new AdjustBalanceHandler(state, accounts));
         add(new RequestWithdrawalDecoder(), 3, GATEWAY, new RequestWithdrawalHandler(state, withdrawals));
         add(new EndWithdrawalDecoder(), 3, OPERATOR | ADAPTER, new EndWithdrawalHandler(state, withdrawals));
@@ -150,7 +151,8 @@ final class CommandRouter {
         add(new GenesisDecoder(), 1, OPERATOR, genesis);
         add(new SetPrincipalDecoder(), 1, OPERATOR, new SetPrincipalHandler(state, admin));
         add(new RecordStateHashDecoder(), 1, OPERATOR, stateHash);
-        add(new SetEncodingVersionDecoder(), 1, OPERATOR, new SetEncodingVersionHandler(state, admin));
+        add(new SetEncodingVersionDecoder(), 1, OPERATOR, new SetEncodingVersionHandler(state, framer, admin));
+        add(new SetCapacityDecoder(), 10, OPERATOR, new SetCapacityHandler(state, admin));
         add(new RaiseIdsDecoder(), 4, OPERATOR, new RaiseIdsHandler(state, stateHash));
 
         add(new ReportJournalSpaceDecoder(), 3, NODE, new ReportJournalSpaceHandler(state, retention));

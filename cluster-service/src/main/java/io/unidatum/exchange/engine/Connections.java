@@ -11,6 +11,11 @@ final class Connections {
             Comparator.comparingLong(Connection::timedId).thenComparingLong(Connection::timedSubId);
 
     private final Long2ObjectHashMap<TreeSet<Connection>> bySession = new Long2ObjectHashMap<>();
+    private int size;
+
+    int size() {
+        return size;
+    }
 
     /** Finds an account's connection; null if it is not open. */
     Connection get(final Account account, final long id) {
@@ -28,11 +33,15 @@ final class Connections {
 
     /** Whether the account has the maximum number of connections. */
     boolean isFull(final Account account) {
+        return countOf(account) >= EngineLimits.MAX_CONNECTIONS_PER_ACCOUNT;
+    }
+
+    static int countOf(final Account account) {
         int count = 0;
         for (Connection connection = account.firstConnection; connection != null; connection = connection.next) {
             count++;
         }
-        return count >= EngineLimits.MAX_CONNECTIONS_PER_ACCOUNT;
+        return count;
     }
 
     /** Adds a connection, which must not already exist. */
@@ -51,6 +60,7 @@ final class Connections {
             before.next = opened;
         }
         attach(opened, clusterSessionId);
+        size++;
         return opened;
     }
 
@@ -71,6 +81,7 @@ final class Connections {
             before.next = connection.next;
         }
         detach(connection);
+        size--;
     }
 
     /** Connections opened through a session by account, then id, in a new list. */

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.CreateAccountDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -28,8 +29,9 @@ final class CreateAccountHandler implements CommandHandler {
         if (!state.fees.exists(decoder.feeTier()) || command.role() == Role.ACCOUNTS && decoder.feeTier() != 0) {
             return RejectReason.UNKNOWN_FEE_TIER;
         }
-        if (state.accounts.isFull()) {
-            return RejectReason.OVERLOADED;
+        final RejectReason room = state.capacity.check(Resource.ACCOUNTS, null, 1);
+        if (room != RejectReason.NONE) {
+            return room;
         }
         final Account account = state.accounts.create(command.account());
         account.feeTier = decoder.feeTier();

@@ -1,18 +1,24 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.BalanceChangeKind;
 import io.unidatum.exchange.sbe.common.Hash256Decoder;
 import io.unidatum.exchange.sbe.order.DepositDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Handles Deposit. Deposit ids are kept permanently, so each is credited at most once. */
+/**
+ * Handles Deposit, which credits each id at most once. The cluster keeps the recent ids and the ledger keeps all. The
+ * sender states up to which event it has searched the ledger, and that search must cover every id forgotten here.
+ */
 final class DepositHandler implements CommandHandler {
     private final DepositDecoder decoder = new DepositDecoder();
     private final ExchangeState state;
+    private final JournalFramer framer;
     private final AccountEvents events;
 
-    DepositHandler(final ExchangeState state, final AccountEvents events) {
+    DepositHandler(final ExchangeState state, final JournalFramer framer, final AccountEvents events) {
         this.state = state;
+        this.framer = framer;
         this.events = events;
     }
 
@@ -38,16 +44,29 @@ final class DepositHandler implements CommandHandler {
         if (state.deposits.contains(id.w0(), id.w1(), id.w2(), id.w3())) {
             return RejectReason.DUPLICATE_DEPOSIT;
         }
-        if (state.deposits.isFull()) {
+        if (!state.knowsVersion10() && state.deposits.size() >= Resource.DEPOSIT_IDS.maximum()) {
             return RejectReason.OVERLOADED;
+        }
+        final long checkedSequence = checkedSequence(command);
+        if (checkedSequence < state.deposits.forgottenSequence()) {
+            return RejectReason.DEPOSIT_NOT_CHECKED;
         }
         if (Money.add(asset.supply, amount) == Money.OVERFLOW) {
             return RejectReason.BALANCE_OVERFLOW;
         }
-        state.deposits.add(id.w0(), id.w1(), id.w2(), id.w3());
+        state.deposits.add(id.w0(), id.w1(), id.w2(), id.w3(), framer.lastSequence() + 1);
+        if (state.knowsVersion10()) {
+            state.deposits.trim(state.capacity.limits().depositIds(), checkedSequence);
+        }
         asset.supply += amount;
         account.addAvailable(asset, amount);
         events.balanceChanged(account, asset, BalanceChangeKind.DEPOSIT, amount, Keys.read(id), FixedText.EMPTY);
         return RejectReason.NONE;
+    }
+
+    /** Returns 0 if the sender has not searched a ledger, or one with events that this cluster has never written. */
+    private long checkedSequence(final Command command) {
+        final long sequence = command.blockLength() < DepositDecoder.BLOCK_LENGTH ? 0 : decoder.checkedSequence();
+        return sequence < 0 || sequence > framer.lastSequence() ? 0 : sequence;
     }
 }

@@ -1,85 +1,134 @@
 package io.unidatum.exchange.engine;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Ids of all deposits ever credited: an open-addressed set of four words each. The id of all zeros is never in it. */
+/**
+ * The ids of recent deposits, oldest first. Records are appended to chunks and never overwritten, so an {@link Image}
+ * can share the chunks.
+ */
 final class DepositRegistry {
-    private static final int WORDS = 4;
-    private static final int INITIAL_SLOTS = 1024;
+    /** The index of the sequence in a record. The four words of the id precede it. */
+    static final int SEQUENCE = 4;
 
-    private long[] table = new long[INITIAL_SLOTS * WORDS];
-    private int size;
+    private static final int WORDS = SEQUENCE + 1;
+    private static final int CHUNK_RECORDS = 1024;
 
-    boolean isFull() {
-        return size >= EngineLimits.MAX_DEPOSITS;
+    /** Record numbers wrap around, because the index has room for an int only. */
+    private static final int NUMBER_MASK = (1 << 30) - 1;
+
+    /** Bounds the work of one command after the limit has been lowered. */
+    private static final int MAX_FORGOTTEN_AT_ONCE = 64;
+
+    /** The records at one moment. Later changes to the registry do not affect it. */
+    record Image(List<long[]> chunks, int first, int size) {
+        /** Copies of the records, oldest first. */
+        Stream<long[]> inOrder() {
+            return IntStream.range(first, first + size)
+                    .mapToObj(place ->
+                            Arrays.copyOfRange(chunks.get(place / CHUNK_RECORDS), start(place), start(place) + WORDS));
+        }
+
+        /** Copies of the records, in the unsigned lexicographic order of their ids. */
+        Stream<long[]> byId() {
+            return inOrder().sorted(Arrays::compareUnsigned);
+        }
+    }
+
+    private final List<long[]> chunks = new ArrayList<>();
+    private HashIndex index = new HashIndex();
+
+    /** The record number of the start of the first chunk. */
+    private int baseNumber;
+
+    /** The place of the oldest record in the first chunk. */
+    private int first;
+
+    private long forgottenSequence;
+
+    int size() {
+        return index.size();
+    }
+
+    /** The sequence of the newest deposit whose id has been forgotten; 0 if there is none. */
+    long forgottenSequence() {
+        return forgottenSequence;
+    }
+
+    void forgottenSequence(final long sequence) {
+        forgottenSequence = sequence;
     }
 
     boolean contains(final long w0, final long w1, final long w2, final long w3) {
-        return !isFree(find(w0, w1, w2, w3));
-    }
-
-    void add(final long w0, final long w1, final long w2, final long w3) {
-        if (2 * size >= table.length / WORDS) {
-            grow();
-        }
-        put(find(w0, w1, w2, w3), w0, w1, w2, w3);
-        size++;
-    }
-
-    /** Returns a new list of all ids as four-word arrays, in unsigned lexicographic order. */
-    List<long[]> sorted() {
-        final List<long[]> ids = new ArrayList<>(size);
-        for (int i = 0; i < table.length; i += WORDS) {
-            if (!isFree(i)) {
-                ids.add(new long[] {table[i], table[i + 1], table[i + 2], table[i + 3]});
+        final int hash = Hashing.mix(w0, w1, w2, w3);
+        for (int slot = index.first(hash); slot != HashIndex.NONE; slot = index.next(slot, hash)) {
+            final int place = index.number(slot) - baseNumber & NUMBER_MASK;
+            final long[] chunk = chunks.get(place / CHUNK_RECORDS);
+            final int at = start(place);
+            if (chunk[at] == w0 && chunk[at + 1] == w1 && chunk[at + 2] == w2 && chunk[at + 3] == w3) {
+                return true;
             }
         }
-        ids.sort(DepositRegistry::compare);
-        return ids;
+        return false;
     }
 
-    private static int compare(final long[] a, final long[] b) {
-        for (int i = 0; i < WORDS; i++) {
-            final int result = Long.compareUnsigned(a[i], b[i]);
-            if (result != 0) {
-                return result;
-            }
+    void add(final long w0, final long w1, final long w2, final long w3, final long sequence) {
+        final int place = first + size();
+        if (place == chunks.size() * CHUNK_RECORDS) {
+            chunks.add(new long[CHUNK_RECORDS * WORDS]);
         }
-        return 0;
+        final long[] chunk = chunks.get(place / CHUNK_RECORDS);
+        final int at = start(place);
+        chunk[at] = w0;
+        chunk[at + 1] = w1;
+        chunk[at + 2] = w2;
+        chunk[at + 3] = w3;
+        chunk[at + SEQUENCE] = sequence;
+        index.add(Hashing.mix(w0, w1, w2, w3), baseNumber + place & NUMBER_MASK);
     }
 
-    /** Index of the id, or of the free slot where it belongs. */
-    private int find(final long w0, final long w1, final long w2, final long w3) {
-        final int mask = table.length / WORDS - 1;
-        int slot = Hashing.mix(w0, w1, w2, w3) & mask;
-        while (true) {
-            final int i = slot * WORDS;
-            if (isFree(i) || table[i] == w0 && table[i + 1] == w1 && table[i + 2] == w2 && table[i + 3] == w3) {
-                return i;
+    /** Forgets the oldest ids above a limit, but none that the ledger does not have yet. */
+    void trim(final long limit, final long ledgerSequence) {
+        for (int i = 0; i < MAX_FORGOTTEN_AT_ONCE && size() > limit; i++) {
+            if (chunks.get(0)[start(first) + SEQUENCE] > ledgerSequence) {
+                return;
             }
-            slot = (slot + 1) & mask;
+            forgetOldest();
         }
     }
 
-    private boolean isFree(final int i) {
-        return (table[i] | table[i + 1] | table[i + 2] | table[i + 3]) == 0;
+    /**
+     * Sorts the records by id and gives them all one sequence. Snapshots before encoding version 10 keep neither their
+     * order nor their sequences, so nodes agree on these only after this call.
+     */
+    void resequence(final long sequence) {
+        final Image before = image();
+        chunks.clear();
+        index = new HashIndex();
+        first = 0;
+        before.byId().forEachOrdered(id -> add(id[0], id[1], id[2], id[3], sequence));
     }
 
-    private void put(final int i, final long w0, final long w1, final long w2, final long w3) {
-        table[i] = w0;
-        table[i + 1] = w1;
-        table[i + 2] = w2;
-        table[i + 3] = w3;
+    Image image() {
+        return new Image(List.copyOf(chunks), first, size());
     }
 
-    private void grow() {
-        final long[] old = table;
-        table = new long[old.length * 2];
-        for (int i = 0; i < old.length; i += WORDS) {
-            if ((old[i] | old[i + 1] | old[i + 2] | old[i + 3]) != 0) {
-                put(find(old[i], old[i + 1], old[i + 2], old[i + 3]), old[i], old[i + 1], old[i + 2], old[i + 3]);
-            }
+    private void forgetOldest() {
+        final long[] chunk = chunks.get(0);
+        final int at = start(first);
+        index.remove(Hashing.mix(chunk[at], chunk[at + 1], chunk[at + 2], chunk[at + 3]), baseNumber + first);
+        forgottenSequence = chunk[at + SEQUENCE];
+        if (++first == CHUNK_RECORDS) {
+            chunks.remove(0);
+            baseNumber = baseNumber + CHUNK_RECORDS & NUMBER_MASK;
+            first = 0;
         }
+    }
+
+    private static int start(final int place) {
+        return place % CHUNK_RECORDS * WORDS;
     }
 }

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
 /**
- * The capacity limits of the state machine. They affect outcomes, so they are part of the program's version: a node
- * with other limits would diverge from its peers.
+ * The fixed limits of the state machine. They affect outcomes, so they are part of the program's version: a node
+ * with other limits would diverge from its peers. Operators set the others; see {@link CapacityRules}.
  */
 final class EngineLimits {
     /** The maximum time by which a command's validUntil may be ahead of cluster time. */
@@ -14,14 +14,13 @@ final class EngineLimits {
      */
     static final int MAX_REMEMBERED_REQUESTS = 1 << 21;
 
-    /** The limit on open orders across all accounts. */
-    static final int MAX_OPEN_ORDERS = 1 << 22;
+    /** The bound on the request store including the commands that are admitted above its limit. */
+    static final int MAX_STORED_REQUESTS = 1 << 22;
 
     /** The default limit on a firm's open orders. */
     static final int MAX_OPEN_ORDERS_PER_ACCOUNT = 100_000;
 
-    /** The limit on open withdrawals across all accounts. */
-    static final int MAX_OPEN_WITHDRAWALS = 1 << 16;
+    
 
     static final int MAX_OPEN_WITHDRAWALS_PER_ACCOUNT = 16;
 
@@ -59,11 +58,7 @@ final class EngineLimits {
 
     static final int MAX_ASSETS = 1024;
     static final int MAX_INSTRUMENTS = 1 << 16;
-    static final int MAX_ACCOUNTS = 1 << 24;
-    static final int MAX_API_KEYS = 1 << 24;
-    static final int MAX_SPENDING_LIMITS = 1 << 20;
     static final int MAX_PRINCIPALS = 10_000;
-    static final int MAX_DEPOSITS = 1 << 26;
 
     /** The maximum fee rate in parts per million: 10 %. */
     static final int MAX_FEE_RATE = 100_000;

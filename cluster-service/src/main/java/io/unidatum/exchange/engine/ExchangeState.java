@@ -22,6 +22,7 @@ final class ExchangeState {
     final OpenOrders openOrders;
     final Deadlines deadlines = new Deadlines();
     final JournalRetention retention = new JournalRetention();
+    final CapacityRules capacity = new CapacityRules(this);
     final FixedText clusterName = new FixedText();
     final KeyedHash hashing;
     final RequestStore requests;

@@ -1,6 +1,9 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.engine.RequestAdmission.Verdict;
+import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.RejectMemory;
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
@@ -34,6 +37,7 @@ public final class ExchangeStateMachine {
     private final JournalFramer framer;
     private final CommandRouter router;
     private final AccessPolicy access;
+    private final RequestAdmission admission;
     private final Lookahead lookahead;
     private final DueWork dueWork;
     private final TriggerCascade cascade;
@@ -80,6 +84,7 @@ public final class ExchangeStateMachine {
         router = new CommandRouter(
                 state, framer, origin, orderEvents, specialEvents, execution, settlement, snapshotWriter);
         access = new AccessPolicy(state, router, senders);
+        admission = new RequestAdmission(state);
         lookahead = new Lookahead(state);
         dueWork = router.dueWork();
         batch = new BatchReader(router);
@@ -169,10 +174,11 @@ public final class ExchangeStateMachine {
         if (record != RequestTable.NONE) {
             return replay(record, contentHash);
         }
-        if (state.requests.isFull()) {
+        final Verdict verdict = admission.admit(command);
+        if (verdict == Verdict.REFUSE) {
             return reject(RejectReason.OVERLOADED);
         }
-        return execute(contentHash);
+        return execute(contentHash, verdict);
     }
 
     /** Handles BalancesQuery for a principal with any role. The query is read-only, so its outcome is not stored. */
@@ -404,6 +410,21 @@ public final class ExchangeStateMachine {
         return state.initialised;
     }
 
+    /** The limits in force. */
+    public Capacity capacity() {
+        return state.capacity.limits();
+    }
+
+    /** How much the exchange holds of each resource. */
+    public Capacity usage() {
+        return state.capacity.usage();
+    }
+
+    /** How much the exchange holds of one resource. Takes constant time and does not allocate. */
+    public long usage(final Resource resource) {
+        return state.capacity.usage(resource);
+    }
+
     /** The number of open orders in all instruments. */
     public int openOrderCount() {
         return state.openOrders.size();
@@ -449,7 +470,8 @@ public final class ExchangeStateMachine {
         return now;
     }
 
-    private int execute(final long contentHash) {
+    private int execute(final long contentHash, final Verdict verdict) {
+        state.positions.dropUnused();
         state.commandNumber++;
         framer.begin(command.now(), state.encodingVersion);
         final RejectReason reason = router.handler(command).onCommand(command, outcome);
@@ -466,8 +488,11 @@ public final class ExchangeStateMachine {
                 || command.templateId() == FirmMassCancelDecoder.TEMPLATE_ID;
         outcome.lastSequence = isMassCancel ? lastOfHandler : framer.lastOfCommand();
         endEvents();
-        if (RejectMemory.isRemembered(reason)) {
-            state.requests.remember(command, contentHash, outcome);
+        if (RejectMemory.isRemembered(reason) && verdict != Verdict.EXECUTE_ONLY) {
+            final int record = state.requests.remember(command, contentHash, outcome);
+            if (verdict == Verdict.REMEMBER_IN_RESERVE) {
+                state.requests.chargeToReserve(record, admission.firmOf(command));
+            }
         }
         return responses.writeOutcome(command, outcome, false);
     }

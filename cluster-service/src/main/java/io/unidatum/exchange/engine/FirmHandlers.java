@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
 import io.unidatum.exchange.sbe.order.TransferDecoder;
@@ -48,8 +49,9 @@ final class FirmHandlers {
         if (named == null && master.subAccounts.length == ProtocolLimits.MAX_SUB_ACCOUNTS) {
             return RejectReason.TOO_MANY_SUB_ACCOUNTS;
         }
-        if (named == null && state.accounts.isFull()) {
-            return RejectReason.OVERLOADED;
+        final RejectReason room = named == null ? state.capacity.checkOne(Resource.ACCOUNTS, master, command) : RejectReason.NONE;
+        if (room != RejectReason.NONE) {
+            return room;
         }
 
         final Account account = named == null ? create(master) : named;
@@ -85,6 +87,12 @@ final class FirmHandlers {
         }
         if (from.available(asset) < amount) {
             return RejectReason.INSUFFICIENT_BALANCE;
+        }
+        // Moving a whole balance adds none, so funds can always reach the master, which alone can withdraw them.
+        final boolean isWhole = from.available(asset) == amount && from.held(asset) == 0;
+        final RejectReason room = isWhole ? RejectReason.NONE : state.capacity.checkBalance(to, asset);
+        if (room != RejectReason.NONE) {
+            return room;
         }
         final Budget budget = state.budgets.of(master, command.actor(), asset);
         if (!Budget.covers(budget, amount, command.now())) {

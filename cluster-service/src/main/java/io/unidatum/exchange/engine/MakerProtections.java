@@ -43,9 +43,15 @@ final class MakerProtections implements CommandHandler {
             return RejectReason.INVALID_DURATION;
         }
 
+        final RejectReason room = isOn ? state.capacity.checkPosition(account, instrument) : RejectReason.NONE;
+        if (room != RejectReason.NONE) {
+            return room;
+        }
         final MakerProtection protection = new MakerProtection(
                 account, instrument, decoder.quantity(), isOn ? decoder.windowNs() : 0, isOn ? decoder.freezeNs() : 0);
-        state.positions.obtain(account, instrument).protection = isOn ? protection : null;
+        final AccountPosition position = state.positions.obtain(account, instrument);
+        position.protection = isOn ? protection : null;
+        state.positions.recount(position);
         events.protectionChanged(protection);
         return RejectReason.NONE;
     }

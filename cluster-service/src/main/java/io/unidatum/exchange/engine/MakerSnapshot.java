@@ -40,6 +40,7 @@ final class MakerSnapshot {
         position.protection = new MakerProtection(
                 position.account, position.instrument, terms.quantity(), terms.windowNs(), terms.freezeNs());
         position.protection.frozenUntil = terms.frozenUntil();
+        state.positions.recount(position);
     }
 
     void read(final MakerFillStateDecoder fill) {

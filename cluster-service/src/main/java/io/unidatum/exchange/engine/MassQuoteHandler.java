@@ -86,6 +86,7 @@ final class MassQuoteHandler implements CommandHandler {
         final AccountPosition position = state.positions.obtain(account, instrument);
         if (position.quotes == null) {
             position.quotes = new Quotes();
+            state.positions.recount(position);
         }
         levels.match(position.quotes);
         if (hasLevels) {

@@ -122,7 +122,7 @@ final class NewOcoHandler implements CommandHandler {
             reason = RejectReason.ORDER_TOO_SMALL;
         }
         if (reason == RejectReason.NONE) {
-            reason = checkRoom(account);
+            reason = checkRoom(account, instrument);
         }
         if (reason != RejectReason.NONE) {
             return reason;
@@ -144,16 +144,13 @@ final class NewOcoHandler implements CommandHandler {
                 || !stopLeg.isMarket() && stopLeg.instrument.isTooSmall(stopLeg.price(), stopLeg.quantityLots);
     }
 
-    private RejectReason checkRoom(final Account account) {
+    private RejectReason checkRoom(final Account account, final Instrument instrument) {
         if (state.openOrders.get(account, limitId) != null
                 || state.openOrders.get(account, stopId) != null
                 || !limitId.isEmpty() && limitId.matches(stopId)) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
-        if (!account.mayOpen(2)) {
-            return RejectReason.TOO_MANY_OPEN_ORDERS;
-        }
-        return state.openOrders.hasRoomFor(2) ? RejectReason.NONE : RejectReason.OVERLOADED;
+        return state.capacity.checkOrders(account, instrument, 2);
     }
 
     private RejectReason checkCover(final EngineOrder limitLeg, final EngineOrder stopLeg) {

@@ -157,11 +157,9 @@ final class NewOrderListHandler implements CommandHandler {
             buyLots = Money.add(buyLots, orders[i].isBuy() ? lots : 0);
             sellLots = Money.add(sellLots, orders[i].isBuy() ? 0 : lots);
         }
-        if (!lead.account.mayOpen(size)) {
-            return RejectReason.TOO_MANY_OPEN_ORDERS;
-        }
-        if (!state.openOrders.hasRoomFor(size)) {
-            return RejectReason.OVERLOADED;
+        final RejectReason room = state.capacity.checkOrders(lead.account, lead.instrument, size);
+        if (room != RejectReason.NONE) {
+            return room;
         }
         final boolean fits = buyLots != Money.OVERFLOW
                 && sellLots != Money.OVERFLOW

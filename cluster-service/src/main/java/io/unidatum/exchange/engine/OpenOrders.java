@@ -22,11 +22,6 @@ final class OpenOrders {
         this.quantities = quantities;
     }
 
-    /** Whether there is capacity for additional orders. Always true for zero or a negative number. */
-    boolean hasRoomFor(final int more) {
-        return more <= 0 || byId.size() + more <= EngineLimits.MAX_OPEN_ORDERS;
-    }
-
     int size() {
         return byId.size();
     }

@@ -186,13 +186,11 @@ final class OrderDraft {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
         if (!order.mayRest && !order.isConditional()) {
-            return RejectReason.NONE;
+            return replaced.count() == 0 ? state.capacity.checkFill(order.account, order.instrument) : RejectReason.NONE;
         }
-        if (!order.account.mayOpen(1 - replaced.count())) {
-            return RejectReason.TOO_MANY_OPEN_ORDERS;
-        }
-        if (!state.openOrders.hasRoomFor(1 - replaced.count())) {
-            return RejectReason.OVERLOADED;
+        final RejectReason room = state.capacity.checkOrders(order.account, order.instrument, 1 - replaced.count());
+        if (room != RejectReason.NONE) {
+            return room;
         }
         final boolean isOneTooMany = order.type == OrderType.TRAILING_STOP
                 && !order.instrument.triggers.mayTrailAnother(order.account)

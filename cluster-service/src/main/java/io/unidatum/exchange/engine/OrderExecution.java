@@ -227,6 +227,7 @@ final class OrderExecution implements MarketResumption {
         if (order.special && order.list != null) {
             exits.onClosed(order);
         }
+        state.positions.release(order);
         state.orderPool.release(order);
     }
 

@@ -47,10 +47,9 @@ final class ProtectionSnapshotReader {
         final Account account = state.accounts.get(position.account());
         final Instrument instrument = state.instruments.get(position.instrumentId());
         check(account != null && instrument != null, "a position refers to an unknown account or instrument");
-        state.positions
-                .obtain(account, instrument)
-                .position
-                .set(position.quantity(), position.cost(), position.realised());
+        final AccountPosition restored = state.positions.obtain(account, instrument);
+        restored.position.set(position.quantity(), position.cost(), position.realised());
+        state.positions.recount(restored);
         if (position.hasLimits() == BooleanType.TRUE) {
             rules.set(
                     account,

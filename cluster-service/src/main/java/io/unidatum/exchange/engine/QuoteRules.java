@@ -46,7 +46,7 @@ final class QuoteRules {
         final boolean holdsFit = sumUp(position);
         RejectReason reason = account.limited ? checkLimits(account, instrument) : RejectReason.NONE;
         if (reason == RejectReason.NONE) {
-            reason = checkRoom(account, levels.size() - position.quotes.size());
+            reason = state.capacity.checkOrders(account, instrument, levels.size() - position.quotes.size());
         }
         if (reason != RejectReason.NONE) {
             return reason;
@@ -138,13 +138,6 @@ final class QuoteRules {
             reason = riskRules.checkPosition(account, instrument, false, moreSellLots);
         }
         return reason;
-    }
-
-    private RejectReason checkRoom(final Account account, final int moreOrders) {
-        if (!account.mayOpen(moreOrders)) {
-            return RejectReason.TOO_MANY_OPEN_ORDERS;
-        }
-        return state.openOrders.hasRoomFor(moreOrders) ? RejectReason.NONE : RejectReason.OVERLOADED;
     }
 
     private static boolean wouldTake(

@@ -1,11 +1,15 @@
 package io.unidatum.exchange.engine;
 
+import java.util.Arrays;
+
 /** The open orders of an account's last mass quote in one instrument, by ascending id. */
 final class Quotes {
     /** The maximum number of levels in a mass quote. */
     static final int MAX = 64;
 
-    private final EngineOrder[] orders = new EngineOrder[MAX];
+    private static final int INITIAL_CAPACITY = 4;
+
+    private EngineOrder[] orders = new EngineOrder[INITIAL_CAPACITY];
     private int size;
 
     int size() {
@@ -17,6 +21,9 @@ final class Quotes {
     }
 
     void add(final EngineOrder order) {
+        if (size == orders.length) {
+            orders = Arrays.copyOf(orders, 2 * size);
+        }
         int index = size++;
         while (index > 0 && orders[index - 1].id > order.id) {
             orders[index] = orders[index - 1];

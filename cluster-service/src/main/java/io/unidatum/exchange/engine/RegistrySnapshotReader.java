@@ -116,7 +116,9 @@ final class RegistrySnapshotReader {
 
     private void readApiKey(final boolean hasTerms) {
         SnapshotReader.check(state.accounts.get(apiKey.account()) != null, "an API key belongs to an unknown account");
-        state.apiKeys.set(new ApiKeys.ApiKey(
+        final Account owner = state.accounts.get(apiKey.account());
+        SnapshotReader.check(owner != null, "an API key belongs to an unknown account");
+        state.apiKeys.set(owner, new ApiKeys.ApiKey(
                 apiKey.apiKeyId(),
                 apiKey.account(),
                 apiKey.generation(),

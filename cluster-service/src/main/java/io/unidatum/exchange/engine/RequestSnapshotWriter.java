@@ -32,8 +32,9 @@ final class RequestSnapshotWriter {
                     .fee(table.get(record, RequestTable.FEE))
                     .firstSequence(table.get(record, RequestTable.FIRST_SEQUENCE))
                     .lastSequence(table.get(record, RequestTable.LAST_SEQUENCE))
-                    .time(table.get(record, RequestTable.TIME));
-            output.emit(RequestStateEncoder.reserveFirmEncodingOffset());
+                    .time(table.get(record, RequestTable.TIME))
+                    .reserveFirm(table.get(record, RequestTable.RESERVE_FIRM));
+            output.emit(output.version() >= SnapshotWriter.WITH_CAPACITY ? RequestStateEncoder.BLOCK_LENGTH : RequestStateEncoder.reserveFirmEncodingOffset());
         }
     }
 }

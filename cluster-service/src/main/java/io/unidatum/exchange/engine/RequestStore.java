@@ -1,5 +1,8 @@
 package io.unidatum.exchange.engine;
 
+import java.util.function.IntConsumer;
+import org.agrona.collections.Long2LongCounterMap;
+
 /**
  * Stores the outcomes of requests until their validUntil has passed, so that a retry returns the original outcome. A
  * record expires when cluster time reaches the tick after its validUntil; see {@link RequestWheel}.
@@ -11,6 +14,8 @@ final class RequestStore {
     private final RequestTable table = new RequestTable();
     private final RequestWheel wheel = new RequestWheel(table);
     private final RequestIndex index = new RequestIndex(table);
+    private final Long2LongCounterMap reserveByFirm = new Long2LongCounterMap(0);
+    private final IntConsumer reserveReleaser = this::releaseReserve;
     private final KeyedHash hashing;
     private final int capacity;
     private long currentTick;
@@ -18,6 +23,7 @@ final class RequestStore {
     private long pausedNs;
 
     private int size;
+    private int reserveUsed;
 
     RequestStore(final int capacity, final KeyedHash hashing) {
         this.capacity = capacity;
@@ -33,6 +39,9 @@ final class RequestStore {
         final boolean wholeTurn = tick - currentTick >= RequestWheel.TICKS;
         final long end = wholeTurn ? currentTick + RequestWheel.TICKS : tick;
         for (long due = currentTick; due < end; due++) {
+            if (reserveUsed != 0) {
+                wheel.forEach(RequestWheel.slot(due), reserveReleaser);
+            }
             size -= wheel.removeAll(RequestWheel.slot(due));
             if (!wholeTurn) {
                 index.sweep(tick);
@@ -107,8 +116,9 @@ final class RequestStore {
         }
     }
 
-    void remember(final Command command, final long contentHash, final Outcome outcome) {
-        remember(
+    /** Stores an outcome and returns its record. */
+    int remember(final Command command, final long contentHash, final Outcome outcome) {
+        return remember(
                 command.requestIdHigh(),
                 command.requestIdLow(),
                 contentHash,
@@ -118,7 +128,7 @@ final class RequestStore {
                 outcome);
     }
 
-    void remember(
+    int remember(
             final long idHigh,
             final long idLow,
             final long contentHash,
@@ -149,6 +159,23 @@ final class RequestStore {
         words[start + RequestTable.FIRST_SEQUENCE] = outcome.firstSequence;
         words[start + RequestTable.LAST_SEQUENCE] = outcome.lastSequence;
         words[start + RequestTable.TIME] = outcome.time;
+        words[start + RequestTable.RESERVE_FIRM] = 0;
+        return record;
+    }
+
+    /** Counts a new record against a firm's share of the reserve until it expires; see {@link RequestAdmission}. */
+    void chargeToReserve(final int record, final long firm) {
+        table.set(record, RequestTable.RESERVE_FIRM, firm);
+        reserveByFirm.incrementAndGet(firm);
+        reserveUsed++;
+    }
+
+    int reserveUsed() {
+        return reserveUsed;
+    }
+
+    long reserveUsedBy(final long firm) {
+        return reserveByFirm.get(firm);
     }
 
     /** Reads a remembered outcome. */
@@ -175,6 +202,14 @@ final class RequestStore {
         final int[] records = new int[size];
         copy(records);
         return records;
+    }
+
+    private void releaseReserve(final int record) {
+        final long firm = table.get(record, RequestTable.RESERVE_FIRM);
+        if (firm != 0) {
+            reserveByFirm.decrementAndGet(firm);
+            reserveUsed--;
+        }
     }
 
     private void move(final int from, final int to) {

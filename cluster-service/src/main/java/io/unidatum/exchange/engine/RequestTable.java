@@ -25,6 +25,9 @@ final class RequestTable {
     static final int LAST_SEQUENCE = 12;
     static final int TIME = 13;
 
+    /** The firm whose share of the reserve the record uses; 0 for none. */
+    static final int RESERVE_FIRM = 14;
+
     private static final int RECORD_BITS = 4;
     private static final int RECORD_WORDS = 1 << RECORD_BITS;
     private static final int CHUNK_BITS = 12;

@@ -3,6 +3,8 @@ package io.unidatum.exchange.engine;
 import static io.unidatum.exchange.engine.RequestTable.NONE;
 import static io.unidatum.exchange.engine.RequestTable.PAGE_RECORDS;
 
+import java.util.function.IntConsumer;
+
 /**
  * A timing wheel with one list of records per expiry tick. A tick is 2<sup>20</sup> ns, just over a millisecond. A full
  * turn takes 34 s, which exceeds the maximum validity of a request.
@@ -79,5 +81,16 @@ final class RequestWheel {
             }
         }
         return end;
+    }
+
+    /** Visits a list's record numbers from the last to the first. */
+    void forEach(final int slot, final IntConsumer consumer) {
+        int page = lastPages[slot];
+        for (int at = sizes[slot] - 1; at >= 0; at--) {
+            consumer.accept(page * PAGE_RECORDS + at % PAGE_RECORDS);
+            if (at % PAGE_RECORDS == 0) {
+                page = table.nextPage(page);
+            }
+        }
     }
 }

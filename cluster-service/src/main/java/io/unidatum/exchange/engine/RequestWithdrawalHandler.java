@@ -89,8 +89,9 @@ final class RequestWithdrawalHandler implements CommandHandler {
         if (account.openWithdrawals >= EngineLimits.MAX_OPEN_WITHDRAWALS_PER_ACCOUNT) {
             return RejectReason.TOO_MANY_WITHDRAWALS;
         }
-        if (state.withdrawals.isFull()) {
-            return RejectReason.OVERLOADED;
+        final RejectReason room = state.capacity.checkWithdrawal(account, asset);
+        if (room != RejectReason.NONE) {
+            return room;
         }
         final long hold = Money.add(amount, rules.fee());
         return hold == Money.OVERFLOW || account.available(asset) < hold

@@ -41,6 +41,7 @@ final class RiskRules {
             final AccountPosition position = state.positions.obtain(account, instrument);
             account.limitedInstruments += (limits == null ? 0 : 1) - (position.limits == null ? 0 : 1);
             position.limits = limits;
+            state.positions.recount(position);
         }
         refresh(account);
         for (final Account subAccount : account.subAccounts) {

@@ -43,8 +43,8 @@ final class SetAccountHandler implements CommandHandler {
         }
         account.blocked = status == AccountStatus.BLOCKED;
         account.feeTier = decoder.feeTier();
-        account.maxOpenOrders = decoder.maxOpenOrders();
-        account.maxOrdersPerSecond = decoder.maxOrdersPerSecond();
+        account.maxOpenOrders = (int) decoder.maxOpenOrders();
+        account.maxOrdersPerSecond = (int) decoder.maxOrdersPerSecond();
         events.accountChanged(account, reasonText);
         return RejectReason.NONE;
     }

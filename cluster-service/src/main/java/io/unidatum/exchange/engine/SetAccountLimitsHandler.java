@@ -42,6 +42,11 @@ final class SetAccountLimitsHandler implements CommandHandler {
         }
         final RiskLimits limits =
                 RiskLimits.of(decoder.maxOrderQuantity(), decoder.maxOrderNotional(), decoder.maxPosition());
+        final boolean needsRoom = instrument != null && limits != null && command.role() != Role.OPERATOR;
+        final RejectReason room = needsRoom ? state.capacity.checkPosition(account, instrument) : RejectReason.NONE;
+        if (room != RejectReason.NONE) {
+            return room;
+        }
         rules.set(account, instrument, limits);
         events.limitsChanged(account, decoder.instrumentId(), limits, reasonText);
         return RejectReason.NONE;

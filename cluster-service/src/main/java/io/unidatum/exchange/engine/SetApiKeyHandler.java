@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -50,8 +51,9 @@ final class SetApiKeyHandler implements CommandHandler {
         if (before != null && before.account() != account.id) {
             return RejectReason.ALREADY_EXISTS;
         }
-        if (before == null && state.apiKeys.isFull()) {
-            return RejectReason.OVERLOADED;
+        final RejectReason room = before == null ? state.capacity.checkOne(Resource.API_KEYS, account, command) : RejectReason.NONE;
+        if (room != RejectReason.NONE) {
+            return room;
         }
         final ApiKeys.ApiKey key = new ApiKeys.ApiKey(
                 decoder.apiKeyId(),
@@ -61,7 +63,7 @@ final class SetApiKeyHandler implements CommandHandler {
                 enabled == BooleanType.TRUE,
                 expireTime,
                 networks);
-        state.apiKeys.set(key);
+        state.apiKeys.set(account, key);
         events.apiKeyChanged(account, key);
         if (state.budgets.countOf(key.id()) != 0
                 && before.generation() != key.generation()

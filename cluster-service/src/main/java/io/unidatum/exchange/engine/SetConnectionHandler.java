@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
@@ -43,6 +44,10 @@ final class SetConnectionHandler implements CommandHandler {
         }
         if (connection == null && state.connections.isFull(account)) {
             return RejectReason.TOO_MANY_CONNECTIONS;
+        }
+        final RejectReason room = state.capacity.check(Resource.CONNECTIONS, account, connection == null ? 1 : 0);
+        if (room != RejectReason.NONE) {
+            return room;
         }
         watch.open(account, command.connectionId(), decoder.sessionId(), gracePeriodNs, command.clusterSessionId());
         return RejectReason.NONE;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 
@@ -7,10 +8,12 @@ import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 final class SetEncodingVersionHandler implements CommandHandler {
     private final SetEncodingVersionDecoder decoder = new SetEncodingVersionDecoder();
     private final ExchangeState state;
+    private final JournalFramer framer;
     private final AdminEvents events;
 
-    SetEncodingVersionHandler(final ExchangeState state, final AdminEvents events) {
+    SetEncodingVersionHandler(final ExchangeState state, final JournalFramer framer, final AdminEvents events) {
         this.state = state;
+        this.framer = framer;
         this.events = events;
     }
 
@@ -20,6 +23,9 @@ final class SetEncodingVersionHandler implements CommandHandler {
         if (decoder.encodingVersion() < state.encodingVersion
                 || decoder.encodingVersion() > JournalFramer.LAST_ENCODING_VERSION) {
             return RejectReason.UNSUPPORTED_VERSION;
+        }
+        if (!state.knowsVersion10() && decoder.encodingVersion() >= EncodingVersions.CAPACITY) {
+            state.deposits.resequence(framer.lastSequence() + 1);
         }
         state.encodingVersion = decoder.encodingVersion();
         events.encodingVersionChanged(decoder.encodingVersion());

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -31,7 +32,7 @@ final class SetSpendingLimitHandler implements CommandHandler {
             return RejectReason.NONE;
         }
         final Asset asset = state.assets.named(name);
-        return asset == null ? RejectReason.UNKNOWN_ASSET : set(account, key.id(), asset, command.now());
+        return asset == null ? RejectReason.UNKNOWN_ASSET : set(account, key.id(), asset, command);
     }
 
     void lift(final Account account, final long apiKeyId) {
@@ -39,7 +40,7 @@ final class SetSpendingLimitHandler implements CommandHandler {
         events.limitChanged(account, apiKeyId, null);
     }
 
-    private RejectReason set(final Account account, final long apiKeyId, final Asset asset, final long now) {
+    private RejectReason set(final Account account, final long apiKeyId, final Asset asset, final Command command) {
         final SpendingPeriod period = decoder.period();
         if (period == SpendingPeriod.NULL_VAL || period == SpendingPeriod.SBE_UNKNOWN) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
@@ -48,11 +49,12 @@ final class SetSpendingLimitHandler implements CommandHandler {
         if (decoder.amount() < 0 || present == null && state.budgets.countOf(apiKeyId) == SpendingLimit.MAX_PER_KEY) {
             return RejectReason.INVALID_LIMIT;
         }
-        if (present == null && state.budgets.isFull()) {
-            return RejectReason.OVERLOADED;
+        final RejectReason room = present == null ? state.capacity.checkOne(Resource.SPENDING_LIMITS, account, command) : RejectReason.NONE;
+        if (room != RejectReason.NONE) {
+            return room;
         }
         final Budget budget = present == null ? state.budgets.create(account, apiKeyId, asset) : present;
-        budget.set(decoder.amount(), period, now);
+        budget.set(decoder.amount(), period, command.now());
         events.limitChanged(account, apiKeyId, budget);
         return RejectReason.NONE;
     }

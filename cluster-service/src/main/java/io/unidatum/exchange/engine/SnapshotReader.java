@@ -5,6 +5,7 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.SnapshotOrder;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.snapshot.CapacityStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.DepositStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FirmVolumeStateDecoder;
@@ -92,6 +93,7 @@ final class SnapshotReader {
         return switch (templateId) {
             case SnapshotHeaderDecoder.TEMPLATE_ID -> SnapshotHeaderDecoder.BLOCK_LENGTH;
             case DepositStateDecoder.TEMPLATE_ID -> DepositStateDecoder.sequenceEncodingOffset();
+            case CapacityStateDecoder.TEMPLATE_ID -> CapacityStateDecoder.BLOCK_LENGTH;
             case SpendingLimitStateDecoder.TEMPLATE_ID -> SpendingLimitStateDecoder.BLOCK_LENGTH;
             case ChargedOrderStateDecoder.TEMPLATE_ID -> ChargedOrderStateDecoder.BLOCK_LENGTH;
             case ListedOrderStateDecoder.TEMPLATE_ID -> ListedOrderStateDecoder.exemptKeyEncodingOffset();
@@ -119,11 +121,9 @@ final class SnapshotReader {
                 snapshotHeader.wrap(buffer, block, blockLength, version);
                 readHeader(buffer);
             }
-            case DepositStateDecoder.TEMPLATE_ID -> {
-                deposit.wrap(buffer, block, blockLength, version);
-                final PrincipalKey id = Keys.read(deposit.depositId());
-                state.deposits.add(id.w0(), id.w1(), id.w2(), id.w3());
-            }
+            case DepositStateDecoder.TEMPLATE_ID -> CapacitySnapshot.read(deposit.wrap(buffer, block, blockLength, version), state);
+            case CapacityStateDecoder.TEMPLATE_ID ->
+                CapacitySnapshot.read(new CapacityStateDecoder().wrap(buffer, block, blockLength, version), state);
             case SpendingLimitStateDecoder.TEMPLATE_ID -> spending.readLimit(buffer, block, blockLength, version);
             case ChargedOrderStateDecoder.TEMPLATE_ID -> spending.readOrder(buffer, block, blockLength, version);
             case ListedOrderStateDecoder.TEMPLATE_ID -> lists.read(buffer, block, blockLength, version);

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.common.BooleanType;
-import io.unidatum.exchange.sbe.snapshot.DepositStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotEndEncoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderEncoder;
 import java.util.Comparator;
@@ -20,6 +19,7 @@ final class SnapshotWriter {
     static final int WITH_FIRMS = 6;
 
     static final int WITH_LASTING_STOPS = 7;
+    static final int WITH_CAPACITY = 8;
 
     private static final int WITH_LISTS_AND_LIMITS = 5;
 
@@ -48,6 +48,7 @@ final class SnapshotWriter {
     private SnapshotOutput writeState(final SnapshotSink sink) {
         final SnapshotOutput output = new SnapshotOutput(sink, version());
         writeHeader(output);
+        CapacitySnapshot.write(output, state);
         final RegistrySnapshotWriter registries = new RegistrySnapshotWriter(output);
         registries.feeTiers(state.fees);
         state.assets.sorted().forEach(registries::asset);
@@ -65,7 +66,7 @@ final class SnapshotWriter {
                 .sorted(Comparator.comparingLong(order -> order.id))
                 .collect(Collectors.groupingBy(order -> order.instrument));
         state.instruments.sorted().forEach(each -> orders.orders(each, pending.getOrDefault(each, List.of())));
-        writeDeposits(output);
+        CapacitySnapshot.writeDeposits(output, state.deposits.image());
         new RequestSnapshotWriter(output).requests(state.requests);
         final ProtectionSnapshotWriter protections = new ProtectionSnapshotWriter(output);
         final List<AccountPosition> positions = state.positions.sorted();
@@ -85,9 +86,12 @@ final class SnapshotWriter {
 
     /**
      * Returns the snapshot version, which follows the encoding version so that replaying an old log yields the same
-     * state hashes. Snapshot versions 1 to 7 start at encoding versions 1, 2, 3, 5, 7, 8 and 9 respectively.
+     * state hashes. Snapshot versions 1 to 8 start at encoding versions 1, 2, 3, 5, 7, 8, 9 and 10 respectively.
      */
     private int version() {
+        if (state.knowsVersion10()) {
+            return WITH_CAPACITY;
+        }
         if (state.knowsVersion9()) {
             return WITH_LASTING_STOPS;
         }
@@ -114,18 +118,5 @@ final class SnapshotWriter {
                 .nextTradeId(state.nextTradeId);
         state.clusterName.write(output.buffer(), encoder.offset() + SnapshotHeaderEncoder.clusterNameEncodingOffset());
         output.emit(SnapshotHeaderEncoder.BLOCK_LENGTH);
-    }
-
-    private void writeDeposits(final SnapshotOutput output) {
-        final DepositStateEncoder encoder = new DepositStateEncoder();
-        for (final long[] id : state.deposits.sorted()) {
-            encoder.wrapAndApplyHeader(output.buffer(), 0, output.header())
-                    .depositId()
-                    .w0(id[0])
-                    .w1(id[1])
-                    .w2(id[2])
-                    .w3(id[3]);
-            output.emit(DepositStateEncoder.sequenceEncodingOffset());
-        }
     }
 }

@@ -77,6 +77,8 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
         if (state.knowsVersion2()) {
             state.positions.of(maker).position.fill(maker.isBuy(), quantity, notional);
             state.positions.of(taker).position.fill(taker.isBuy(), quantity, notional);
+            state.positions.recount(maker.position);
+            state.positions.recount(taker.position);
             if (maker.position.protection != null && !auction && maker.isQuote()) {
                 execution.protections().onFill(maker.position.protection, quantity);
             }

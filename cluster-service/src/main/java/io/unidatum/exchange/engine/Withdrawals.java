@@ -30,8 +30,8 @@ final class Withdrawals {
         return rules;
     }
 
-    boolean isFull() {
-        return open.size() >= EngineLimits.MAX_OPEN_WITHDRAWALS;
+    int size() {
+        return open.size();
     }
 
     /** The open withdrawal with an id; null if there is none. */

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.ledger;
 
+import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Hash256;
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.BalanceChangeKind;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -9,6 +11,7 @@ import io.unidatum.exchange.sbe.event.AccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedDecoder;
+import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
 import io.unidatum.exchange.sbe.event.FeeTierChangedDecoder;
 import io.unidatum.exchange.sbe.event.GenesisAppliedDecoder;
@@ -215,6 +218,16 @@ final class AdminTranslator {
         final AuditDetails details =
                 new AuditDetails("EncodingVersionChanged").number("encodingVersion", event.encodingVersion());
         batch.audit(sequence, time, null, event.origin(), details);
+    }
+
+    static void onCapacity(
+            final JournalBatch batch, final long sequence, final long time, final CapacityChangedDecoder event) {
+        final Capacity limits = Capacity.decode(event.limits());
+        final AuditDetails details = new AuditDetails("CapacityChanged");
+        for (final Resource resource : Resource.values()) {
+            details.number(resource.label(), Math.toIntExact(limits.get(resource)));
+        }
+        batch.audit(sequence, time, null, event.origin(), details.text("reason", event.reason()));
     }
 
     static void onStateHash(

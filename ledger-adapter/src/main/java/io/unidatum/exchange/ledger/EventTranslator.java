@@ -8,6 +8,7 @@ import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedDecoder;
+import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConsumerChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
@@ -142,6 +143,11 @@ final class EventTranslator implements EventListener {
     @Override
     public void onBalanceChanged(final BalanceChangedDecoder event) {
         AdminTranslator.onBalance(batch, sequence, time, event);
+    }
+
+    @Override
+    public void onCapacityChanged(final CapacityChangedDecoder event) {
+        AdminTranslator.onCapacity(batch, sequence, time, event);
     }
 
     @Override

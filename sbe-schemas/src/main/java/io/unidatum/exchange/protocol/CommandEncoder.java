@@ -398,6 +398,7 @@ public final class CommandEncoder {
                     TestOrderEncoder.TEMPLATE_ID,
                     FirmMassCancelEncoder.TEMPLATE_ID,
                     SetFirmDeadManTimerEncoder.TEMPLATE_ID -> 7;
+            case DepositEncoder.TEMPLATE_ID, SetCapacityEncoder.TEMPLATE_ID -> 8;
             default -> 4;
         };
     }

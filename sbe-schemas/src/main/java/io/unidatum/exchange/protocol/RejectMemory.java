@@ -17,7 +17,15 @@ public final class RejectMemory {
         return reason != RejectReason.MALFORMED
                 && reason != RejectReason.RATE_LIMITED
                 && reason != RejectReason.ORDER_ENTRY_SUSPENDED
-                && reason != RejectReason.OVERLOADED;
+                && reason != RejectReason.OVERLOADED
+                && reason != RejectReason.DEPOSIT_NOT_CHECKED
+                && !isCapacity(reason);
+    }
+
+    /** Whether the reason is that the exchange has reached a limit of its {@link Capacity}. */
+    public static boolean isCapacity(final RejectReason reason) {
+        return reason.value() >= RejectReason.ORDER_CAPACITY.value()
+                && reason.value() <= RejectReason.WITHDRAWAL_CAPACITY.value();
     }
 
     /**
@@ -39,7 +47,7 @@ public final class RejectMemory {
      * Whether a reject is transient, so that a retry with a later validUntil may succeed within seconds.
      *
      * @param reason the reject reason; NONE if the command was executed.
-     * @return false for permanent rejects and for ORDER_ENTRY_SUSPENDED, which lasts longer.
+     * @return false for permanent rejects and for ORDER_ENTRY_SUSPENDED and lack of capacity, which last longer.
      */
     public static boolean isTransient(final RejectReason reason) {
         return switch (reason) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.HashMap;
 import java.util.Map;
+import org.agrona.collections.MutableLong;
 import org.junit.jupiter.api.Test;
 
 /** An account's balances are what two plain maps say. */
@@ -19,7 +20,7 @@ class BalancesTest {
             for (int id = 1; id <= ASSETS; id++) {
                 registry.create(id, id);
             }
-            final Account account = new Account(1000, 0);
+            final Account account = new Account(1000, 0, new MutableLong());
             final Map<Integer, Long> available = new HashMap<>();
             final Map<Integer, Long> held = new HashMap<>();
             for (final int step : steps) {

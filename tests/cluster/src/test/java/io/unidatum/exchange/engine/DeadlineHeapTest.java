@@ -7,6 +7,7 @@ import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.agrona.collections.MutableLong;
 import org.junit.jupiter.api.Test;
 
 /** What is due comes by time, then by ids, whatever was moved or taken out before. */
@@ -93,8 +94,8 @@ class DeadlineHeapTest {
         final EngineOrder first = order(1);
         final EngineOrder second = order(2);
         final EngineOrder late = order(3);
-        final Account account = new Account(7, 0);
-        final Connection connection = new Connection(new Account(8, 1), 1);
+        final Account account = new Account(7, 0, new MutableLong());
+        final Connection connection = new Connection(new Account(8, 1, new MutableLong()), 1);
         deadlines.connections.set(connection, 5);
         deadlines.deadManTimers.set(account, 1);
         deadlines.orders.set(second, 9);

@@ -138,7 +138,7 @@ final class FixedLog {
         head(e.header(), account);
         e.assetId(asset).amount(amount);
         e.depositId().w0(requestId).w1(1).w2(2).w3(3);
-        send(OPERATOR, e, e.sbeBlockLength());
+        send(OPERATOR, e, DepositEncoder.checkedSequenceEncodingOffset());
     }
 
     private void newOrder() {

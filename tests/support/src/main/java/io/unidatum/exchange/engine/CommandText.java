@@ -22,6 +22,7 @@ import io.unidatum.exchange.sbe.order.ReportJournalSpaceDecoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.SetAccountDecoder;
 import io.unidatum.exchange.sbe.order.SetAccountLimitsDecoder;
+import io.unidatum.exchange.sbe.order.SetCapacityDecoder;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 import io.unidatum.exchange.sbe.order.SetConsumerDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
@@ -77,7 +78,7 @@ final class CommandText {
                 EndWithdrawalDecoder::new,
                 SetConsumerDecoder::new,
                 AcknowledgeJournalDecoder::new,
-                SetRetentionDecoder::new,
+                SetRetentionDecoder::new, SetCapacityDecoder::new,
                 TransferDecoder::new,
                 SetMakerProtectionDecoder::new,
                 SetSubAccountDecoder::new,

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -171,7 +172,11 @@ final class Commands extends TraderCommands {
     }
 
     byte[] deposit(final int asset, final long amount, final long depositId) {
-        final DepositEncoder encoder = next().deposit();
+ return deposit(asset, amount, depositId, 0);
+}
+
+ byte[] deposit(final int asset, final long amount, final long depositId, final long checkedSequence) {
+ final DepositEncoder encoder = next().deposit().checkedSequence(checkedSequence);
         encoder.assetId(asset).amount(amount);
         encoder.depositId().w0(depositId).w1(0).w2(0).w3(0);
         return message();
@@ -210,7 +215,12 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] setRetention(final long marginNs, final int scarceMembers) {
+    byte[] setCapacity(final Capacity limits) {
+ limits.encode(next().setCapacity().reason("why").limits());
+ return message();
+}
+
+ byte[] setRetention(final long marginNs, final int scarceMembers) {
         next().setRetention()
                 .marginNs(marginNs)
                 .scarceMembers((short) scarceMembers)

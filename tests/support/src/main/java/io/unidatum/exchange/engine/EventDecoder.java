@@ -10,6 +10,7 @@ import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedDecoder;
+import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConsumerChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
@@ -329,6 +330,7 @@ final class EventDecoder {
                     case SpendingChangedDecoder.TEMPLATE_ID -> new SpendingChangedDecoder();
                     case SpendingLimitChangedDecoder.TEMPLATE_ID -> new SpendingLimitChangedDecoder();
                     case RetentionChangedDecoder.TEMPLATE_ID -> new RetentionChangedDecoder();
+ case CapacityChangedDecoder.TEMPLATE_ID -> new CapacityChangedDecoder();
                     case SubAccountChangedDecoder.TEMPLATE_ID -> new SubAccountChangedDecoder();
                     case VolumeTierChangedDecoder.TEMPLATE_ID -> new VolumeTierChangedDecoder();
                     case MarketFeesChangedDecoder.TEMPLATE_ID -> new MarketFeesChangedDecoder();

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Feeds the same commands to the state machine and the reference model, and compares their output byte for byte. */
@@ -84,11 +85,16 @@ final class ModelledExchange {
 
     /** Switches an encoding version on. */
     void switchOn(final int encodingVersion) {
-        final Commands commands = new Commands();
-        commands.requestId = (1L << 40) + encodingVersion;
-        commands.validUntil = writer.now() + Exchange.SECOND;
         journalInvariants.state.countPositions();
-        final byte[] message = commands.setEncodingVersion(encodingVersion);
+        operate(commands -> commands.setEncodingVersion(encodingVersion));
+    }
+
+    /** Sends an operator's command. */
+    void operate(final Function<Commands, byte[]> command) {
+        final Commands commands = new Commands();
+        commands.requestId = (1L << 40) + log.size();
+        commands.validUntil = writer.now() + Exchange.SECOND;
+        final byte[] message = command.apply(commands);
         apply(new StepWriter.Input(writer.now(), Exchange.OPERATOR, 0, message, false));
     }
 
@@ -149,13 +155,13 @@ final class ModelledExchange {
                 : Answer.decode(new UnsafeBuffer(response)).reason();
     }
 
-    /** Checks that TestOrder predicted the result. It ignores request ids, rate limits and a dormant ReplaceOrder. */
+    /** Checks that TestOrder predicted the result. It ignores the request store, rate limits and a dormant ReplaceOrder. */
     private void requirePredicted(final RejectReason verdict, final byte[] response) {
 
         final Answer answer = Answer.decode(new UnsafeBuffer(response));
         final boolean isExempt = answer.replayed()
                 || answer.reason() == RejectReason.REQUEST_ID_REUSED
-                || answer.reason() == RejectReason.RATE_LIMITED
+                || answer.reason() == RejectReason.RATE_LIMITED || answer.reason() == RejectReason.OVERLOADED
                 || answer.commandTemplateId() == ReplaceOrderDecoder.TEMPLATE_ID
                         && !engine.machine.state().knowsVersion9();
         if (!isExempt && answer.reason() != verdict) {

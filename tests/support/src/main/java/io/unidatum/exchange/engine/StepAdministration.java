@@ -132,7 +132,8 @@ final class StepAdministration {
         final DepositEncoder e = new DepositEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, writer.account(step));
         e.assetId(1 + step.b() % 3).amount(amount);
-        e.depositId().w0(id).w1(0).w2(0).w3(0);
+        e.checkedSequence(step.d() % 4 == 0 ? 0 : writer.model.lastSequence() + 2 - step.d() % 40);
+ e.depositId().w0(id).w1(0).w2(0).w3(0);
         return writer.message(e);
     }
 

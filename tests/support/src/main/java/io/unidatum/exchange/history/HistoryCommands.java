@@ -1,5 +1,6 @@
 package io.unidatum.exchange.history;
 
+import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.protocol.SpendingLimit;
@@ -205,7 +206,12 @@ final class HistoryCommands {
         return length();
     }
 
-    int adjust(final int asset, final long amount) {
+    int capacity(final Capacity limits) {
+ limits.encode(next().setCapacity().reason("history").limits());
+ return length();
+}
+
+ int adjust(final int asset, final long amount) {
         next().adjustBalance().assetId(asset).amount(amount).reason("random");
         return length();
     }

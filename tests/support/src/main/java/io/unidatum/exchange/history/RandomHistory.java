@@ -3,8 +3,10 @@ package io.unidatum.exchange.history;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.JournalSink;
 import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListType;
@@ -65,7 +67,7 @@ public final class RandomHistory {
      * @param seed the random seed.
      * @param encodingVersion 1; 2 for all kinds of orders; 3 for withdrawals, too; 7 for lists and spending limits; 8
      *     for a sub-account of the first account, transfers, rebates, earned tiers and maker protection; 9 for
-     *     persistent stops and amended exits.
+     *     persistent stops and amended exits; 10 for changes of capacity.
      * @param journal receives the frames.
      */
     public RandomHistory(final long seed, final int encodingVersion, final JournalSink journal) {
@@ -141,6 +143,10 @@ public final class RandomHistory {
         passTime();
         if (random.nextInt(12) == 0) {
             operate("status " + InstrumentStatus.OPEN, next().status(0, InstrumentStatus.OPEN, 0));
+        }
+        if (encodingVersion >= EncodingVersions.CAPACITY && random.nextInt(100) == 0) {
+            final long maxOrders = random.nextInt(4) == 0 ? 8 + random.nextInt(24) : Resource.ORDERS.maximum();
+            operate("capacity", next().capacity(Capacity.NONE.with(Resource.ORDERS, maxOrders)));
         }
         final long account = anyAccount();
         if (encodingVersion > 2 && random.nextInt(20) == 0) {

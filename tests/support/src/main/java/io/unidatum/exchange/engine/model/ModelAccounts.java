@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BalanceChangeKind;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -70,7 +71,10 @@ final class ModelAccounts {
         } else if (limits.equals(ModelLimits.NONE)) {
             account.ownLimits.remove(d.instrumentId());
         } else {
-            account.ownLimits.put(d.instrumentId(), limits);
+            if (command.role != Role.OPERATOR) {
+ exchange.capacity.checkPosition(account, d.instrumentId());
+}
+ account.ownLimits.put(d.instrumentId(), limits);
         }
         exchange.adminEvents.limits(account, d.instrumentId(), limits, d.reason());
     }
@@ -86,9 +90,13 @@ final class ModelAccounts {
                 d.depositId().w2(),
                 d.depositId().w3());
         Rejected.when(id.equals(PrincipalKey.NONE), RejectReason.MALFORMED);
-        Rejected.when(state.deposits.contains(id.toString()), RejectReason.DUPLICATE_DEPOSIT);
+        Rejected.when(state.deposits.containsKey(id), RejectReason.DUPLICATE_DEPOSIT);
+        final long stated = command.blockLength < DepositDecoder.BLOCK_LENGTH ? 0 : d.checkedSequence();
+        final long checkedSequence = stated > state.lastSequence ? 0 : Math.max(0, stated);
+        exchange.capacity.checkDeposit(checkedSequence);
         checkSupply(d.assetId(), d.amount());
-        state.deposits.add(id.toString());
+        state.deposits.put(id, state.lastSequence + 1);
+        exchange.capacity.forgetDeposits(checkedSequence);
         account.add(d.assetId(), Exact.of(d.amount()));
         exchange.adminEvents.balance(account, d.assetId(), BalanceChangeKind.DEPOSIT, d.amount(), id, "");
     }
@@ -168,6 +176,7 @@ final class ModelAccounts {
             Rejected.when(
                     present == null && account.connections.size() >= MAX_CONNECTIONS,
                     RejectReason.TOO_MANY_CONNECTIONS);
+ exchange.capacity.check(Resource.CONNECTIONS, account, present == null ? 1 : 0);
             final ModelConnection connection =
                     account.connections.computeIfAbsent(command.connectionId, ModelConnection::new);
             connection.sessionId = d.sessionId();

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Hash256Decoder;
 import io.unidatum.exchange.sbe.common.Role;
@@ -16,7 +17,7 @@ import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
 /** Models the set-up commands. Histories send only valid ones; their rejections are tested separately. */
 final class ModelAdministration {
 
-    private static final int NEWEST_ENCODING = 9;
+    private static final int NEWEST_ENCODING = 10;
 
     private final ModelExchange exchange;
     private final ModelState state;
@@ -69,7 +70,8 @@ final class ModelAdministration {
         Rejected.when(command.account < 1000, RejectReason.RESERVED_ACCOUNT);
         Rejected.when(!state.feeTiers.containsKey((int) d.feeTier()), RejectReason.UNKNOWN_FEE_TIER);
         Rejected.when(state.accounts.containsKey(command.account), RejectReason.ALREADY_EXISTS);
-        create(command.account, d.feeTier());
+        exchange.capacity.check(Resource.ACCOUNTS, null, 1);
+ create(command.account, d.feeTier());
     }
 
     private void create(final long id, final int feeTier) {
@@ -90,7 +92,10 @@ final class ModelAdministration {
     void onSetEncodingVersion(final ModelCommand command) {
         final int version = command.read(new SetEncodingVersionDecoder()).encodingVersion();
         Rejected.when(version < state.encodingVersion || version > NEWEST_ENCODING, RejectReason.UNSUPPORTED_VERSION);
-        state.encodingVersion = version;
+        if (state.encodingVersion < 10) {
+ state.deposits.replaceAll((id, sequence) -> state.lastSequence + 1);
+}
+ state.encodingVersion = version;
         exchange.adminEvents.version();
     }
 

@@ -25,6 +25,7 @@ import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.SetAccountDecoder;
 import io.unidatum.exchange.sbe.order.SetAccountLimitsDecoder;
 import io.unidatum.exchange.sbe.order.SetApiKeyDecoder;
+import io.unidatum.exchange.sbe.order.SetCapacityDecoder;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 import io.unidatum.exchange.sbe.order.SetConsumerDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
@@ -72,6 +73,7 @@ final class ModelCommands {
         withdrawals();
         retention(exchange.retention);
         firms();
+ add(SetCapacityDecoder.TEMPLATE_ID, new Kind(SetCapacityDecoder.BLOCK_LENGTH, 8, OPERATOR, exchange.capacity::onSet));
         add7(new ReplaceOrderDecoder(), GATEWAY, new ModelReplacements(exchange)::onReplace);
         add(
                 NewOrderListDecoder.TEMPLATE_ID,
@@ -165,7 +167,7 @@ final class ModelCommands {
                 OPERATOR,
                 admin::onSetEncodingVersion);
         add0(SetAccountDecoder.TEMPLATE_ID, SetAccountDecoder.BLOCK_LENGTH, OPERATOR, exchange.accounts::onSetAccount);
-        add0(DepositDecoder.TEMPLATE_ID, DepositDecoder.BLOCK_LENGTH, creditors, exchange.accounts::onDeposit);
+        add0(DepositDecoder.TEMPLATE_ID, DepositDecoder.checkedSequenceEncodingOffset(), creditors, exchange.accounts::onDeposit);
         add0(
                 AdjustBalanceDecoder.TEMPLATE_ID,
                 AdjustBalanceDecoder.BLOCK_LENGTH,
@@ -224,7 +226,7 @@ final class ModelCommands {
                 : command.isFixed();
     }
 
-    /** Whether the command is from schema version 2, 5, 6 or 7 and not enabled yet. Its rejection is not stored. */
+    /** Whether the command is from schema version 2, or 5 to 8, and not enabled yet. Its rejection is not stored. */
     boolean isDormant(final ModelCommand command) {
         final int since = kinds.get(command.templateId).since;
         return (since == 2 && exchange.state.encodingVersion < 3

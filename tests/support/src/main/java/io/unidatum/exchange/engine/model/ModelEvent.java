@@ -7,6 +7,7 @@ import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedDecoder;
+import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConsumerChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
@@ -74,7 +75,7 @@ public record ModelEvent(byte[] bytes) {
                 ConsumerChangedDecoder::new,
                 JournalAcknowledgedDecoder::new,
                 JournalSpaceChangedDecoder::new,
-                RetentionChangedDecoder::new,
+                RetentionChangedDecoder::new, CapacityChangedDecoder::new,
                 BalanceChangedDecoder::new,
                 OrderAcceptedDecoder::new,
                 OrderRestedDecoder::new,

@@ -28,7 +28,7 @@ public final class ModelExchange {
     final OrderEventWriter orderEvents = new OrderEventWriter(state, writer);
     final AdminEventWriter adminEvents = new AdminEventWriter(state, writer);
     final WithdrawalEventWriter withdrawalEvents = new WithdrawalEventWriter(state, writer);
-    final ModelSpending spending = new ModelSpending(state, writer);
+    final ModelSpending spending = new ModelSpending(this);
     final ModelCollars collars = new ModelCollars();
     final ModelTriggers triggers = new ModelTriggers(this);
     final ModelMatching matching = new ModelMatching(this);
@@ -44,6 +44,7 @@ public final class ModelExchange {
     final ModelFees fees = new ModelFees(this);
     final ModelMakers makers = new ModelMakers(this);
     final ModelRequests requests = new ModelRequests();
+    final ModelCapacity capacity = new ModelCapacity(this);
     private final ModelCommands commands = new ModelCommands(this);
     private final ModelClock clock = new ModelClock(this);
 
@@ -105,7 +106,7 @@ public final class ModelExchange {
     /** The whole state as messages of the snapshot's schema, in order. */
     public List<ModelMessage> snapshot() {
         return new ModelSnapshot(state, withdrawals.today(), retention, spending)
-                .write(Stream.concat(Stream.concat(fees.snapshot(), makers.snapshot()), firms.snapshot()));
+                .write(capacity.snapshot(), Stream.concat(Stream.concat(fees.snapshot(), makers.snapshot()), firms.snapshot()));
     }
 
     /** The number of requests that are remembered. */
@@ -219,7 +220,12 @@ public final class ModelExchange {
         }
         final ModelRequests.Remembered remembered = requests.find(command);
         if (remembered == null) {
-            return carryOut(command);
+            final ModelAccount account = state.accounts.get(command.account);
+            final ModelRequests.Room room =
+                    requests.roomFor(command, account == null ? null : account.master, capacity.limits());
+            return room == null && !ModelRequests.isProtective(command)
+                    ? reject(command, RejectReason.OVERLOADED)
+                    : carryOut(command, room);
         }
         if (!remembered.isSame(command)) {
             return reject(command, RejectReason.REQUEST_ID_REUSED);
@@ -257,7 +263,7 @@ public final class ModelExchange {
         return command.validUntil - state.time > MAX_AHEAD ? RejectReason.VALID_UNTIL_TOO_FAR : RejectReason.NONE;
     }
 
-    private byte[] carryOut(final ModelCommand command) {
+    private byte[] carryOut(final ModelCommand command, final ModelRequests.Room room) {
         writer.begin(command);
         collars.begin(state);
         long lastOfItsOwn = 0;
@@ -278,9 +284,11 @@ public final class ModelExchange {
         final boolean remembered = outcome.reason != RejectReason.MALFORMED
                 && outcome.reason != RejectReason.RATE_LIMITED
                 && outcome.reason != RejectReason.ORDER_ENTRY_SUSPENDED
-                && outcome.reason != RejectReason.OVERLOADED;
-        if (remembered) {
-            requests.remember(command, outcome);
+                && outcome.reason != RejectReason.OVERLOADED
+                && outcome.reason != RejectReason.DEPOSIT_NOT_CHECKED
+                && !outcome.reason.name().endsWith("_CAPACITY");
+        if (remembered && room != null) {
+            requests.remember(command, outcome, room);
         }
         return outcome.encode(command, false);
     }

@@ -128,7 +128,7 @@ final class ModelMassQuotes {
                 rules.checkPosition(ofSide.get(0), open, present);
             }
         }
-        rules.checkRoomForOrders(account, quotes.size() - present.size());
+        rules.checkRoomForOrders(account, quotes.get(0).instrument, quotes.size() - present.size());
     }
 
     /** Whether a quote would cross the book, ignoring the quotes being replaced. */

@@ -4,6 +4,7 @@ import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.snapshot.AccountStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.AssetStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.CapacityStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ConsumerStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FeeTierStateDecoder;
@@ -43,7 +44,7 @@ public record ModelMessage(byte[] bytes) {
 
     static {
         final List<Supplier<MessageDecoderFlyweight>> all = List.of(
-                SnapshotHeaderDecoder::new,
+                SnapshotHeaderDecoder::new, CapacityStateDecoder::new,
                 FeeTierStateDecoder::new,
                 AssetStateDecoder::new,
                 InstrumentStateDecoder::new,

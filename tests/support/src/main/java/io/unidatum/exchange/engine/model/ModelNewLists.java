@@ -199,7 +199,7 @@ final class ModelNewLists {
                 .filter(name -> !name.isEmpty())
                 .toList();
         Rejected.when(Set.copyOf(names).size() < names.size(), RejectReason.DUPLICATE_CLIENT_ORDER_ID);
-        rules.checkRoomForOrders(all.get(0).account, all.size());
+        rules.checkRoomForOrders(all.get(0).account, all.get(0).instrument, all.size());
         all.forEach(order -> rules.checkRoomInBook(
                 order,
                 all.stream()

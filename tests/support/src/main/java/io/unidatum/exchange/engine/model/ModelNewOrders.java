@@ -257,8 +257,10 @@ final class ModelNewOrders {
         Rejected.when(
                 state.findOpen(order.account, 0, order.clientOrderId) != null, RejectReason.DUPLICATE_CLIENT_ORDER_ID);
         if (ModelMatching.mayRest(order.type, order.timeInForce)) {
-            rules.checkRoomForOrders(order.account, 1);
-        }
+            rules.checkRoomForOrders(order.account, order.instrument, 1);
+} else {
+ exchange.capacity.checkFill(order.account, order.instrument);
+}
         if (order.type == OrderType.TRAILING_STOP) {
             rules.checkRoomForTrailing(order.account, order.instrument);
         }

@@ -101,7 +101,7 @@ final class ModelOco {
                         || exchange.state.findOpen(limit.account, 0, limit.clientOrderId) != null
                         || exchange.state.findOpen(limit.account, 0, stop.clientOrderId) != null,
                 RejectReason.DUPLICATE_CLIENT_ORDER_ID);
-        rules.checkRoomForOrders(limit.account, 2);
+        rules.checkRoomForOrders(limit.account, limit.instrument, 2);
         rules.checkPostOnly(limit);
         rules.checkTrigger(stop);
         newOrders.checkReduces(limit);

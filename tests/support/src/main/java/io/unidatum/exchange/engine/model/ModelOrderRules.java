@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine.model;
 
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -128,7 +129,7 @@ final class ModelOrderRules {
                 order.postOnly && matches && exchange.matching.wouldTake(order), RejectReason.POST_ONLY_WOULD_TAKE);
     }
 
-    void checkRoomForOrders(final ModelAccount account, final int more) {
+    void checkRoomForOrders(final ModelAccount account, final ModelInstrument instrument, final int more) {
         for (final ModelAccount owner : List.of(account, account.master)) {
             final long limit = owner.maxOpenOrders == 0 ? MAX_OPEN_ORDERS : owner.maxOpenOrders;
             final long open = state.orders.stream()
@@ -136,6 +137,10 @@ final class ModelOrderRules {
                     .count();
             Rejected.when(open + more > limit, RejectReason.TOO_MANY_OPEN_ORDERS);
         }
+ if (more > 0) {
+ exchange.capacity.check(Resource.ORDERS, account, more);
+ exchange.capacity.checkFill(account, instrument);
+}
     }
 
     void checkRoomForTrailing(final ModelAccount account, final ModelInstrument instrument) {

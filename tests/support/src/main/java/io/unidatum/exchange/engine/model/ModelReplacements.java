@@ -9,6 +9,7 @@ import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** ReplaceOrder: a cancel and a new order, if the new order passes its checks in a state without the old one. */
@@ -39,6 +40,15 @@ final class ModelReplacements {
         Rejected.when(
                 d.requiredStatus() != OrderStatus.NULL_VAL && d.requiredStatus() != old.openStatus(),
                 RejectReason.CANCEL_RESTRICTED);
+        exchange.capacity.isReplacing = true;
+        try {
+            replace(old, trial, () -> exchange.newOrders.read(command, fields, account, true));
+        } finally {
+            exchange.capacity.isReplacing = false;
+        }
+    }
+
+    private void replace(final ModelOrder old, final ModelOrder trial, final Supplier<ModelOrder> replacement) {
         final Map<Long, BigInteger> expected = checkWithout(old, trial);
 
         exchange.matching.cancel(old, CancelReason.USER);
@@ -46,7 +56,7 @@ final class ModelReplacements {
         if (!holds().equals(expected)) {
             throw new IllegalStateException("the cancel has left " + holds() + ", not " + expected);
         }
-        exchange.newOrders.place(exchange.newOrders.read(command, fields, account, true));
+        exchange.newOrders.place(replacement.get());
     }
 
     /** Checks an order with the old one and its dependants set aside, and returns the holds that it assumed. */

@@ -1,22 +1,43 @@
 package io.unidatum.exchange.engine.model;
 
+import io.unidatum.exchange.protocol.Capacity;
+import io.unidatum.exchange.protocol.CommandProof;
+import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
+import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
+import io.unidatum.exchange.sbe.order.MassCancelDecoder;
+import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
+import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
+import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
+import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
+import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** Stores the outcomes of requests, for retries. */
 final class ModelRequests {
     /** The granularity of expiry in ns. */
     private static final long TICK = 1 << 20;
 
+    private static final Set<Integer> PROTECTIVE = Set.of(CancelOrderDecoder.TEMPLATE_ID, MassCancelDecoder.TEMPLATE_ID, FirmMassCancelDecoder.TEMPLATE_ID, KillSwitchDecoder.TEMPLATE_ID, SetConnectionDecoder.TEMPLATE_ID, SetDeadManTimerDecoder.TEMPLATE_ID, SetFirmDeadManTimerDecoder.TEMPLATE_ID);
+
     record Id(long high, long low) {}
+
+    /** Where a request is kept: in a firm's share of the reserve or, if the firm is null, outside the reserve. */
+    record Room(ModelAccount firm) {}
 
     static final class Remembered {
         final byte[] content;
         final ModelOutcome outcome;
+        final Room room;
         long validUntil;
 
-        Remembered(final byte[] content, final ModelOutcome outcome, final long validUntil) {
+        Remembered(final byte[] content, final ModelOutcome outcome, final long validUntil, final Room room) {
+            this.room = room;
             this.content = content;
             this.outcome = outcome;
             this.validUntil = validUntil;
@@ -41,10 +62,36 @@ final class ModelRequests {
         return requests.get(new Id(command.requestIdHigh, command.requestIdLow));
     }
 
-    void remember(final ModelCommand command, final ModelOutcome outcome) {
+    static boolean isProtective(final ModelCommand command) {
+        return PROTECTIVE.contains(command.templateId)
+                || command.templateId == MassQuoteDecoder.TEMPLATE_ID
+                        && command.read(new MassQuoteDecoder()).quotes().count() == 0;
+    }
+
+    /** Returns null if there is no room to remember a request. */
+    Room roomFor(final ModelCommand command, final ModelAccount firm, final Capacity limits) {
+        final long reserve = limits.reserve(Resource.REQUESTS);
+        final long headroom = isProtective(command) ? limits.requests() / 4 : 0;
+        final Room common = new Room(null);
+        if (count(common) < limits.requests() - reserve + headroom
+                || command.templateId == RequestWithdrawalDecoder.TEMPLATE_ID
+                || command.role != Role.GATEWAY && CommandProof.isNeeded(command.templateId, command.account)) {
+            return common;
+        }
+        final Room own = new Room(firm);
+        return firm != null && size() - count(common) < reserve && count(own) < limits.share(Resource.REQUESTS)
+                ? own
+                : null;
+    }
+
+    private long count(final Room room) {
+        return requests.values().stream().filter(r -> r.room.equals(room)).count();
+    }
+
+    void remember(final ModelCommand command, final ModelOutcome outcome, final Room room) {
         requests.put(
                 new Id(command.requestIdHigh, command.requestIdLow),
-                new Remembered(command.content(), outcome, command.validUntil));
+                new Remembered(command.content(), outcome, command.validUntil, room));
     }
 
     int size() {

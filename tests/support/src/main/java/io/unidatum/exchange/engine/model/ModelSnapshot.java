@@ -62,8 +62,11 @@ final class ModelSnapshot {
     }
 
     /** Encodes the state and appends the given messages. */
-    List<ModelMessage> write(final Stream<MessageEncoderFlyweight> last) {
+    List<ModelMessage> write(final MessageEncoderFlyweight capacity, final Stream<MessageEncoderFlyweight> last) {
         header();
+        if (state.encodingVersion >= 10) {
+            add(capacity, capacity.sbeBlockLength());
+        }
         state.feeTiers.forEach((tier, rates) -> add(
                 next(new FeeTierStateEncoder())
                         .feeTier(tier.shortValue())

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine.model;
 
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
 import io.unidatum.exchange.sbe.event.ApiKeyChangedEncoder;
 import io.unidatum.exchange.sbe.event.SpendingChangedEncoder;
@@ -17,6 +18,7 @@ import java.time.temporal.TemporalAdjusters;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Models API key spending limits. Reservations are derived from open orders, and periods from the calendar. */
 final class ModelSpending {
@@ -36,18 +38,25 @@ final class ModelSpending {
     final Map<Long, Map<Integer, Limit>> limits = new TreeMap<>();
 
     private final Map<Long, Long> accountOfKey = new HashMap<>();
-    private final ModelState state;
+    private final ModelExchange exchange;
+ private final ModelState state;
     private final EventWriter writer;
 
-    ModelSpending(final ModelState state, final EventWriter writer) {
-        this.state = state;
-        this.writer = writer;
+    ModelSpending(final ModelExchange exchange) {
+        this.exchange = exchange;
+        state = exchange.state;
+        writer = exchange.writer;
+    }
+
+    Stream<Long> keysOf(final ModelAccount account) {
+        return accountOfKey.keySet().stream().filter(key -> accountOfKey.get(key) == account.id);
     }
 
     /** Creates a key without validation, because histories send only valid SetApiKey commands. */
     void onSetApiKey(final ModelCommand command) {
         final SetApiKeyDecoder d = command.read(new SetApiKeyDecoder());
-        accountOfKey.put(d.apiKeyId(), command.account);
+        exchange.capacity.check(Resource.API_KEYS, null, accountOfKey.containsKey(d.apiKeyId()) ? 0 : 1);
+ accountOfKey.put(d.apiKeyId(), command.account);
         final ApiKeyChangedEncoder e = writer.next(new ApiKeyChangedEncoder());
         writer.origin(e.origin());
         e.account(command.account)
@@ -82,6 +91,8 @@ final class ModelSpending {
                 d.period() == SpendingPeriod.NULL_VAL || d.period() == SpendingPeriod.SBE_UNKNOWN,
                 RejectReason.UNKNOWN_ENUM_VALUE);
         Rejected.when(d.amount() < 0, RejectReason.INVALID_LIMIT);
+ final boolean exists = limits.getOrDefault(key, Map.of()).containsKey(asset);
+ exchange.capacity.check(Resource.SPENDING_LIMITS, null, exists ? 0 : 1);
         final Limit limit =
                 limits.computeIfAbsent(key, id -> new TreeMap<>()).computeIfAbsent(asset, id -> new Limit());
         limit.key = key;

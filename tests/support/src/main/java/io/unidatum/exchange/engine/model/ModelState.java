@@ -30,7 +30,8 @@ final class ModelState {
     /** The open and completed withdrawals, in request order. */
     final List<ModelWithdrawal> withdrawals = new ArrayList<>();
 
-    final Set<String> deposits = new TreeSet<>();
+    /** The sequence of each remembered deposit id. */
+    final Map<PrincipalKey, Long> deposits = new LinkedHashMap<>();
     /** All open orders, and the one being executed. */
     final List<ModelOrder> orders = new ArrayList<>();
 

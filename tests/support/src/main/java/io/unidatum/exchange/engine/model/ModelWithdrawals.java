@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.sbe.order.EndWithdrawalDecoder;
@@ -68,6 +69,7 @@ final class ModelWithdrawals {
                 .filter(w -> w.isOpen && w.account == account)
                 .count();
         Rejected.when(open >= MAX_OPEN, RejectReason.TOO_MANY_WITHDRAWALS);
+ exchange.capacity.check(Resource.WITHDRAWALS, account, 1);
         final ModelWithdrawal withdrawal = new ModelWithdrawal(
                 state.nextWithdrawalId, account, asset, amount, rules.fee(), state.time, d.address());
         Rejected.when(

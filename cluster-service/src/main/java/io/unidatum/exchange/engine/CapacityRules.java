@@ -1,0 +1,169 @@
+package io.unidatum.exchange.engine;
+
+import io.unidatum.exchange.protocol.Capacity;
+import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.RejectReason;
+
+/**
+ * Holds the exchange's {@link Capacity} and decides whether a command may add to the state. Only growth is checked, so
+ * an exchange that is above a limit keeps everything. Usage counts what a snapshot contains, so that a restored node
+ * decides as its peers do.
+ */
+final class CapacityRules {
+    private final ExchangeState state;
+
+    /** Each limit without its reserve, by ordinal. */
+    private final long[] unreserved = new long[Resource.values().length];
+
+    private Capacity limits;
+
+    CapacityRules(final ExchangeState state) {
+        this.state = state;
+        limits(Capacity.MAXIMUM);
+    }
+
+    Capacity limits() {
+        return limits;
+    }
+
+    void limits(final Capacity value) {
+        limits = value;
+        for (final Resource resource : Resource.values()) {
+            unreserved[resource.ordinal()] = value.get(resource) - value.reserve(resource);
+        }
+    }
+
+    /** The part of a limit that every firm may use. */
+    long unreserved(final Resource resource) {
+        return unreserved[resource.ordinal()];
+    }
+
+    Capacity usage() {
+        return Capacity.of(this::usage);
+    }
+
+    long usage(final Resource resource) {
+        return switch (resource) {
+            case ORDERS -> state.openOrders.size();
+            case ACCOUNTS -> state.accounts.size();
+            case BALANCES -> state.accounts.balanceCount();
+            case POSITIONS -> state.positions.size();
+            case API_KEYS -> state.apiKeys.size();
+            case SPENDING_LIMITS -> state.budgets.size();
+            case CONNECTIONS -> state.connections.size();
+            case WITHDRAWALS -> state.withdrawals.size();
+            case REQUESTS -> state.requests.size();
+            case DEPOSIT_IDS -> state.deposits.size();
+        };
+    }
+
+    /** Checks that a command may add one item for an account. Operators may use the whole reserve. */
+    RejectReason checkOne(final Resource resource, final Account account, final Command command) {
+        return check(resource, command.role() == Role.OPERATOR ? null : account, 1);
+    }
+
+    /**
+     * Checks that there is room for more items.
+     *
+     * @param account the account whose firm would hold them; null if no firm's share applies.
+     * @param more the net change, which always passes unless it is positive.
+     */
+    RejectReason check(final Resource resource, final Account account, final int more) {
+        final long after = usage(resource) + more;
+        if (more <= 0 || after <= unreserved(resource)) {
+            return RejectReason.NONE;
+        }
+        if (!state.knowsVersion10()) {
+            return hadFixedLimit(resource) && after > resource.maximum() ? RejectReason.OVERLOADED : RejectReason.NONE;
+        }
+        final boolean fits = after <= limits.get(resource)
+                && (account == null || heldByFirm(resource, account.master) + more <= limits.share(resource));
+        return fits ? RejectReason.NONE : refusal(resource);
+    }
+
+    /** Checks the account's and the exchange's limits on open orders, and the room for their fills. */
+    RejectReason checkOrders(final Account account, final Instrument instrument, final int more) {
+        if (!account.mayOpen(more)) {
+            return RejectReason.TOO_MANY_OPEN_ORDERS;
+        }
+        final RejectReason reason = check(Resource.ORDERS, account, more);
+        return reason == RejectReason.NONE && more > 0 ? checkFill(account, instrument) : reason;
+    }
+
+    /** A fill cannot be refused, so an order needs room for the position and the balance that it could create. */
+    RejectReason checkFill(final Account account, final Instrument instrument) {
+        final RejectReason reason = checkPosition(account, instrument);
+        if (reason != RejectReason.NONE || state.accounts.balanceCount() < unreserved(Resource.BALANCES)) {
+            return reason;
+        }
+        return checkBalance(account, account.holds(instrument.base) ? instrument.quote : instrument.base);
+    }
+
+    /** Checks that the account has a position in the instrument, or that there is room for one. */
+    RejectReason checkPosition(final Account account, final Instrument instrument) {
+        if (state.positions.size() < unreserved(Resource.POSITIONS)) {
+            return RejectReason.NONE;
+        }
+        final AccountPosition position = state.positions.get(account, instrument);
+        return position == null || position.isBlank() ? check(Resource.POSITIONS, account, 1) : RejectReason.NONE;
+    }
+
+    /** Checks that the account has a balance in the asset, or that there is room for one. */
+    RejectReason checkBalance(final Account account, final Asset asset) {
+        return account.holds(asset) ? RejectReason.NONE : check(Resource.BALANCES, account, 1);
+    }
+
+    /** Checks the room for a withdrawal, and for its daily total, which outlives it until midnight. */
+    RejectReason checkWithdrawal(final Account account, final Asset asset) {
+        final WithdrawalDays days = state.withdrawals.days;
+        // Every balance that the exchange has room for can be withdrawn on the same day.
+        final long maxTotals = Math.max(limits.balances(), Resource.WITHDRAWALS.maximum());
+        if (state.knowsVersion10()
+                && days.amount(account, asset, state.time) == 0
+                && days.amounts(state.time).size() >= maxTotals) {
+            return RejectReason.WITHDRAWAL_CAPACITY;
+        }
+        return check(Resource.WITHDRAWALS, account, 1);
+    }
+
+    private static boolean hadFixedLimit(final Resource resource) {
+        return resource != Resource.BALANCES && resource != Resource.POSITIONS && resource != Resource.CONNECTIONS;
+    }
+
+    private static long heldByFirm(final Resource resource, final Account master) {
+        long sum = held(resource, master);
+        for (final Account subAccount : master.subAccounts) {
+            sum += held(resource, subAccount);
+        }
+        return sum;
+    }
+
+    private static int held(final Resource resource, final Account account) {
+        return switch (resource) {
+            case ORDERS -> account.openOrders;
+            case ACCOUNTS -> 1;
+            case BALANCES -> account.balanceCount();
+            case POSITIONS -> account.positionCount;
+            case API_KEYS -> account.apiKeyCount;
+            case SPENDING_LIMITS -> account.spendingLimitCount;
+            case CONNECTIONS -> Connections.countOf(account);
+            case WITHDRAWALS -> account.openWithdrawals;
+            case REQUESTS, DEPOSIT_IDS -> throw new IllegalArgumentException(resource + " has its own rules");
+        };
+    }
+
+    private static RejectReason refusal(final Resource resource) {
+        return switch (resource) {
+            case ORDERS -> RejectReason.ORDER_CAPACITY;
+            case ACCOUNTS -> RejectReason.ACCOUNT_CAPACITY;
+            case BALANCES -> RejectReason.BALANCE_CAPACITY;
+            case POSITIONS -> RejectReason.POSITION_CAPACITY;
+            case API_KEYS -> RejectReason.API_KEY_CAPACITY;
+            case SPENDING_LIMITS -> RejectReason.SPENDING_LIMIT_CAPACITY;
+            case CONNECTIONS -> RejectReason.CONNECTION_CAPACITY;
+            case WITHDRAWALS -> RejectReason.WITHDRAWAL_CAPACITY;
+            case REQUESTS, DEPOSIT_IDS -> throw new IllegalArgumentException(resource + " has its own rules");
+        };
+    }
+}

@@ -1,0 +1,137 @@
+package io.unidatum.exchange.engine.model;
+
+import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.protocol.Capacity;
+import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.sbe.event.CapacityChangedEncoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetCapacityDecoder;
+import io.unidatum.exchange.sbe.snapshot.CapacityStateEncoder;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Models capacity limits. Usage is counted afresh for every check. */
+final class ModelCapacity {
+    /** Set while a replacement is checked, which takes the room of the order that it replaces. */
+    boolean isReplacing;
+
+    private final ModelExchange exchange;
+    private final ModelState state;
+    private Capacity limits = Capacity.MAXIMUM;
+    private long forgottenDepositSequence;
+
+    ModelCapacity(final ModelExchange exchange) {
+        this.exchange = exchange;
+        state = exchange.state;
+    }
+
+    Capacity limits() {
+        return limits;
+    }
+
+    void onSet(final ModelCommand command) {
+        final SetCapacityDecoder d = command.read(new SetCapacityDecoder());
+        final Capacity requested = Capacity.decode(d.limits());
+        for (final Resource resource : Resource.values()) {
+            final long limit = requested.get(resource);
+            Rejected.when(limit < 0 || limit > resource.maximum(), RejectReason.INVALID_LIMIT);
+        }
+        Rejected.when(!command.isPrintable(SetCapacityDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
+        limits = Capacity.of(r -> requested.get(r) == 0 ? limits.get(r) : requested.get(r));
+        final CapacityChangedEncoder e = exchange.writer.next(new CapacityChangedEncoder());
+        exchange.writer.origin(e.origin());
+        limits.encode(e.limits());
+        Capacity.of(this::usage).encode(e.usage());
+        exchange.writer.add(e.reason(d.reason()), e.sbeBlockLength(), 7);
+    }
+
+    /** Checks the room for more items. The account is null if no firm's share applies. */
+    void check(final Resource resource, final ModelAccount account, final int more) {
+        if (more <= 0 || isReplacing) {
+            return;
+        }
+        final boolean holdsLittle =
+                account == null || count(resource, a -> a.master == account.master) + more <= limits.share(resource);
+        final long room = limits.get(resource) - (holdsLittle ? 0 : limits.reserve(resource));
+        Rejected.when(
+                usage(resource) + more > room, RejectReason.valueOf(resource.name().replaceAll("S$", "_CAPACITY")));
+    }
+
+    void checkFill(final ModelAccount account, final ModelInstrument instrument) {
+        checkPosition(account, instrument.id);
+        checkBalance(account, instrument.base);
+        checkBalance(account, instrument.quote);
+    }
+
+    void checkPosition(final ModelAccount account, final long instrument) {
+        check(Resource.POSITIONS, account, hasPosition(account, instrument) ? 0 : 1);
+    }
+
+    void checkBalance(final ModelAccount account, final int asset) {
+        check(Resource.BALANCES, account, account.total(asset).signum() == 0 ? 1 : 0);
+    }
+
+    void checkDeposit(final long checkedSequence) {
+        Rejected.when(checkedSequence < forgottenDepositSequence, RejectReason.DEPOSIT_NOT_CHECKED);
+    }
+
+    void forgetDeposits(final long checkedSequence) {
+        final List<PrincipalKey> oldest = state.deposits.keySet().stream()
+                .filter(id -> state.deposits.get(id) <= checkedSequence)
+                .sorted(Comparator.<PrincipalKey>comparingLong(state.deposits::get)
+                        .thenComparing(id -> new long[] {id.w0(), id.w1(), id.w2(), id.w3()}, Arrays::compareUnsigned))
+                .limit(Math.min(64, Math.max(0, state.deposits.size() - limits.depositIds())))
+                .toList();
+        oldest.forEach(id -> forgottenDepositSequence = state.deposits.remove(id));
+    }
+
+    CapacityStateEncoder snapshot() {
+        final CapacityStateEncoder e = ModelSnapshot.next(new CapacityStateEncoder());
+        limits.encode(e.limits());
+        Capacity.of(this::usage).encode(e.usage());
+        return e.forgottenDepositSequence(forgottenDepositSequence);
+    }
+
+    private long usage(final Resource resource) {
+        return switch (resource) {
+            case REQUESTS -> exchange.requests.size();
+            case DEPOSIT_IDS -> state.deposits.size();
+            default -> count(resource, account -> true);
+        };
+    }
+
+    private long count(final Resource resource, final Predicate<ModelAccount> owners) {
+        return state.accounts.values().stream()
+                .filter(owners)
+                .mapToLong(account -> items(resource, account).count())
+                .sum();
+    }
+
+    private Stream<?> items(final Resource resource, final ModelAccount account) {
+        return switch (resource) {
+            case ORDERS -> state.orders.stream().filter(o -> o.account == account);
+            case ACCOUNTS -> Stream.of(account);
+            case BALANCES -> account.totals.values().stream().filter(total -> total.signum() != 0);
+            case POSITIONS -> state.instruments.keySet().stream().filter(id -> hasPosition(account, id));
+            case API_KEYS -> exchange.spending.keysOf(account);
+            case SPENDING_LIMITS ->
+                exchange.spending.keysOf(account)
+                        .flatMap(key -> exchange.spending.limits.getOrDefault(key, Map.of()).values().stream());
+            case CONNECTIONS -> account.connections.values().stream();
+            case WITHDRAWALS -> state.withdrawals.stream().filter(w -> w.isOpen && w.account == account);
+            case REQUESTS, DEPOSIT_IDS -> throw new IllegalArgumentException(resource + " has no owner");
+        };
+    }
+
+    private static boolean hasPosition(final ModelAccount account, final long instrument) {
+        final ModelPosition position = account.positions.getOrDefault(instrument, new ModelPosition());
+        return position.quantity.signum() != 0
+                || position.realised.signum() != 0
+                || account.ownLimits.containsKey(instrument)
+                || account.protections.containsKey(instrument);
+    }
+}
