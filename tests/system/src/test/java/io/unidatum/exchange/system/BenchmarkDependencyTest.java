@@ -22,9 +22,9 @@ class BenchmarkDependencyTest {
             .resideInAnyPackage(ROOT + "cli..", ROOT + "gateway..", ROOT + "marketdata..");
 
     @ArchTest
-    static final ArchRule ONLY_THE_PATH_KNOWS_A_RUNNING_EXCHANGE = noClasses()
+    static final ArchRule ONLY_PATH_AND_CAPACITY_KNOW_A_RUNNING_EXCHANGE = noClasses()
             .that()
-            .resideOutsideOfPackage(ROOT + "benchmarks.path")
+            .resideOutsideOfPackages(ROOT + "benchmarks.path", ROOT + "benchmarks.capacity")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(ROOT + "drills..");

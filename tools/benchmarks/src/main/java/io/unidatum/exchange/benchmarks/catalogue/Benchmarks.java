@@ -185,7 +185,7 @@ public final class Benchmarks implements TaskCatalogue {
                                 arguments.isEmpty() ? List.of("-prof", "gc", settings.word("JMH", ".")) : arguments)));
     }
 
-    private static Task forked(
+    static Task forked(
             final String name,
             final String description,
             final String settings,

@@ -6,6 +6,7 @@ import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Flush;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Means;
+import io.unidatum.exchange.benchmarks.Memory;
 import io.unidatum.exchange.benchmarks.ProcessorTimes;
 import io.unidatum.exchange.benchmarks.Sample;
 import io.unidatum.exchange.benchmarks.Settings;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.benchmarks.path;
+package io.unidatum.exchange.benchmarks;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,13 +8,13 @@ import java.util.Collection;
 import java.util.stream.Stream;
 
 /** Measures process memory as Linux's proportional set size (PSS), so that shared pages count once. */
-final class Memory {
+public final class Memory {
     private static final double KIB_PER_MIB = 1024;
 
     private Memory() {}
 
     /** Returns the memory of the processes and their descendants, such as PostgreSQL's backends. */
-    static double mebibytes(final Collection<Long> pids) {
+    public static double mebibytes(final Collection<Long> pids) {
         return pids.stream()
                         .flatMap(pid -> ProcessHandle.of(pid).stream())
                         .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))

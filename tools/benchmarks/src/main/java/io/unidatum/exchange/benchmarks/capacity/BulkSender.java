@@ -1,0 +1,124 @@
+package io.unidatum.exchange.benchmarks.capacity;
+
+import io.unidatum.exchange.client.ClientDriver;
+import io.unidatum.exchange.client.ClusterClient;
+import io.unidatum.exchange.client.ClusterClientContext;
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.CommandProof;
+import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** A cluster session that sends large numbers of commands, with the key of one of the exchange's own roles. */
+final class BulkSender implements AutoCloseable {
+    /** Encodes one command of a series. */
+    @FunctionalInterface
+    interface Series {
+        void encode(CommandEncoder command, long index);
+    }
+
+    private record Sent(long index, CompletableFuture<CommandResult> result) {}
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration VALIDITY = Duration.ofSeconds(8);
+    private static final long BACK_OFF_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final int WINDOW = 1024;
+
+    /** Every node spends half a millisecond on a signature, so a long queue of signed commands would expire. */
+    private static final int SIGNED_WINDOW = 64;
+
+    private final CommandEncoder encoder = new CommandEncoder();
+    private final ClusterClient client;
+    private boolean requiresProofs;
+
+    BulkSender(final RunningExchange exchange, final ClientDriver driver, final String role) throws IOException {
+        final ClusterClientContext ctx = new ClusterClientContext();
+        ctx.members = exchange.members();
+        ctx.key = Ed25519Key.load(exchange.dataFolder().resolve("secrets").resolve(role + ".key"));
+        ctx.driver = driver;
+        client = ClusterClient.launch(ctx);
+        Await.until("a session as " + role, TIMEOUT, () -> client.status().connected());
+    }
+
+    /** Call this once the exchange verifies signatures. */
+    void expectProofs() {
+        requiresProofs = true;
+    }
+
+    long sessionId() {
+        return client.clusterSessionId();
+    }
+
+    /**
+     * Sends commands that must all be accepted.
+     *
+     * @throws IllegalStateException if any is rejected.
+     */
+    void apply(final long count, final Series series) {
+        final Map<RejectReason, Long> outcomes = send(count, series);
+        if (outcomes.keySet().stream().anyMatch(reason -> reason != RejectReason.NONE)) {
+            throw new IllegalStateException("commands were rejected: " + outcomes);
+        }
+    }
+
+    /** Sends commands and counts their outcomes. Those that find the request table full are sent again. */
+    Map<RejectReason, Long> send(final long count, final Series series) {
+        return send(count, series, VALIDITY, true);
+    }
+
+    /** Sends each command once, to be remembered for the given time, and counts the outcomes. */
+    Map<RejectReason, Long> flood(final long count, final Series series, final Duration validity) {
+        return send(count, series, validity, false);
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+
+    private Map<RejectReason, Long> send(
+            final long count, final Series series, final Duration validity, final boolean retries) {
+        final Map<RejectReason, Long> outcomes = new EnumMap<>(RejectReason.class);
+        final Queue<Sent> inFlight = new ArrayDeque<>();
+        long next = 0;
+        long progressNs = System.nanoTime();
+        while (next < count || !inFlight.isEmpty()) {
+            while (next < count && inFlight.size() < window()) {
+                inFlight.add(submit(series, next++, validity));
+            }
+            final Sent oldest = inFlight.remove();
+            final RejectReason reason = oldest.result().join().rejectReason();
+            if (reason != RejectReason.OVERLOADED || !retries) {
+                outcomes.merge(reason, 1L, Long::sum);
+                progressNs = System.nanoTime();
+            } else if (System.nanoTime() - progressNs > TIMEOUT.toNanos()) {
+                throw new IllegalStateException("the exchange stays overloaded");
+            } else {
+                LockSupport.parkNanos(BACK_OFF_NS);
+                inFlight.add(submit(series, oldest.index(), validity));
+            }
+        }
+        return outcomes;
+    }
+
+    private int window() {
+        return requiresProofs && CommandProof.isNeeded(encoder.buffer(), 0) ? SIGNED_WINDOW : WINDOW;
+    }
+
+    private Sent submit(final Series series, final long index, final Duration validity) {
+        encoder.newRequestId().account(0).connectionId(0).validUntil(client.clusterTimeNs() + validity.toNanos());
+        series.encode(encoder, index);
+        return new Sent(index, client.send(encoder.buffer(), 0, encoder.length(), TIMEOUT.toNanos()));
+    }
+}
