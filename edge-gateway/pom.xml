@@ -78,11 +78,6 @@
       <artifactId>bucket4j_jdk17-core</artifactId>
     </dependency>
     <dependency>
-      <!-- Served to browsers: charts. -->
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>uplot</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.nayuki</groupId>
       <artifactId>qrcodegen</artifactId>
     </dependency>

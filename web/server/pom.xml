@@ -30,6 +30,11 @@
       <artifactId>vertx-web</artifactId>
     </dependency>
     <dependency>
+      <!-- Served to browsers: charts. -->
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>test-harness</artifactId>
       <scope>test</scope>

@@ -22,9 +22,17 @@ class PackageCircleTest {
 
     private static final String GATEWAY = "io.unidatum.exchange.gateway.";
 
+    @ArchTest
+    static final ArchRule THE_CORE_KNOWS_NO_PROTOCOL = noClasses()
+            .that()
+            .resideInAPackage(GATEWAY + "core..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(GATEWAY + "protocol..", GATEWAY + "ops..");
+
     /** The binary port hands commands and private events on as they come, without a copy of each. */
     private static final String DIRECT =
-            GATEWAY + "protocol.binary\\.(Answer|BinaryCommandHandler|MessageEncoder|PrivateEvents)(\\$.*)?";
+            GATEWAY + "protocol.binary\\.(PendingResponse|BinaryCommandHandler|MessageEncoder|PrivateEvents)(\\$.*)?";
 
     @ArchTest
     static final ArchRule PROTOCOLS_DO_NOT_KNOW_THE_CLUSTER_CLIENT = noClasses()

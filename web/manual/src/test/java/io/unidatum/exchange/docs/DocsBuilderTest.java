@@ -162,15 +162,22 @@ class DocsBuilderTest {
     }
 
     private static List<Path> mainSources() throws IOException {
+        final List<Path> folders = new ArrayList<>();
+        for (final String group : List.of("", "apps", "libraries", "tools")) {
+            try (Stream<Path> modules = Files.list(ROOT.resolve(group))) {
+                modules.map(module -> module.resolve("src/main"))
+                        .filter(Files::isDirectory)
+                        .forEach(folders::add);
+            }
+        }
+        for (final String folder : List.of("server/src/main", "trading", "console", "status", "proof")) {
+            folders.add(ROOT.resolve("web").resolve(folder));
+        }
         final List<Path> sources = new ArrayList<>();
-        try (Stream<Path> modules = Stream.concat(Files.list(ROOT), Files.list(ROOT.resolve("tools")))) {
-            for (final Path module : modules.toList()) {
-                if (Files.isDirectory(module.resolve("src/main")) && !module.endsWith("api-docs")) {
-                    try (Stream<Path> all = Files.walk(module.resolve("src/main"))) {
-                        all.filter(file -> file.toString().matches(".*\\.(java|js|html)"))
-                                .forEach(sources::add);
-                    }
-                }
+        for (final Path folder : folders) {
+            try (Stream<Path> all = Files.walk(folder)) {
+                all.filter(file -> file.toString().matches(".*\\.(java|js|html)"))
+                        .forEach(sources::add);
             }
         }
         return sources;

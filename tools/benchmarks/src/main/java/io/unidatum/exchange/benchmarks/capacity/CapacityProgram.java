@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs the capacity drill at each requested size, and compares the sizes with each other and with an empty exchange. */
+/** Runs the capacity drill at each requested size, and compares them with each other and with an empty exchange. */
 public final class CapacityProgram {
     private enum Part {
         SMALL,
