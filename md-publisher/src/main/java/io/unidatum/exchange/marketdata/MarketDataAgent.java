@@ -1,10 +1,13 @@
 package io.unidatum.exchange.marketdata;
 
+import io.unidatum.exchange.client.journal.FollowedState;
 import io.unidatum.exchange.client.journal.JournalAccess;
+import io.unidatum.exchange.client.journal.JournalFault;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
-import io.unidatum.exchange.client.journal.JournalReader;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
+import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
+import io.unidatum.exchange.client.journal.StateFollower;
 import io.unidatum.exchange.marketdata.RedisMailbox.Request;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -13,24 +16,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The publisher's duty cycle: applies the journal to the markets, publishes the feed, and prepares Redis updates. */
-final class MarketDataAgent implements Agent, JournalHandler {
+final class MarketDataAgent implements Agent, FollowedState, JournalHandler {
     private static final Logger LOG = LoggerFactory.getLogger(MarketDataAgent.class);
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LIVE_LAG_BYTES = 64 * 1024;
 
     private final MarketDataContext context;
-    private final String aeronDirectoryName;
+    private final StateFollower follower;
     private final Feed feed;
     private final RedisMailbox mailbox;
     private final RedisImager imager;
     private final StartPoints startPoints;
     private volatile PublisherState state = PublisherState.BEGINNING;
     private volatile String problem = "";
-    private volatile JournalReader reader;
     private volatile long publishedSequence;
     private volatile int receivers;
+    private ImageLoader loader;
     private Markets markets;
     private JournalPoint saved;
     private JournalPoint point = JournalPoint.START;
@@ -45,11 +47,12 @@ final class MarketDataAgent implements Agent, JournalHandler {
             final Feed feed,
             final RedisMailbox mailbox) {
         this.context = context;
-        this.aeronDirectoryName = aeronDirectoryName;
+        this.follower = new StateFollower(
+                new JournalAccess(context.members, aeronDirectoryName, context.ownHost), 1, this::shouldReload, this);
         this.feed = feed;
         this.mailbox = mailbox;
         this.imager = new RedisImager(context.redisBookDepth);
-        this.startPoints = new StartPoints(context, aeronDirectoryName, feed);
+        this.startPoints = new StartPoints(context);
         this.markets = new Markets(feed);
         this.checkDueNs = System.nanoTime();
         this.secondDueNs = checkDueNs;
@@ -66,10 +69,9 @@ final class MarketDataAgent implements Agent, JournalHandler {
         return problem;
     }
 
-    /** The journal reader's status; null before the reader is created. Thread safe. */
+    /** The journal reader's status; null while the state image is being loaded. Thread safe. */
     JournalReaderStatus readerStatus() {
-        final JournalReader current = reader;
-        return current == null ? null : current.status();
+        return state == PublisherState.BEGINNING ? null : follower.status();
     }
 
     /** Sequence of the last event applied to the markets. Thread safe. */
@@ -92,7 +94,7 @@ final class MarketDataAgent implements Agent, JournalHandler {
         final long nowNs = System.nanoTime();
         try {
             return switch (state) {
-                case BEGINNING -> nowNs - checkDueNs >= 0 ? begin(nowNs) : 0;
+                case BEGINNING -> begin();
                 case CATCHING_UP, LIVE -> follow(nowNs);
                 case FAILED -> 0;
             };
@@ -106,7 +108,7 @@ final class MarketDataAgent implements Agent, JournalHandler {
 
     @Override
     public void onClose() {
-        closeReader();
+        follower.close();
     }
 
     @Override
@@ -135,15 +137,16 @@ final class MarketDataAgent implements Agent, JournalHandler {
         markets.onFrameEnd(lastOfCommand);
     }
 
-    private int begin(final long nowNs) {
-        final InitialState initial;
-        try {
-            initial = startPoints.load();
-        } catch (final RuntimeException ex) {
-            problem = "the cluster's state cannot be read: " + ex.getMessage();
-            checkDueNs = System.nanoTime() + RETRY_INTERVAL_NS;
-            return 0;
-        }
+    @Override
+    public SnapshotMessageHandler reset() {
+        loader = new ImageLoader(() -> new Markets(feed));
+        markets = loader.markets();
+        return loader;
+    }
+
+    @Override
+    public JournalPoint onLoaded(final JournalPoint snapshot) {
+        final InitialState initial = startPoints.choose(loader.markets(), snapshot);
         LOG.info(
                 "market data begins from={} next_sequence={}",
                 initial.description(),
@@ -154,18 +157,43 @@ final class MarketDataAgent implements Agent, JournalHandler {
         point = initial.startAfter();
         // Only a saved point after the start point is verified during replay; the image covers earlier ones.
         saved = initial.saved() == null || initial.saved().sequence() <= point.sequence() ? null : initial.saved();
-        final JournalAccess journal = new JournalAccess(context.members, aeronDirectoryName, context.ownHost);
-        reader = new JournalReader(journal.readerContext(point, this));
         problem = "";
         state = PublisherState.CATCHING_UP;
-        checkDueNs = nowNs;
-        return 1;
+        return point;
+    }
+
+    @Override
+    public JournalHandler journalHandler() {
+        return this;
+    }
+
+    @Override
+    public void onFault(final JournalFault fault, final boolean willReload) {
+        if (willReload) {
+            LOG.warn("market data restarts cause=\"{}\"", fault.message());
+            state = PublisherState.BEGINNING;
+        } else {
+            fail(fault.message());
+        }
+    }
+
+    /** Until it is live, the publisher has sent nothing that another starting point could contradict. */
+    private boolean shouldReload(final JournalFault fault) {
+        return state == PublisherState.CATCHING_UP && startPoints.next();
+    }
+
+    private int begin() {
+        final int work = follower.doWork();
+        if (work > 0 && !follower.isLoaded()) {
+            problem = "the cluster's state cannot be read: " + follower.status().problem();
+        }
+        return work;
     }
 
     private int follow(final long nowNs) {
-        int work = read();
+        int work = follower.doWork();
         publishedSequence = point.sequence();
-        if (nowNs - checkDueNs >= 0) {
+        if (follower.isLoaded() && nowNs - checkDueNs >= 0) {
             checkDueNs = nowNs + CHECK_INTERVAL_NS;
             check(nowNs);
         }
@@ -181,28 +209,14 @@ final class MarketDataAgent implements Agent, JournalHandler {
         return work;
     }
 
-    private int read() {
-        try {
-            return reader.doWork();
-        } catch (final RuntimeException ex) {
-            // The reader has stopped. Schedule an immediate check of its status, which contains the fault.
-            LOG.warn("market data cannot use the journal cause=\"{}\"", ex.getMessage());
-            checkDueNs = System.nanoTime();
-            return 0;
-        }
-    }
-
     private void check(final long nowNs) {
-        final JournalReaderStatus status = reader.status();
+        final JournalReaderStatus status = follower.status();
         problem = status.problem();
-        if (status.fault() != null) {
-            onFault(status.fault().message());
-            return;
-        }
         final boolean caughtUp = status.connected() && status.lagBytes() >= 0 && status.lagBytes() <= LIVE_LAG_BYTES;
         if (state == PublisherState.CATCHING_UP && caughtUp) {
             if (saved != null && status.lagBytes() == 0) {
-                onFault("the data in Redis is ahead of the journal");
+                follower.fail(
+                        new JournalFault(JournalFault.Kind.AHEAD, -1, "the data in Redis is ahead of the journal"));
                 return;
             }
             if (saved != null || point.sequence() < markets.booksKnownTo()) {
@@ -217,21 +231,11 @@ final class MarketDataAgent implements Agent, JournalHandler {
         }
     }
 
-    private void onFault(final String message) {
-        if (state == PublisherState.CATCHING_UP && startPoints.next()) {
-            closeReader();
-            LOG.warn("market data restarts cause=\"{}\"", message);
-            state = PublisherState.BEGINNING;
-        } else {
-            fail(message);
-        }
-    }
-
     private void fail(final String message) {
         LOG.error("market data has stopped sequence={} cause=\"{}\"", point.sequence(), message);
         problem = message;
         state = PublisherState.FAILED;
-        closeReader();
+        follower.close();
         context.failureHandler.accept("market data cannot continue: " + message);
     }
 
@@ -251,12 +255,5 @@ final class MarketDataAgent implements Agent, JournalHandler {
         redisDueNs = nowNs + SECOND_NS;
         mailbox.supply(imager.image(markets, request == Request.ALL, point, time));
         return 1;
-    }
-
-    private void closeReader() {
-        final JournalReader current = reader;
-        if (current != null) {
-            current.close();
-        }
     }
 }

@@ -1,10 +1,7 @@
 package io.unidatum.exchange.marketdata;
 
 import io.lettuce.core.RedisException;
-import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalPoint;
-import io.unidatum.exchange.client.journal.StateImage;
-import io.unidatum.exchange.client.journal.StateImageContext;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,14 +22,10 @@ final class StartPoints {
     }
 
     private final MarketDataContext context;
-    private final StateImageContext imageContext;
-    private final MarketListener listener;
     private Strategy strategy = Strategy.IMAGE_AND_SAVED_TRADES;
 
-    StartPoints(final MarketDataContext context, final String aeronDirectoryName, final MarketListener listener) {
+    StartPoints(final MarketDataContext context) {
         this.context = context;
-        this.listener = listener;
-        imageContext = new JournalAccess(context.members, aeronDirectoryName, context.ownHost).imageContext();
     }
 
     /** Falls back to the next strategy. Returns false if none is left. */
@@ -45,18 +38,15 @@ final class StartPoints {
     }
 
     /**
-     * Loads the starting state with the current strategy. May block for several seconds.
+     * Completes the starting state with the current strategy. May block while it reads from Redis.
      *
-     * @throws IllegalStateException if no member's archive is reachable.
+     * @param markets as loaded from the state image.
+     * @param imagePoint the image's point, or {@link JournalPoint#START} if there is no image.
      */
-    InitialState load() {
-        final ImageLoader loader = new ImageLoader(() -> new Markets(listener));
-        final Optional<JournalPoint> image = StateImage.load(imageContext, loader);
-        if (image.isEmpty()) {
-            return new InitialState(new Markets(listener), JournalPoint.START, null, "the journal's start");
+    InitialState choose(final Markets markets, final JournalPoint imagePoint) {
+        if (imagePoint.equals(JournalPoint.START)) {
+            return new InitialState(markets, JournalPoint.START, null, "the journal's start");
         }
-        final JournalPoint imagePoint = image.get();
-        final Markets markets = loader.markets();
         final Optional<SavedTrades> saved =
                 strategy == Strategy.IMAGE_AND_SAVED_TRADES ? loadSavedTrades() : Optional.empty();
         if (saved.isPresent()) {

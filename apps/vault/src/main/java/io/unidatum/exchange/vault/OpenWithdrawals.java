@@ -1,11 +1,13 @@
 package io.unidatum.exchange.vault;
 
+import io.unidatum.exchange.client.journal.FaultPolicy;
+import io.unidatum.exchange.client.journal.FollowedState;
 import io.unidatum.exchange.client.journal.JournalAccess;
+import io.unidatum.exchange.client.journal.JournalFault;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
-import io.unidatum.exchange.client.journal.JournalReader;
-import io.unidatum.exchange.client.journal.JournalReaderStatus;
-import io.unidatum.exchange.client.journal.StateImage;
+import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
+import io.unidatum.exchange.client.journal.StateFollower;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
@@ -21,22 +23,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.SystemEpochClock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tracks open withdrawals and asset totals directly from the cluster, by loading the latest state image and following
  * the journal from there. The accessors are thread safe.
  */
-final class OpenWithdrawals implements Agent, JournalHandler {
-    private static final Logger LOGGER = LoggerFactory.getLogger(OpenWithdrawals.class);
-    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
-
-    private final JournalAccess journal;
+final class OpenWithdrawals implements Agent, FollowedState, JournalHandler {
+    private final StateFollower follower;
     private final Map<Long, OpenWithdrawal> open = new ConcurrentHashMap<>();
     private final Map<Integer, String> assets = new ConcurrentHashMap<>();
     private final AssetCreatedDecoder assetCreated = new AssetCreatedDecoder();
@@ -47,14 +43,13 @@ final class OpenWithdrawals implements Agent, JournalHandler {
     private final BalanceChangedDecoder changed = new BalanceChangedDecoder();
     private final BalanceStateDecoder balanceState = new BalanceStateDecoder();
     private final AssetTotals totals = new AssetTotals(SystemEpochClock.INSTANCE);
-    private JournalReader reader;
-    private long nextNs = System.nanoTime();
     private volatile long sequence = -1;
-    private volatile boolean connected;
     private volatile String stopReason = "";
 
     OpenWithdrawals(final List<MemberEndpoints> members, final String aeronDirectoryName, final String ownHost) {
-        this.journal = new JournalAccess(members, aeronDirectoryName, ownHost);
+        // After a divergence, a reload would reopen ended withdrawals and restore balances that were paid out.
+        follower = new StateFollower(
+                new JournalAccess(members, aeronDirectoryName, ownHost), 1, FaultPolicy.RELOAD_IF_TRIMMED, this);
     }
 
     /** Returns a live view of the open withdrawals, by id. */
@@ -72,7 +67,7 @@ final class OpenWithdrawals implements Agent, JournalHandler {
     }
 
     /**
-     * Returns the reason why reading has stopped until a restart; empty unless the cluster lost events already read.
+     * Returns the reason why reading has stopped until a restart; empty if it has not.
      */
     String stopReason() {
         return stopReason;
@@ -80,35 +75,17 @@ final class OpenWithdrawals implements Agent, JournalHandler {
 
     /** Whether the journal is being followed. */
     boolean isConnected() {
-        return connected;
+        return follower.status().connected();
     }
 
     /** Whether the journal is being followed, and has been read up to an event. */
     boolean knows(final long wanted) {
-        return connected && sequence >= wanted;
+        return isConnected() && sequence >= wanted;
     }
 
     @Override
     public int doWork() {
-        if (reader == null) {
-            return !stopReason.isEmpty() || System.nanoTime() - nextNs < 0 ? 0 : load();
-        }
-        final int work = reader.doWork();
-        final JournalReaderStatus status = reader.status();
-        connected = status.connected();
-        if (status.fault() != null) {
-            LOGGER.warn("event=journal_fault message=\"{}\"", status.fault());
-            connected = false;
-            if (status.fault().isHistoryLost()) {
-                // Reloading would reopen withdrawals that have ended, and restore balances that were paid out.
-                stopReason = "the vault signs nothing until it is restarted: "
-                        + status.fault().message();
-            }
-            reader.close();
-            reader = null;
-            nextNs = System.nanoTime() + RETRY_NS;
-        }
-        return work;
+        return follower.doWork();
     }
 
     @Override
@@ -118,9 +95,7 @@ final class OpenWithdrawals implements Agent, JournalHandler {
 
     @Override
     public void onClose() {
-        if (reader != null) {
-            reader.close();
-        }
+        follower.close();
     }
 
     @Override
@@ -167,20 +142,30 @@ final class OpenWithdrawals implements Agent, JournalHandler {
         sequence = lastSequence;
     }
 
-    private int load() {
-        nextNs = System.nanoTime() + RETRY_NS;
-        try {
-            open.clear();
-            totals.clear();
-            final JournalPoint start = StateImage.load(journal.imageContext(), this::onSnapshotMessage)
-                    .orElse(JournalPoint.START);
-            totals.begin(start.sequence());
-            sequence = start.sequence();
-            reader = new JournalReader(journal.readerContext(start, this));
-        } catch (final IllegalStateException ex) {
-            LOGGER.debug("event=state_image_not_reached reason=\"{}\"", ex.getMessage());
+    @Override
+    public SnapshotMessageHandler reset() {
+        open.clear();
+        totals.clear();
+        return this::onSnapshotMessage;
+    }
+
+    @Override
+    public JournalPoint onLoaded(final JournalPoint snapshot) {
+        totals.begin(snapshot.sequence());
+        sequence = snapshot.sequence();
+        return snapshot;
+    }
+
+    @Override
+    public JournalHandler journalHandler() {
+        return this;
+    }
+
+    @Override
+    public void onFault(final JournalFault fault, final boolean willReload) {
+        if (!willReload) {
+            stopReason = "the vault signs nothing until it is restarted: " + fault.message();
         }
-        return 1;
     }
 
     private void onSnapshotMessage(

@@ -1,13 +1,14 @@
 package io.unidatum.exchange.gateway.core.view;
 
+import io.unidatum.exchange.client.journal.FaultPolicy;
+import io.unidatum.exchange.client.journal.FollowedState;
 import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalFault;
+import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
-import io.unidatum.exchange.client.journal.JournalReader;
-import io.unidatum.exchange.client.journal.JournalReaderContext;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
-import io.unidatum.exchange.client.journal.StateImage;
-import io.unidatum.exchange.client.journal.StateImageContext;
+import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
+import io.unidatum.exchange.client.journal.StateFollower;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.ExchangeViewListener;
 import io.unidatum.exchange.client.view.PrincipalView;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,12 +46,11 @@ public final class ReadModelAgent implements Agent {
     private static final int MAX_CLOSED_ORDERS = 1_000;
     private static final int MAX_QUERIES = 20_000;
     private static final int QUERIES_PER_STEP = 256;
-    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long COMPLETION_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final long IMAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final int FEEDS = 2;
 
-    private final JournalAccess journal;
+    private final StateFollower follower;
     private final ExchangeViewListener listener;
     private final Function<ExchangeView, CompletableFuture<?>> onLoaded;
     private final Supplier<CompletableFuture<Long>> journalEnd;
@@ -65,11 +64,9 @@ public final class ReadModelAgent implements Agent {
             new PriorityQueue<>(Comparator.comparingLong((Query<?> query) -> query.minSequence()));
 
     private ExchangeView view;
-    private JournalReader reader;
     private CompletableFuture<?> completion;
     private long loadedNs;
-    private long nextAttemptNs = System.nanoTime();
-    private long nextCheckNs = nextAttemptNs;
+    private long nextCheckNs = System.nanoTime();
     private volatile boolean stopped;
     private volatile Thread thread;
     private volatile boolean caughtUp;
@@ -94,13 +91,17 @@ public final class ReadModelAgent implements Agent {
             final Function<ExchangeView, CompletableFuture<?>> onLoaded,
             final Supplier<CompletableFuture<Long>> journalEnd,
             final String publicKeyHex) {
-        this.journal = new JournalAccess(members, aeronDirectoryName, replayHost);
+        this.follower = new StateFollower(
+                new JournalAccess(members, aeronDirectoryName, replayHost),
+                FEEDS,
+                FaultPolicy.RELOAD_IF_TRIMMED,
+                new FollowedView());
         this.listener = listener;
         this.onLoaded = onLoaded;
         this.journalEnd = journalEnd;
         this.publicKeyHex = publicKeyHex;
         this.age = new ViewAge(
-                () -> journalEnd.get().whenComplete((end, failure) -> LockSupport.unpark(thread)), nextAttemptNs);
+                () -> journalEnd.get().whenComplete((end, failure) -> LockSupport.unpark(thread)), nextCheckNs);
     }
 
     @Override
@@ -110,14 +111,8 @@ public final class ReadModelAgent implements Agent {
 
     @Override
     public int doWork() {
-        int work = 0;
+        final int work = follower.doWork();
         final long nowNs = System.nanoTime();
-        if (reader != null) {
-            work += reader.doWork();
-        } else if (!stopped && nowNs - nextAttemptNs >= 0) {
-            load();
-            work++;
-        }
         if (nowNs - nextCheckNs >= 0) {
             nextCheckNs = nowNs + CHECK_NS;
             check(nowNs);
@@ -127,7 +122,7 @@ public final class ReadModelAgent implements Agent {
 
     @Override
     public void onClose() {
-        closeReader();
+        follower.close();
         failAll(ApiError.unavailable("SHUTTING_DOWN", "this gateway is closing: try again, or use another one"));
     }
 
@@ -199,39 +194,10 @@ public final class ReadModelAgent implements Agent {
         return result;
     }
 
-    private void load() {
-        final ExchangeView loaded = new ExchangeView(MAX_CLOSED_ORDERS, MAX_CLOSED_ORDERS, 200);
-        try {
-            final StateImageContext ctx = journal.imageContext();
-            ctx.timeoutNs = IMAGE_TIMEOUT_NS;
-            final Optional<JournalPoint> image = StateImage.load(ctx, loaded);
-            final JournalReaderContext readerContext = journal.readerContext(image.orElse(JournalPoint.START), loaded);
-            readerContext.feeds = Math.min(2, journal.members().size());
-            reader = new JournalReader(readerContext);
-            LOGGER.info("event=read_model_loaded image={} sequence={}", image.isPresent(), loaded.sequence());
-        } catch (final IllegalStateException ex) {
-            LOGGER.debug("event=state_image_not_reached reason={}", ex.getMessage());
-            status = ReadModelStatus.none(sequence, status.timeNs(), "no member's archive answers");
-            nextAttemptNs = System.nanoTime() + RETRY_NS;
-            return;
-        }
-        view = loaded.listener(listener);
-        completion = onLoaded.apply(view);
-        loadedNs = System.nanoTime();
-        sequence = view.sequence();
-        caughtUp = false;
-        age.forget(System.nanoTime());
-        check(System.nanoTime());
-    }
-
     private void check(final long nowNs) {
         expire(nowNs);
-        if (reader == null) {
-            return;
-        }
-        final JournalReaderStatus now = reader.status();
-        final JournalFault fault = now.fault();
-        if (fault == null) {
+        final JournalReaderStatus now = follower.status();
+        if (follower.isLoaded()) {
             final boolean isPast = !caughtUp || age.state(nowNs) == ViewAge.State.CATCHING_UP;
             status = new ReadModelStatus(
                     !isPast,
@@ -244,19 +210,8 @@ public final class ReadModelAgent implements Agent {
                     caughtUp,
                     isAuthorised(),
                     false);
-            return;
-        }
-        closeReader();
-        LOGGER.error(
-                "event=journal_fault kind={} member={} reason={}", fault.kind(), fault.memberId(), fault.message());
-        if (fault.kind() == JournalFault.Kind.TRIMMED) {
-            nextAttemptNs = nowNs;
-        } else {
-            stopped = true;
-        }
-        status = ReadModelStatus.stopped(view.sequence(), view.time(), fault);
-        if (fault.isHistoryLost()) {
-            historyLost.complete(null);
+        } else if (now.fault() == null) {
+            status = ReadModelStatus.none(sequence, status.timeNs(), now.problem());
         }
     }
 
@@ -346,10 +301,45 @@ public final class ReadModelAgent implements Agent {
         waiting.clear();
     }
 
-    private void closeReader() {
-        if (reader != null) {
-            reader.close();
-            reader = null;
+    /** Exposes a view to queries only once its image is complete. */
+    private final class FollowedView implements FollowedState {
+        private ExchangeView loading;
+
+        @Override
+        public SnapshotMessageHandler reset() {
+            // Loading blocks this thread, so queries must be refused rather than queued.
+            caughtUp = false;
+            age.forget(System.nanoTime());
+            failAll(catchingUp());
+            view = null;
+            loading = new ExchangeView(MAX_CLOSED_ORDERS, MAX_CLOSED_ORDERS, 200);
+            return loading;
+        }
+
+        @Override
+        public JournalPoint onLoaded(final JournalPoint snapshot) {
+            LOGGER.info("event=read_model_loaded image={} sequence={}", snapshot.sequence() > 0, snapshot.sequence());
+            completion = onLoaded.apply(loading.listener(listener));
+            view = loading;
+            loadedNs = System.nanoTime();
+            nextCheckNs = loadedNs;
+            sequence = view.sequence();
+            age.forget(loadedNs);
+            return snapshot;
+        }
+
+        @Override
+        public JournalHandler journalHandler() {
+            return view;
+        }
+
+        @Override
+        public void onFault(final JournalFault fault, final boolean willReload) {
+            stopped = !willReload;
+            status = ReadModelStatus.stopped(view.sequence(), view.time(), fault);
+            if (fault.isHistoryLost()) {
+                historyLost.complete(null);
+            }
         }
     }
 }

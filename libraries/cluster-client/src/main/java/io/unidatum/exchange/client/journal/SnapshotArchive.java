@@ -12,11 +12,12 @@ import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
  * Reads service snapshots from one member's archive. Connecting is non-blocking, but each later request blocks for its
@@ -28,7 +29,10 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
     /** A complete recording. */
     record Recording(long recordingId, long startPosition, long stopPosition) {}
 
-    private final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
+    /** Parks only briefly at first, because a replay delivers at most one flow-control window during each pause. */
+    private final IdleStrategy idle =
+            new BackoffIdleStrategy(0, 0, TimeUnit.MICROSECONDS.toNanos(50), TimeUnit.MILLISECONDS.toNanos(1));
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final Deque<Recording> recordings = new ArrayDeque<>();
     private final StateImageContext ctx;
@@ -143,20 +147,22 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
                 }
             }
         });
-        long stuckAtNs = System.nanoTime() + ctx.timeoutNs;
+        final StallTimer timer = new StallTimer(ctx.timeoutNs, System.nanoTime());
         while (!isRead(reader, headerOnly)) {
             final boolean isOver = image.position() >= stopPosition || image.isClosed();
             aeron.conductorAgentInvoker().invoke();
             session.poll();
-            if (image.poll(assembler, FRAGMENT_LIMIT) > 0) {
-                stuckAtNs = System.nanoTime() + ctx.timeoutNs;
-            } else if (isOver) {
+            final int fragments = image.poll(assembler, FRAGMENT_LIMIT);
+            if (fragments == 0 && isOver) {
                 break;
-            } else if (System.nanoTime() - stuckAtNs > 0) {
-                throw timedOut("more snapshot data");
-            } else {
-                idle.idle();
             }
+            if (Thread.currentThread().isInterrupted()) {
+                throw new IllegalStateException("the loading of the snapshot was interrupted");
+            }
+            if (timer.isStalled(image.position(), System.nanoTime())) {
+                throw timedOut("more snapshot data");
+            }
+            idle.idle(fragments);
         }
         if (failure instanceof MalformedFrameException) {
             return failure.getMessage();

@@ -1,7 +1,8 @@
 /**
- * Reads the event journal from the members' archives: {@link io.unidatum.exchange.client.journal.JournalReader} follows
- * it from a given point across node failures, and {@link io.unidatum.exchange.client.journal.StateImage} finds the
- * newest snapshot for readers that have no start point.
+ * Reads the exchange's state and events from the members' archives. Start with
+ * {@link io.unidatum.exchange.client.journal.StateFollower}, which loads the newest snapshot and then follows the event
+ * journal. A consumer that stores its own position uses {@link io.unidatum.exchange.client.journal.JournalReader},
+ * which reads from a given point across node failures.
  *
  * <p>Uses Aeron's client and archive client, and the codecs.
  */
