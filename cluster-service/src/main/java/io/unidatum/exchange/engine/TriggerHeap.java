@@ -4,10 +4,13 @@ import java.util.Arrays;
 
 /**
  * A heap of waiting orders of one direction, ordered by nearest trigger price and then by id. Orders store their heap
- * index, so any of them can be moved or removed in logarithmic time. Allocates only to grow.
+ * index, so any of them can be moved or removed in logarithmic time. Allocates only to resize.
  */
 final class TriggerHeap {
     private static final int INITIAL_CAPACITY = 16;
+
+    /** A larger heap shrinks as it empties, since every instrument would otherwise keep the memory of its own peak. */
+    private static final int RETAINED_CAPACITY = 4096;
 
     private final boolean rising;
     private EngineOrder[] orders = new EngineOrder[0];
@@ -44,6 +47,9 @@ final class TriggerHeap {
         orders[size] = null;
         if (last != order) {
             place(index, last);
+        }
+        if (orders.length > RETAINED_CAPACITY && size < orders.length / 4) {
+            orders = Arrays.copyOf(orders, orders.length / 2);
         }
     }
 

@@ -1,14 +1,18 @@
 package io.unidatum.exchange.book;
 
+import java.util.Arrays;
 import org.agrona.collections.Long2LongHashMap;
 
 /** Computes how much of an order would fill by simulating the match, without modifying the book. */
 final class FillEstimate<T extends BookOrder> {
     private static final int INITIAL_CAPACITY = 64;
 
+    /** Larger working space is released after use, since every book would otherwise keep that of its own peak. */
+    private static final int MAX_RETAINED = 1024;
+
     private final MatchListener<T> listener;
     /** Simulated fill quantity by owner. Used only if the side has guarded orders. */
-    private final Long2LongHashMap plannedByOwner = new Long2LongHashMap(0);
+    private Long2LongHashMap plannedByOwner = new Long2LongHashMap(0);
 
     /** Orders at the current level that would be refilled; {@code planned} holds their simulated fills so far. */
     private BookOrder[] refilled = new BookOrder[INITIAL_CAPACITY];
@@ -21,7 +25,9 @@ final class FillEstimate<T extends BookOrder> {
 
     long fillable(final T taker, final PriceLadder<T> makers, final long worstPrice, final long wanted) {
         if (makers.hasGuarded()) {
-            return withGuards(taker, makers, worstPrice, wanted);
+            final long fillable = withGuards(taker, makers, worstPrice, wanted);
+            releaseExcess();
+            return fillable;
         }
         long left = wanted;
         for (boolean any = makers.toBest(); any && mayTrade(makers, worstPrice); any = makers.toWorse()) {
@@ -60,7 +66,6 @@ final class FillEstimate<T extends BookOrder> {
         plannedByOwner.clear();
         long left = wanted;
         for (boolean any = makers.toBest(); any && mayTrade(makers, worstPrice); any = makers.toWorse()) {
-            reserve(makers.levelOrders());
             int count = 0;
             for (T maker = makers.levelFirst(); maker != null; maker = makers.behind(maker)) {
                 if (maker.owner == taker.owner && taker.owner != 0) {
@@ -76,6 +81,7 @@ final class FillEstimate<T extends BookOrder> {
                     return wanted;
                 }
                 if (open > quantity) {
+                    reserve(count + 1);
                     refilled[count] = maker;
                     planned[count++] = quantity;
                 }
@@ -122,8 +128,18 @@ final class FillEstimate<T extends BookOrder> {
 
     private void reserve(final int count) {
         if (count > planned.length) {
-            planned = new long[Math.max(count, planned.length * 2)];
-            refilled = new BookOrder[planned.length];
+            planned = Arrays.copyOf(planned, planned.length * 2);
+            refilled = Arrays.copyOf(refilled, planned.length);
+        }
+    }
+
+    private void releaseExcess() {
+        if (planned.length > MAX_RETAINED) {
+            planned = new long[MAX_RETAINED];
+            refilled = new BookOrder[MAX_RETAINED];
+        }
+        if (plannedByOwner.size() > MAX_RETAINED) {
+            plannedByOwner = new Long2LongHashMap(0);
         }
     }
 
