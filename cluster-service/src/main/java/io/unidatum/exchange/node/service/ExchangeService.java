@@ -15,6 +15,7 @@ import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.node.archive.ExecutedHistoryException;
 import io.unidatum.exchange.node.journal.JournalRecording;
 import io.unidatum.exchange.node.journal.JournalWriter;
+import io.unidatum.exchange.protocol.ProgressNotice;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
@@ -25,6 +26,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.SemanticVersion;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,6 +58,8 @@ public final class ExchangeService implements ClusteredService {
     private ClusterCounterReader counters;
     private ExchangeStateMachine machine;
     private JournalWriter journal;
+    private ProgressReporter progress;
+    private long executedPosition;
     private Egress egress;
     private DeadlineTimer timer;
     private LogLookahead lookahead;
@@ -84,7 +88,8 @@ public final class ExchangeService implements ClusteredService {
                     cluster.idleStrategy(),
                     ctx.journalAwaitTimeoutNs(),
                     this::onJournalDivergence);
-            machine = new ExchangeStateMachine(journal, new SecureRandom().nextLong(), new SignatureCheck());
+            progress = new ProgressReporter(journal, System::nanoTime, this::onProgress);
+            machine = new ExchangeStateMachine(progress, new SecureRandom().nextLong(), new SignatureCheck());
             lookahead = new LogLookahead(machine);
             timer = new DeadlineTimer(cluster, machine::nextDeadline);
             if (snapshotImage != null) {
@@ -246,7 +251,16 @@ public final class ExchangeService implements ClusteredService {
     }
 
     private void recordExecuted() {
-        ctx.positions().onExecuted(cluster.logPosition());
+        executedPosition = cluster.logPosition();
+        ctx.positions().onExecuted(executedPosition);
+    }
+
+    private void onProgress(final long clusterTimeNs) {
+        final UnsafeBuffer notice = new UnsafeBuffer(new byte[ProgressNotice.LENGTH]);
+        ProgressNotice.encode(notice, clusterTimeNs);
+        // A failed offer is not retried, because another notice follows.
+        cluster.forEachClientSession(session -> session.offer(notice, 0, ProgressNotice.LENGTH));
+        doBackgroundWork(System.nanoTime());
     }
 
     /** A journal from a backup can be ahead of its log. This node has not executed that part, and may replace it. */
@@ -300,7 +314,8 @@ public final class ExchangeService implements ClusteredService {
                 currentLeader,
                 currentTerm,
                 counters.commitPosition(),
-                cluster.logPosition(),
+                // Readers of a faster member would take an unfinished command for lost history.
+                progress.isMidCommand() ? executedPosition : cluster.logPosition(),
                 machine.lastSequence(),
                 machine.chainHash(),
                 journal.position(),

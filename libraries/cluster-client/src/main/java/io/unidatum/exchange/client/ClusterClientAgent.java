@@ -8,6 +8,7 @@ import io.aeron.cluster.codecs.AdminResponseCode;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.Header;
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.ProgressNotice;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -248,8 +249,13 @@ final class ClusterClientAgent implements Agent, EgressListener {
                 window.onOutcome(outcome, isCurrentTerm);
             }
         } else if (header.templateId() == ClusterTimeDecoder.TEMPLATE_ID) {
-            recordResponse(nowNs);
             clusterTime.wrapAndApplyHeader(buffer, offset, header);
+            if (ProgressNotice.matches(clusterTime)) {
+                // This does not postpone the next keep-alive, which the cluster still needs.
+                lastResponseNs = nowNs;
+                return;
+            }
+            recordResponse(nowNs);
             clock.onClusterTime(clusterTime.time(), nowNs);
             onSequence(clusterTime.lastSequence());
             window.onClusterTime(clusterTime);

@@ -63,6 +63,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
     private final Ed25519Key adapterKey = Ed25519Key.generate();
     private final Ed25519Key nodeKey = Ed25519Key.generate();
     private final AtomicIntegerArray heldDisks = new AtomicIntegerArray(16);
+    private final AtomicLong writeDelayNs = new AtomicLong();
     private final AtomicLong clockOffsetNs = new AtomicLong();
     private final Path folder;
     private final List<MemberEndpoints> members;
@@ -205,12 +206,18 @@ public final class ExchangeTestCluster implements AutoCloseable {
         heldDisks.set(memberId, isStalled ? 1 : 0);
     }
 
+    /** Slows all members' disks by a delay for each recorded frame. */
+    public void delayWrites(final Duration delay) {
+        writeDelayNs.set(delay.toNanos());
+    }
+
     private Checksum disk(final int memberId) {
         final Checksum checksum = new FrameChecksum();
         return (address, offset, length) -> {
             while (heldDisks.get(memberId) != 0) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             }
+            LockSupport.parkNanos(writeDelayNs.get());
             return checksum.compute(address, offset, length);
         };
     }

@@ -1,0 +1,74 @@
+package io.unidatum.exchange.node.service;
+
+import io.unidatum.exchange.engine.JournalSink;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Passes frames to the journal, and reports progress while one command or timer writes very many of them. Cancelling,
+ * expiring or matching millions of orders is atomic and takes seconds, in which the service would otherwise look dead.
+ * Only a written frame counts as progress, so a stalled disk is not concealed. Confined to the service's thread.
+ */
+final class ProgressReporter implements JournalSink {
+    /** A few thousand events. Smaller commands never read the clock. */
+    static final int LARGE_COMMAND_FRAMES = 64;
+
+    static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final JournalFrameDecoder frame = new JournalFrameDecoder();
+    private final JournalSink journal;
+    private final NanoClock clock;
+    private final LongConsumer onProgress;
+    private long frames;
+    private long largeSinceNs;
+    private long nextReportNs;
+
+    /** {@code onProgress} receives an estimate of the current cluster time in ns, and must not change the state. */
+    ProgressReporter(final JournalSink journal, final NanoClock clock, final LongConsumer onProgress) {
+        this.journal = journal;
+        this.clock = clock;
+        this.onProgress = onProgress;
+        nextReportNs = clock.nanoTime();
+    }
+
+    /** Whether a command has written some of its frames, but not the last one. */
+    boolean isMidCommand() {
+        return frames != 0;
+    }
+
+    @Override
+    public void onFrame(
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final long firstSequence,
+            final int count,
+            final long chainHashAfter,
+            final long positionAfter) {
+        journal.onFrame(buffer, offset, length, firstSequence, count, chainHashAfter, positionAfter);
+        frame.wrap(
+                buffer,
+                offset + MessageHeaderDecoder.ENCODED_LENGTH,
+                JournalFrameDecoder.BLOCK_LENGTH,
+                JournalFrameDecoder.SCHEMA_VERSION);
+        frames = frame.flags().lastOfCommand() ? 0 : frames + 1;
+        if (frames >= LARGE_COMMAND_FRAMES) {
+            reportIfDue();
+        }
+    }
+
+    private void reportIfDue() {
+        final long nowNs = clock.nanoTime();
+        if (frames == LARGE_COMMAND_FRAMES) {
+            largeSinceNs = nowNs;
+        }
+        if (nowNs - nextReportNs >= 0) {
+            nextReportNs = nowNs + INTERVAL_NS;
+            onProgress.accept(frame.time() + nowNs - largeSinceNs);
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.unidatum.exchange.client;
+
+import static io.unidatum.exchange.node.ExchangeTestCluster.DEC_USD;
+import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
+import static io.unidatum.exchange.node.ExchangeTestCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.client.journal.JournalAccess;
+import io.unidatum.exchange.client.journal.JournalHandler;
+import io.unidatum.exchange.client.journal.JournalPoint;
+import io.unidatum.exchange.client.journal.JournalReader;
+import io.unidatum.exchange.node.ExchangeNodeContext;
+import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A slow journal makes a mass cancel last as long as one of millions of orders: longer than any session's timeout. */
+@Slow
+@Timeout(180)
+class LargeCommandTest implements JournalHandler {
+    private static final int ORDERS = 150_000;
+    private static final int ACCOUNTS = 20;
+    private static final int WINDOW = 1_000;
+    private static final Duration FRAME_DELAY = Duration.ofMillis(5);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(90);
+    private static final long ONE = 100_000_000L;
+
+    private long readSequence;
+
+    @Test
+    void shouldKeepSessionsAndReadersDuringAMassCancel() {
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1, this::configure)) {
+            cluster.bootstrap(ACCOUNTS);
+            final JournalAccess journal =
+                    new JournalAccess(cluster.members(), cluster.clientAeronDirectoryName(), "127.0.0.1");
+            try (ClusterClient gateway = connect(cluster, cluster.gatewayKey());
+                    ClusterClient operator = connect(cluster, cluster.operatorKey());
+                    JournalReader reader = new JournalReader(journal.readerContext(JournalPoint.START, this))) {
+                placeOrders(gateway);
+                readTo(reader, operator.journalEnd(TIMEOUT_NS).join());
+                final long gatewaySession = gateway.clusterSessionId();
+                final long operatorSession = operator.clusterSessionId();
+
+                cluster.delayWrites(FRAME_DELAY);
+                final CompletableFuture<CommandResult> response = cancelAll(operator);
+                await("the response", () -> {
+                    reader.doWork();
+                    return response.isDone();
+                });
+                cluster.delayWrites(Duration.ZERO);
+
+                final CommandResult result = response.join();
+                assertThat(result.lastSequence() - result.firstSequence() + 1).isEqualTo(ORDERS);
+                readTo(reader, gateway.journalEnd(TIMEOUT_NS).join());
+                assertThat(gateway.clusterSessionId()).isEqualTo(gatewaySession);
+                assertThat(operator.clusterSessionId()).isEqualTo(operatorSession);
+            }
+        }
+    }
+
+    @Override
+    public void onEvent(
+            final long sequence,
+            final long time,
+            final int templateId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int blockLength,
+            final int version) {}
+
+    @Override
+    public void onFrameEnd(
+            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+        readSequence = lastSequence;
+    }
+
+    private void configure(final ExchangeNodeContext ctx) {
+        // This gives the archive its own thread, so that the delay does not hold up the consensus module.
+        ctx.fileSyncLevel = 1;
+        ctx.election.sessionTimeoutNs = TimeUnit.SECONDS.toNanos(5);
+    }
+
+    private void readTo(final JournalReader reader, final long sequence) {
+        await("the reader to reach the journal's end", () -> {
+            int work;
+            do {
+                work = reader.doWork();
+            } while (work > 0);
+            return readSequence >= sequence;
+        });
+    }
+
+    private static void placeOrders(final ClusterClient gateway) {
+        final List<CompletableFuture<CommandResult>> responses = new ArrayList<>();
+        for (int i = 0; i < ORDERS; i++) {
+            final DirectBuffer order = TestCommands.limitOrder(
+                            FIRST_ACCOUNT + i % ACCOUNTS, DEC_USD, Side.BUY, 10 * ONE, ONE)
+                    .buffer();
+            responses.add(gateway.send(order, 0, order.capacity(), TIMEOUT_NS));
+            if (responses.size() == WINDOW) {
+                assertThat(responses).allMatch(response -> response.join().accepted());
+                responses.clear();
+            }
+        }
+    }
+
+    private static CompletableFuture<CommandResult> cancelAll(final ClusterClient operator) {
+        final CommandEncoder command =
+                new CommandEncoder().newRequestId().validUntil(operator.clusterTimeNs() + TimeUnit.SECONDS.toNanos(25));
+        command.massCancel().instrumentId(0).side(Side.NULL_VAL);
+        return operator.send(command.buffer(), 0, command.length(), TIMEOUT_NS);
+    }
+
+    private static ClusterClient connect(final ExchangeTestCluster cluster, final Ed25519Key key) {
+        final ClusterClientContext ctx = new ClusterClientContext();
+        ctx.members = cluster.members();
+        ctx.key = key;
+        ctx.aeronDirectoryName = cluster.clientAeronDirectoryName();
+        return ClusterClient.launch(ctx);
+    }
+}
