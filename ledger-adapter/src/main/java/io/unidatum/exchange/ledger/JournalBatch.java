@@ -9,7 +9,7 @@ import org.agrona.collections.LongHashSet;
 import org.postgresql.PGConnection;
 
 /**
- * The rows of a run of complete commands, and the journal points before and after them. Filled by the follower, then
+ * The rows of a run of journal frames, and the journal points before and after them. Filled by the follower, then
  * sealed and handed over to the writer; belongs to one thread at a time.
  */
 final class JournalBatch {

@@ -4,6 +4,7 @@ import io.unidatum.exchange.client.journal.JournalFault;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
+import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
@@ -15,9 +16,15 @@ import org.slf4j.LoggerFactory;
  * Reads the journal from the position stored in PostgreSQL, and fills batches with complete commands. Reading starts
  * one frame early: that frame's hash and position prove that the database's rows came from this journal.
  *
+ * <p>A very large command, such as a mass cancel, is split between frames, so that memory and transactions stay
+ * bounded. Such commands consist of order events and trades, each of which leaves the ledger balanced.
+ *
  * <p>Runs on one thread; {@link #received()} and {@link #readerStatus()} are thread safe.
  */
 final class JournalFollower implements Agent, JournalHandler {
+    /** A command with up to this many events is always written in one transaction. */
+    static final int MAX_ATOMIC_EVENTS = 10_000;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(JournalFollower.class);
 
     /** A feed that is not polled would time out, so it is closed after this much back pressure and reopened later. */
@@ -36,7 +43,9 @@ final class JournalFollower implements Agent, JournalHandler {
     private EventTranslator translator;
     private long frameTime;
     private long nextSequence;
-    private boolean betweenCommands = true;
+    private long commandEvents;
+    private int lastTemplateId;
+    private boolean mayEndBatch = true;
     private boolean isFull;
     private long handedOverNs;
     private long fullSinceNs;
@@ -116,6 +125,8 @@ final class JournalFollower implements Agent, JournalHandler {
         if (!verified) {
             throw otherJournal("it has no frame that ends there");
         }
+        commandEvents++;
+        lastTemplateId = templateId;
         try {
             translator.onEvent(batch, sequence, time, templateId, buffer, offset, blockLength, version);
         } catch (final LedgerFault fault) {
@@ -146,8 +157,13 @@ final class JournalFollower implements Agent, JournalHandler {
         }
         batch.frameEnd(point, frameTime);
         received = point;
-        betweenCommands = lastOfCommand;
-        if (lastOfCommand && batch.rows() >= maxBatchRows) {
+        if (lastOfCommand) {
+            commandEvents = 0;
+        }
+        // An order's terms directly follow its acceptance, and belong to the same new row.
+        mayEndBatch = lastOfCommand
+                || commandEvents > MAX_ATOMIC_EVENTS && lastTemplateId != OrderAcceptedDecoder.TEMPLATE_ID;
+        if (mayEndBatch && batch.rows() >= maxBatchRows) {
             tryHandOver();
         }
     }
@@ -197,7 +213,7 @@ final class JournalFollower implements Agent, JournalHandler {
             return 0;
         }
         int work = tryHandOver() ? 1 : 0;
-        if (betweenCommands && batch.rows() >= maxBatchRows) {
+        if (mayEndBatch && batch.rows() >= maxBatchRows) {
             // Seal while waiting, so that the writer is not delayed by it later.
             batch.seal();
             waitForWriter();
@@ -230,7 +246,8 @@ final class JournalFollower implements Agent, JournalHandler {
         origin = latest;
         translator = new EventTranslator(latest.known());
         batch.begin(latest, latest.stored());
-        betweenCommands = true;
+        mayEndBatch = true;
+        commandEvents = 0;
         received = latest.stored();
         verified = latest.stored().sequence() == 0;
         isWaitReported = false;
@@ -271,7 +288,7 @@ final class JournalFollower implements Agent, JournalHandler {
     }
 
     private boolean tryHandOver() {
-        if (batch.isEmpty() || !betweenCommands || !exchange.isWriterWaiting()) {
+        if (batch.isEmpty() || !mayEndBatch || !exchange.isWriterWaiting()) {
             return false;
         }
         final long nowNs = clock.nanoTime();

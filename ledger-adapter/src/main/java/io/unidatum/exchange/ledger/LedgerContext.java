@@ -47,7 +47,7 @@ public final class LedgerContext extends ComponentContext {
     /** The maximum size of the connection pool that the companions share. */
     int poolSize = 4;
 
-    /** The row count at which a batch is full. A command's rows are never split across batches. */
+    /** The row count at which a batch is full. Only a very large command is split across batches. */
     public int maxBatchRows = 20_000;
 
     /** How long a call to PostgreSQL may take; migrations may take longer. */
