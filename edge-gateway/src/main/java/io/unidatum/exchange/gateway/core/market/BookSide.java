@@ -1,87 +1,83 @@
 package io.unidatum.exchange.gateway.core.market;
 
+import io.unidatum.exchange.protocol.FeedLayout;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Iterator;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
-import java.util.function.BiConsumer;
+import org.agrona.BitUtil;
 
 /**
- * One side of an aggregated book, best price first. Feed snapshots may be truncated. Levels beyond the cut-off are
- * known only if they have changed since, so they stay hidden until a snapshot covers them. Not thread safe.
+ * The top of one side of an aggregated book. A deep book is cut off, by a truncated snapshot or at {@link #CAPACITY}
+ * levels. Changes beyond the cut-off are ignored until a snapshot moves it. Not thread safe.
  */
 public final class BookSide {
-    private final NavigableMap<Long, Long> levels;
+    /** Twice what is served, so that the best levels can go without leaving the book short until the next snapshot. */
+    static final int CAPACITY = 2 * FeedLayout.MAX_SNAPSHOT_LEVELS;
+
+    private static final int INITIAL_CAPACITY = 16;
+    private static final long NOT_CUT = Long.MIN_VALUE;
+
     private final boolean bids;
-    private boolean isCut;
-    private long cut;
+
+    /** Ascending, with ask prices negated. The best level is last, where changes are frequent and move the least. */
+    private long[] keys = new long[INITIAL_CAPACITY];
+
+    private long[] sizes = new long[INITIAL_CAPACITY];
+    private int levelCount;
+
+    /** All levels with this key or a higher one are known. */
+    private long cut = NOT_CUT;
 
     BookSide(final boolean bids) {
         this.bids = bids;
-        final Comparator<Long> bestFirst = bids ? Comparator.reverseOrder() : Comparator.naturalOrder();
-        this.levels = new TreeMap<>(bestFirst);
     }
 
-    /** Applies a snapshot. {@code changed}, if not null, receives each level that differs from before. */
-    void reset(final FeedMessage.Levels snapshot, final boolean isTruncated, final BiConsumer<Long, Long> changed) {
-        final int count = snapshot.prices().length;
-        isCut = isTruncated && count > 0;
-        cut = count == 0 ? 0 : snapshot.prices()[count - 1];
-        final NavigableMap<Long, Long> known = known();
-        final Map<Long, Long> before = changed == null ? Map.of() : new HashMap<>(known);
-        known.clear();
-        for (int i = 0; i < count; i++) {
-            levels.put(snapshot.prices()[i], snapshot.quantities()[i]);
+    /** Whether the book may have levels beyond those held here. */
+    boolean isCut() {
+        return cut != NOT_CUT;
+    }
+
+    /** Replaces all levels by those of a snapshot. */
+    void reset(final FeedMessage.Levels snapshot, final boolean isTruncated) {
+        levelCount = snapshot.prices().length;
+        ensureCapacity(levelCount);
+        for (int depth = 0; depth < levelCount; depth++) {
+            keys[levelCount - 1 - depth] = signed(snapshot.prices()[depth]);
+            sizes[levelCount - 1 - depth] = snapshot.quantities()[depth];
         }
-        if (changed != null) {
-            levels.forEach((price, quantity) -> {
-                if (!quantity.equals(before.remove(price))) {
-                    changed.accept(price, quantity);
-                }
-            });
-            before.keySet().forEach(price -> changed.accept(price, 0L));
+        cut = cutOf(snapshot, isTruncated);
+    }
+
+    /** Applies a snapshot of the current sequence if it reaches beyond the cut-off, and returns whether it does. */
+    boolean extend(final FeedMessage.Levels snapshot, final boolean isTruncated) {
+        final boolean isDeeper = cutOf(snapshot, isTruncated) < cut;
+        if (isDeeper) {
+            reset(snapshot, isTruncated);
         }
+        return isDeeper;
     }
 
     void apply(final FeedMessage.Levels changes) {
         for (int i = 0; i < changes.prices().length; i++) {
-            if (changes.quantities()[i] == 0) {
-                levels.remove(changes.prices()[i]);
-            } else {
-                levels.put(changes.prices()[i], changes.quantities()[i]);
+            final long key = signed(changes.prices()[i]);
+            if (key >= cut) {
+                set(key, changes.quantities()[i]);
             }
         }
     }
 
-    /** Discards all levels, which may be stale after a gap. */
-    void clear() {
-        levels.clear();
-    }
-
     /** The best levels, best first. */
     public FeedMessage.Levels top(final int depth) {
-        final NavigableMap<Long, Long> known = known();
-        // Use the size of the full map, because size() of a sub-map takes linear time.
-        final int max = Math.min(depth, levels.size());
-        final long[] prices = new long[max];
-        final long[] quantities = new long[max];
-        int count = 0;
-        final Iterator<Map.Entry<Long, Long>> best = known.entrySet().iterator();
-        while (count < max && best.hasNext()) {
-            final Map.Entry<Long, Long> level = best.next();
-            prices[count] = level.getKey();
-            quantities[count++] = level.getValue();
+        final int count = Math.min(depth, levelCount);
+        final FeedMessage.Levels best = new FeedMessage.Levels(new long[count], new long[count]);
+        for (int i = 0; i < count; i++) {
+            best.prices()[i] = signed(keys[levelCount - 1 - i]);
+            best.quantities()[i] = sizes[levelCount - 1 - i];
         }
-        return count == max
-                ? new FeedMessage.Levels(prices, quantities)
-                : new FeedMessage.Levels(Arrays.copyOf(prices, count), Arrays.copyOf(quantities, count));
+        return best;
     }
 
-    private NavigableMap<Long, Long> known() {
-        return isCut ? levels.headMap(cut, true) : levels;
+    /** The changes that turn the current levels into those of a snapshot. */
+    FeedMessage.Levels changesTo(final FeedMessage.Levels snapshot) {
+        return changes(top(levelCount), snapshot);
     }
 
     /** The changes that turn one list of levels into another, best first; quantity 0 for a level that is gone. */
@@ -119,5 +115,52 @@ public final class BookSide {
             return -1;
         }
         return bids ? Long.compare(after[j], before[i]) : Long.compare(before[i], after[j]);
+    }
+
+    private void set(final long key, final long quantity) {
+        final int found = Arrays.binarySearch(keys, 0, levelCount, key);
+        if (found < 0) {
+            if (quantity != 0) {
+                insert(-found - 1, key, quantity);
+            }
+        } else if (quantity == 0) {
+            moveTail(found + 1, found);
+        } else {
+            sizes[found] = quantity;
+        }
+    }
+
+    private void insert(final int index, final long key, final long quantity) {
+        ensureCapacity(levelCount + 1);
+        moveTail(index, index + 1);
+        keys[index] = key;
+        sizes[index] = quantity;
+        if (levelCount > CAPACITY) {
+            moveTail(1, 0);
+            cut = keys[0];
+        }
+    }
+
+    private void moveTail(final int from, final int to) {
+        System.arraycopy(keys, from, keys, to, levelCount - from);
+        System.arraycopy(sizes, from, sizes, to, levelCount - from);
+        levelCount += to - from;
+    }
+
+    private void ensureCapacity(final int count) {
+        if (count > keys.length) {
+            keys = Arrays.copyOf(keys, BitUtil.findNextPositivePowerOfTwo(count));
+            sizes = Arrays.copyOf(sizes, keys.length);
+        }
+    }
+
+    private long cutOf(final FeedMessage.Levels snapshot, final boolean isTruncated) {
+        final int count = snapshot.prices().length;
+        return isTruncated && count > 0 ? signed(snapshot.prices()[count - 1]) : NOT_CUT;
+    }
+
+    /** Converts a price to its key, or a key to its price. */
+    private long signed(final long value) {
+        return bids ? value : -value;
     }
 }

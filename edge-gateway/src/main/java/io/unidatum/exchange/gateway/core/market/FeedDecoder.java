@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.core.market;
 
+import io.unidatum.exchange.protocol.FeedLayout;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
@@ -30,6 +31,7 @@ final class FeedDecoder {
 
     private static final class Progress {
         private long bookSequence = -1;
+        private long snapshotSequence;
         private boolean afterGap;
         private boolean truncated;
         private final TradeSequencer trades = new TradeSequencer();
@@ -79,7 +81,10 @@ final class FeedDecoder {
         final Progress state = progress((int) snapshot.instrumentId());
         final long sequence = snapshot.instrumentSequence();
         state.trades.onBook(image, sequence + 1, sequence, out);
-        if (sequence < state.bookSequence || sequence == state.bookSequence && !state.truncated) {
+        // A complete book can outgrow a BookSide only after this many events.
+        final boolean mayBeCut = state.truncated
+                || sequence - state.snapshotSequence > BookSide.CAPACITY - FeedLayout.MAX_SNAPSHOT_LEVELS;
+        if (sequence < state.bookSequence || sequence == state.bookSequence && !mayBeCut) {
             return;
         }
         final BookSnapshotDecoder.BidsDecoder bids = snapshot.bids();
@@ -97,6 +102,7 @@ final class FeedDecoder {
             askLevels.quantities()[i] = asks.quantity();
         }
         state.bookSequence = sequence;
+        state.snapshotSequence = sequence;
         state.afterGap = false;
         state.truncated = snapshot.truncated() == BooleanType.TRUE;
         out.add(new FeedMessage.Book(

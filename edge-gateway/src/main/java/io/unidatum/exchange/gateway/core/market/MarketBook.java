@@ -3,9 +3,6 @@ package io.unidatum.exchange.gateway.core.market;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /** The aggregated order book of one market, built from the feed. Confined to the hub's event loop. */
 public final class MarketBook {
@@ -15,6 +12,7 @@ public final class MarketBook {
     private boolean isKnown;
     private long sequence;
     private long timeNs;
+    private long extensions;
     private InstrumentStatus status = InstrumentStatus.OPEN;
 
     MarketBook() {}
@@ -35,6 +33,11 @@ public final class MarketBook {
 
     public BookSide asks() {
         return asks;
+    }
+
+    /** The number of snapshots that have moved a cut-off, which can reveal levels without changing the sequence. */
+    long extensions() {
+        return extensions;
     }
 
     long timeNs() {
@@ -65,28 +68,27 @@ public final class MarketBook {
     }
 
     /**
-     * Applies a snapshot. After a feed gap, a complete snapshot is turned into level changes. A truncated one cannot
-     * be, so clients see a gap in the sequences.
+     * Applies a snapshot. After a feed gap, it is turned into level changes. That is impossible if the old or the new
+     * book is cut off, so clients then see a gap in the sequences.
      */
     void on(final FeedMessage.Book book) {
-        final boolean isAfterGap = isKnown && book.sequence() > sequence;
-        if (isAfterGap && book.truncated()) {
-            bids.clear();
-            asks.clear();
+        if (isKnown && book.sequence() == sequence) {
+            final boolean hasMoreBids = bids.extend(book.bids(), book.truncated());
+            final boolean hasMoreAsks = asks.extend(book.asks(), book.truncated());
+            if (hasMoreBids || hasMoreAsks) {
+                extensions++;
+            }
+            return;
         }
-        if (!isKnown || isAfterGap && book.truncated()) {
+        if (!isKnown || book.truncated() || bids.isCut() || asks.isCut()) {
             changes.forEach(collected -> collected.restart(book.sequence() + 1));
+        } else {
+            changes.forEach(collected -> collected.add(bids.changesTo(book.bids()), asks.changesTo(book.asks())));
         }
-        final boolean emitsChanges = isAfterGap && !book.truncated() && !changes.isEmpty();
-        bids.reset(book.bids(), book.truncated(), emitsChanges ? changeSink(DepthChanges::bids) : null);
-        asks.reset(book.asks(), book.truncated(), emitsChanges ? changeSink(DepthChanges::asks) : null);
+        bids.reset(book.bids(), book.truncated());
+        asks.reset(book.asks(), book.truncated());
         isKnown = true;
         advance(book.sequence(), book.timeNs(), book.status());
-    }
-
-    private BiConsumer<Long, Long> changeSink(final Function<DepthChanges, Map<Long, Long>> side) {
-        return (price, quantity) ->
-                changes.forEach(collected -> side.apply(collected).put(price, quantity));
     }
 
     private void advance(final long newSequence, final long newTimeNs, final InstrumentStatus newStatus) {

@@ -76,6 +76,7 @@ public final class MarketHub {
     /** Applies a batch of feed messages and publishes the changes. */
     public void onMessages(final List<FeedMessage> messages) {
         long journalSequence = status.journalSequence();
+        int books = status.books();
         for (final FeedMessage message : messages) {
             if (message instanceof FeedMessage.Heartbeat heartbeat) {
                 // Ignore heartbeats from a publisher that lags behind another.
@@ -92,6 +93,9 @@ public final class MarketHub {
                 continue;
             }
             final Market market = market(message.instrumentId());
+            if (message instanceof FeedMessage.Book && !market.isKnown()) {
+                books++;
+            }
             market.on(message);
             changed.add(market);
             for (int i = 0; i < listeners.size(); i++) {
@@ -100,8 +104,6 @@ public final class MarketHub {
         }
         changed.forEach(Market::publish);
         changed.clear();
-        final int books =
-                (int) markets.values().stream().filter(Market::isKnown).count();
         status = new Status(System.nanoTime(), journalSequence, books);
     }
 

@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.core.market;
 import io.unidatum.exchange.protocol.FeedLayout;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.marketdata.FeedHeartbeatDecoder;
 import io.unidatum.exchange.sbe.marketdata.OrderBookDecoder;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,13 @@ final class OrderFeedDecoder {
             final int offset,
             final List<FeedMessage> out) {
         header.wrap(buffer, offset);
-        if (header.schemaId() != OrderBookDecoder.SCHEMA_ID || header.templateId() != OrderBookDecoder.TEMPLATE_ID) {
+        if (header.schemaId() != OrderBookDecoder.SCHEMA_ID) {
+            return;
+        }
+        if (header.templateId() == FeedHeartbeatDecoder.TEMPLATE_ID) {
+            onHeartbeat(image, nowNs);
+        }
+        if (header.templateId() != OrderBookDecoder.TEMPLATE_ID) {
             return;
         }
         book.wrapAndApplyHeader(buffer, offset, header);
@@ -68,6 +75,15 @@ final class OrderFeedDecoder {
             orders.add(new BookEntry(order.side(), order.price(), order.publicId(), order.quantity()));
         }
         out.add(new FeedMessage.Orders(instrumentId, isSnapshot, book.sequence(), book.time(), book.status(), orders));
+    }
+
+    /** With many deep books, a quiet market's snapshots are too far apart to show that its publisher is alive. */
+    private void onHeartbeat(final int image, final long nowNs) {
+        for (final Followed followed : markets.values()) {
+            if (followed.image == image) {
+                followed.lastMessageNs = nowNs;
+            }
+        }
     }
 
     private boolean isNext(final Followed followed, final int image, final boolean isSnapshot, final long nowNs) {

@@ -138,6 +138,15 @@ class FeedDecoderTest {
         assertThat(update.asks().quantities()).containsExactly(0);
     }
 
+    @Test
+    void shouldPassARepeatedSnapshotOnceTheBookMayHaveBeenCutOff() {
+        snapshot(5, false);
+        update(6, 5_000);
+
+        assertThat(snapshot(5_000, false)).hasSize(1);
+        assertThat(snapshot(5_000, false)).isEmpty();
+    }
+
     private void interrupt() {
         decoder.restart(image);
     }

@@ -246,6 +246,44 @@ class MarketHubTest {
         assertThat(answers.book(DEC_USD, 10).get("asks").toString()).isEqualTo("[[\"101\",\"1\"]]");
     }
 
+    @Test
+    void shouldHoldOnlyTheTopOfADeepBookAndRefillItFromASnapshot() {
+        hub.onMessages(List.of(snapshot()));
+        final int depth = BookSide.CAPACITY + 500;
+        hub.onMessages(LongStream.rangeClosed(1, depth)
+                .mapToObj(price -> bid(price, ONE))
+                .toList());
+        assertThat(hub.market(1).book().bids().top(depth).prices()).hasSize(BookSide.CAPACITY);
+        final Client client = new Client(20);
+        hub.subscribe(client, Channel.ORDERBOOK, DEC_USD, 20, null);
+        client.expect(bids, asks, sequence);
+
+        hub.onMessages(LongStream.rangeClosed(100, depth)
+                .mapToObj(price -> bid(price, 0))
+                .toList());
+        hub.onMessages(List.of(snapshot()));
+
+        client.expect(bids, asks, sequence);
+    }
+
+    @Test
+    void shouldSendSubscribersTheLevelsThatASnapshotReveals() {
+        hub.onMessages(List.of(new FeedMessage.Book(1, 0, 0, InstrumentStatus.OPEN, true, levels(100, ONE), levels())));
+        final Client client = new Client(5);
+        hub.subscribe(client, Channel.ORDERBOOK, DEC_USD, 5, null);
+        hub.onMessages(List.of(bid(99, ONE), bid(100, 0)));
+
+        hub.onMessages(List.of(snapshot()));
+
+        client.expect(bids, asks, sequence);
+    }
+
+    private FeedMessage bid(final long price, final long quantity) {
+        bids.compute(price, (key, before) -> quantity == 0 ? null : quantity);
+        sequence++;
+        return new FeedMessage.Update(1, sequence, sequence, InstrumentStatus.OPEN, levels(price, quantity), levels());
+    }
+
     private FeedMessage change(final Random random) {
         final boolean buy = random.nextBoolean();
         final long price = (buy ? 1_000 - random.nextInt(40) : 1_001 + random.nextInt(40)) * ONE;

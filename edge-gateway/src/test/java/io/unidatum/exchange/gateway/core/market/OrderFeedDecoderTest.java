@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.marketdata.FeedHeartbeatEncoder;
 import io.unidatum.exchange.sbe.marketdata.OrderBookEncoder;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,17 @@ class OrderFeedDecoderTest {
         nowMs += 2_001;
         assertThat(passes(SECOND, SNAPSHOT, 4)).isFalse();
         assertThat(passes(SECOND, SNAPSHOT, 5)).isTrue();
+    }
+
+    @Test
+    void shouldStayWithAPublisherThatSendsHeartbeatsBetweenRareSnapshots() {
+        passes(FIRST, SNAPSHOT, 5);
+        nowMs += 3_000;
+        final ExpandableArrayBuffer heartbeat = new ExpandableArrayBuffer();
+        new FeedHeartbeatEncoder().wrapAndApplyHeader(heartbeat, 0, new MessageHeaderEncoder());
+        decoder.decode(FIRST, TimeUnit.MILLISECONDS.toNanos(nowMs), heartbeat, 0, new ArrayList<>());
+
+        assertThat(passes(SECOND, SNAPSHOT, 5)).isFalse();
     }
 
     private boolean passes(final int publisher, final long previous, final long sequence) {
