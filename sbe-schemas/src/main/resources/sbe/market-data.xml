@@ -4,8 +4,8 @@
 
   instrumentSequence counts the journal's book events of one instrument without gap; every publisher gives the same
   numbers. A receiver takes a BookSnapshot, then applies each BookUpdate whose firstSequence is its own last sequence + 1,
-  skips those at or below it, and on a gap waits for the next BookSnapshot (at most one second, sent in turn for each
-  instrument). A level's quantity of 0 removes the level.
+  skips those at or below it, and on a gap waits for the next BookSnapshot (sent in turn for each instrument, within
+  one second for every 50,000 levels in all snapshots together). A level's quantity of 0 removes the level.
 
   Books show what is displayed: of an iceberg its displayed part; nothing of orders that wait for their trigger. While
   orders are collected for an auction (status AUCTION), and after one was interrupted, the best bid may be at or above the

@@ -1,48 +1,86 @@
 package io.unidatum.exchange.marketdata;
 
 import io.unidatum.exchange.sbe.common.Side;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * One side of an aggregated book: price levels in three parallel arrays, the best one last, since most change happens
- * near the best price. Steady state does not allocate. Not thread safe.
+ * One side of an aggregated book. The levels are sorted with the best one last, since most change happens near the best
+ * price, and are split into pages, so that a change moves at most one page of them however deep the book is. Access by
+ * depth walks the pages from the best one, and is meant for the top of the book. Not thread safe.
  */
 final class BookSide {
-    private static final int INITIAL_CAPACITY = 64;
+    /** Neighbouring pages are merged at this combined size. It leaves room, so that they do not split again at once. */
+    private static final int MERGE_SIZE = LevelPage.CAPACITY * 3 / 4;
+
+    /** No page is full, and none is empty unless it is the only one. */
+    private final List<LevelPage> pages = new ArrayList<>();
 
     private final int sign;
-    private long[] keys = new long[INITIAL_CAPACITY];
-    private long[] quantities = new long[INITIAL_CAPACITY];
-    private int[] orderCounts = new int[INITIAL_CAPACITY];
     private int size;
+
+    // The position found by the last seek.
+    private LevelPage page;
+    private int pageIndex;
+    private int index;
 
     BookSide(final Side side) {
         sign = side == Side.BUY ? 1 : -1;
+        pages.add(new LevelPage());
     }
 
     int size() {
         return size;
     }
 
+    int pageCount() {
+        return pages.size();
+    }
+
     /** Price of the level at {@code depth}, where 0 is the best level. */
     long price(final int depth) {
-        return sign * keys[size - 1 - depth];
+        seekDepth(depth);
+        return sign * page.keys[index];
     }
 
     /** Displayed quantity of the level at {@code depth}, where 0 is the best level. */
     long quantity(final int depth) {
-        return quantities[size - 1 - depth];
+        seekDepth(depth);
+        return page.quantities[index];
     }
 
     /** Number of orders in the level at {@code depth}, where 0 is the best level. */
     int orderCount(final int depth) {
-        return orderCounts[size - 1 - depth];
+        seekDepth(depth);
+        return page.orderCounts[index];
     }
 
-    /** Returns the depth of the level at a price, where 0 is the best level; negative if there is no such level. */
-    int depthOf(final long price) {
-        final int index = Arrays.binarySearch(keys, 0, size, sign * price);
-        return index < 0 ? -1 : size - 1 - index;
+    /** Displayed quantity at a price; 0 if there is no such level. */
+    long quantityAt(final long price) {
+        return seekPrice(price) ? page.quantities[index] : 0;
+    }
+
+    /** Number of orders at a price; 0 if there is no such level. */
+    int orderCountAt(final long price) {
+        return seekPrice(price) ? page.orderCounts[index] : 0;
+    }
+
+    /**
+     * Records the last order of a level, which must exist.
+     *
+     * @return the order that was last at this or a better price; null if there was none.
+     */
+    RestingOrder replaceLastOrder(final RestingOrder order) {
+        seekPrice(order.price);
+        final RestingOrder previous = page.lastOrders[index];
+        page.lastOrders[index] = order;
+        if (previous != null) {
+            return previous;
+        }
+        if (index + 1 < page.size) {
+            return page.lastOrders[index + 1];
+        }
+        return pageIndex + 1 < pages.size() ? pages.get(pageIndex + 1).lastOrders[0] : null;
     }
 
     /**
@@ -51,47 +89,75 @@ final class BookSide {
      * @throws IllegalStateException if the resulting quantity and order count are negative or inconsistent.
      */
     void change(final long price, final long quantityChange, final int orderChange) {
-        final long key = sign * price;
-        final int found = Arrays.binarySearch(keys, 0, size, key);
-        final int index = found < 0 ? -found - 1 : found;
-        final long quantity = (found < 0 ? 0 : quantities[index]) + quantityChange;
-        final int orderCount = (found < 0 ? 0 : orderCounts[index]) + orderChange;
+        final boolean exists = seekPrice(price);
+        final long quantity = (exists ? page.quantities[index] : 0) + quantityChange;
+        final int orderCount = (exists ? page.orderCounts[index] : 0) + orderChange;
         if (quantity < 0 || orderCount < 0 || (quantity == 0) != (orderCount == 0)) {
             throw new IllegalStateException("the journal's events do not fit the book: level " + price + " would have "
                     + orderCount + " orders with a quantity of " + quantity);
         }
         if (orderCount == 0) {
-            if (found >= 0) {
-                remove(index);
+            if (exists) {
+                removeLevel();
             }
             return;
         }
-        if (found < 0) {
-            insert(index, key);
+        if (!exists) {
+            page.insert(index, sign * price);
+            size++;
         }
-        quantities[index] = quantity;
-        orderCounts[index] = orderCount;
+        page.quantities[index] = quantity;
+        page.orderCounts[index] = orderCount;
+        if (page.size == LevelPage.CAPACITY) {
+            final LevelPage better = new LevelPage();
+            page.moveTail(LevelPage.CAPACITY / 2, better);
+            pages.add(pageIndex + 1, better);
+        }
     }
 
-    private void insert(final int index, final long key) {
-        if (size == keys.length) {
-            keys = Arrays.copyOf(keys, 2 * size);
-            quantities = Arrays.copyOf(quantities, 2 * size);
-            orderCounts = Arrays.copyOf(orderCounts, 2 * size);
-        }
-        final int moved = size - index;
-        System.arraycopy(keys, index, keys, index + 1, moved);
-        System.arraycopy(quantities, index, quantities, index + 1, moved);
-        System.arraycopy(orderCounts, index, orderCounts, index + 1, moved);
-        keys[index] = key;
-        size++;
-    }
-
-    private void remove(final int index) {
-        final int moved = size - index - 1;
-        System.arraycopy(keys, index + 1, keys, index, moved);
-        System.arraycopy(quantities, index + 1, quantities, index, moved);
-        System.arraycopy(orderCounts, index + 1, orderCounts, index, moved);
+    private void removeLevel() {
+        page.remove(index);
         size--;
+        if (page.size == 0 && pages.size() > 1) {
+            pages.remove(pageIndex);
+        } else {
+            mergeWithNextIfSparse(pageIndex);
+            mergeWithNextIfSparse(pageIndex - 1);
+        }
+    }
+
+    private void mergeWithNextIfSparse(final int first) {
+        if (first >= 0 && first + 1 < pages.size() && pages.get(first).size + pages.get(first + 1).size <= MERGE_SIZE) {
+            pages.remove(first + 1).moveTail(0, pages.get(first));
+        }
+    }
+
+    /** Moves to a price's level and returns true, or moves to its insertion point and returns false. */
+    private boolean seekPrice(final long price) {
+        final long key = sign * price;
+        int low = 0;
+        int high = pages.size() - 1;
+        while (low < high) {
+            final int middle = (low + high + 1) >>> 1;
+            if (pages.get(middle).keys[0] <= key) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        pageIndex = low;
+        page = pages.get(low);
+        final int found = page.find(key);
+        index = found < 0 ? -found - 1 : found;
+        return found >= 0;
+    }
+
+    private void seekDepth(final int depth) {
+        pageIndex = pages.size();
+        index = -1 - depth;
+        while (index < 0) {
+            page = pages.get(--pageIndex);
+            index += page.size;
+        }
     }
 }

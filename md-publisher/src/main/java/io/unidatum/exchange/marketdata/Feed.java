@@ -24,10 +24,8 @@ final class Feed implements MarketListener {
     private static final long RESENT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final int OFFER_ATTEMPTS = 3;
-    private static final int NONE = -1;
     private static final long[] RESYNC_DELAYS_NS = {TimeUnit.MILLISECONDS.toNanos(100), TimeUnit.SECONDS.toNanos(1)};
-    // Slightly shorter than the guaranteed interval, to allow for delays.
-    static final long SNAPSHOT_ROUND_NS = FeedLayout.SNAPSHOT_INTERVAL_NS * 9 / 10;
+
     /**
      * The term is long because Aeron drops all data for a receiver that lags the fastest one by more than half a term.
      * The publication window stays small, so that updates are conflated before a long backlog builds up.
@@ -37,6 +35,7 @@ final class Feed implements MarketListener {
     private static final int WINDOW_LENGTH = FeedLayout.TERM_LENGTH / 2;
 
     private final FeedEncoder encoder = new FeedEncoder();
+    private final SnapshotSchedule snapshots = new SnapshotSchedule();
     private final Long2ObjectHashMap<Sent> sentById = new Long2ObjectHashMap<>();
     private final List<Long> resyncsDueNs = new ArrayList<>();
     private final Publication publication;
@@ -46,9 +45,9 @@ final class Feed implements MarketListener {
     private boolean live;
     private int receivers;
     private Market resending;
-    private int nextSnapshot;
-    private int nextResync = NONE;
-    private long snapshotDueNs;
+    private int nextResync;
+    private int marketsToResync;
+    private long nextResyncNs;
     private long tickersDueNs;
     private long heartbeatDueNs;
     private long lastWorkNs;
@@ -76,7 +75,8 @@ final class Feed implements MarketListener {
     void goLive(final long nowNs) {
         live = true;
         resync(nowNs);
-        snapshotDueNs = nowNs;
+        snapshots.start(nowNs);
+        nextResyncNs = nowNs;
         tickersDueNs = nowNs;
         heartbeatDueNs = nowNs;
     }
@@ -88,8 +88,8 @@ final class Feed implements MarketListener {
         sentById.clear();
         resending = null;
         resyncsDueNs.clear();
-        nextSnapshot = 0;
-        nextResync = NONE;
+        nextResync = 0;
+        marketsToResync = 0;
     }
 
     /** The last observed number of receivers. */
@@ -130,7 +130,7 @@ final class Feed implements MarketListener {
             }
             return true;
         }
-        return offer(encoder.update(market));
+        return !isBackPressured(publication) && offer(encoder.update(market));
     }
 
     /** Sends the periodic messages that are due, given the last applied event, and returns a work count. */
@@ -152,10 +152,12 @@ final class Feed implements MarketListener {
         }
         if (!resyncsDueNs.isEmpty() && nowNs - resyncsDueNs.get(0) >= 0) {
             resyncsDueNs.remove(0);
-            nextResync = 0;
+            // Continue from the current market. Starting over could keep the last markets waiting for ever.
+            marketsToResync = markets.all().size();
         }
-        if (nextResync != NONE) {
-            sentCount += resyncNext(markets, journalTime);
+        if (marketsToResync > 0 && nowNs - nextResyncNs >= 0) {
+            resyncNext(markets, journalTime);
+            sentCount++;
             if (!finishResending()) {
                 return sentCount;
             }
@@ -164,12 +166,9 @@ final class Feed implements MarketListener {
             tickersDueNs = nowNs + tickerIntervalNs;
             sentCount += sendChangedTickers(markets);
         }
-        if (nowNs - snapshotDueNs >= 0 && !markets.all().isEmpty()) {
-            final int count = markets.all().size();
-            snapshotDueNs = nowNs + SNAPSHOT_ROUND_NS / count;
-            nextSnapshot = (nextSnapshot + 1) % count;
-            final Market market = markets.all().get(nextSnapshot);
-            offer(encoder.snapshot(market));
+        final Market market = isBackPressured(publication) ? null : snapshots.poll(nowNs, markets.all());
+        if (market != null) {
+            sendSnapshot(market);
             sendTicker(market);
             sentCount++;
         }
@@ -193,22 +192,19 @@ final class Feed implements MarketListener {
     }
 
     /** Resyncs one market per call, retrying on back pressure. All markets together could exceed the window. */
-    private int resyncNext(final Markets markets, final long journalTime) {
-        if (nextResync >= markets.all().size()) {
-            nextResync = NONE;
-            return 0;
+    private void resyncNext(final Markets markets, final long journalTime) {
+        if (resend(markets.all().get(nextResync), journalTime - RESENT_NS)) {
+            nextResync = (nextResync + 1) % markets.all().size();
+            marketsToResync--;
         }
-        final Market market = markets.all().get(nextResync);
-        if (resend(market, journalTime - RESENT_NS)) {
-            nextResync++;
-        }
-        return 1;
     }
 
     private boolean resend(final Market market, final long youngerThan) {
-        if (!offer(encoder.snapshot(market))) {
+        final long positionBefore = publication.position();
+        if (!sendSnapshot(market)) {
             return false;
         }
+        nextResyncNs = lastWorkNs + SnapshotSchedule.pauseNs((int) (publication.position() - positionBefore));
         sendTicker(market);
         final List<LastTrade> newestFirst = market.tradesAfter(0, Market.MAX_RECENT_TRADES);
         int count = Math.min(RESENT_TRADES, newestFirst.size());
@@ -250,6 +246,14 @@ final class Feed implements MarketListener {
         return sentCount;
     }
 
+    private boolean sendSnapshot(final Market market) {
+        if (isBackPressured(publication) || !offer(encoder.snapshot(market))) {
+            return false;
+        }
+        snapshots.onSent(market);
+        return true;
+    }
+
     private void sendTicker(final Market market) {
         if (offer(encoder.ticker(market))) {
             final Sent sent = sent(market);
@@ -261,10 +265,13 @@ final class Feed implements MarketListener {
     private boolean sendWaitingTrades(final Market market) {
         final Sent sent = sent(market);
         if (sent.hasPendingTrades) {
+            if (isBackPressured(publication)) {
+                return false;
+            }
             final List<LastTrade> newestFirst = market.tradesAfter(sent.tradesTo, Market.MAX_RECENT_TRADES);
             if (newestFirst.size() == Market.MAX_RECENT_TRADES) {
                 // Older trades may be gone. The jump in the book's sequence shows receivers where the gap is.
-                if (!offer(encoder.snapshot(market))) {
+                if (!sendSnapshot(market)) {
                     return false;
                 }
                 sent.tradesDropped = true;
@@ -283,6 +290,11 @@ final class Feed implements MarketListener {
 
     private boolean offer(final int length) {
         return offer(publication, encoder.buffer(), length);
+    }
+
+    /** Whether an offer would fail. Checking first avoids encoding every market's backlog on each retry. */
+    static boolean isBackPressured(final Publication publication) {
+        return publication.availableWindow() <= 0 && publication.isConnected();
     }
 
     /** Offers a message. Returns false if it must be retried; having no receivers counts as success. */

@@ -190,11 +190,10 @@ final class FeedEncoder {
             final Side side) {
         for (int i = 0; i < touched.size(); i++) {
             final long price = touched.price(i);
-            final int depth = book.depthOf(price);
             levels.next()
                     .price(price)
-                    .quantity(depth < 0 ? 0 : book.quantity(depth))
-                    .orderCount(depth < 0 ? 0 : book.orderCount(depth))
+                    .quantity(book.quantityAt(price))
+                    .orderCount(book.orderCountAt(price))
                     .side(side);
         }
     }

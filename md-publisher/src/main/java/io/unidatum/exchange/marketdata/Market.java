@@ -116,6 +116,11 @@ final class Market {
         return found;
     }
 
+    /** The instrument sequence of the newest retained trade; 0 if there is none. */
+    long lastTradeSequence() {
+        return trades.isEmpty() ? 0 : trades.getLast().instrumentSequence();
+    }
+
     TradeWindow window() {
         return window;
     }

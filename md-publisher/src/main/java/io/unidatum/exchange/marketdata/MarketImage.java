@@ -6,6 +6,7 @@ import java.util.List;
 /**
  * An immutable copy of one market's data, passed to the Redis writer thread.
  *
+ * @param complete whether this is a full image, which replaces the stored trades and minutes.
  * @param statusUntil cluster time of the next scheduled status change in ns; 0 if none is scheduled.
  * @param sequence of the last book event included.
  * @param time cluster time of that event in ns.
@@ -15,6 +16,7 @@ import java.util.List;
  */
 record MarketImage(
         String symbol,
+        boolean complete,
         InstrumentStatus status,
         long statusUntil,
         long sequence,

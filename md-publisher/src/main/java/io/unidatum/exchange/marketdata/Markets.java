@@ -47,6 +47,7 @@ final class Markets implements EventListener {
     private long booksKnownTo;
     private long tradesKnownTo;
     private int changes;
+    private long revision;
 
     Markets(final MarketListener listener) {
         this.listener = listener;
@@ -55,6 +56,11 @@ final class Markets implements EventListener {
     /** Every market, by instrument id. */
     List<Market> all() {
         return inOrder;
+    }
+
+    /** A number that increases whenever a market is added or has a book event. */
+    long revision() {
+        return revision;
     }
 
     /** Returns a market. Throws if neither the state image nor the journal has created it. */
@@ -70,6 +76,7 @@ final class Markets implements EventListener {
         final Market market = new Market(instrumentId, symbol);
         byId.put(instrumentId, market);
         inOrder.add(market);
+        revision++;
         inOrder.sort(Comparator.comparingLong(Market::instrumentId));
         restoreTradesOf(market);
         return market;
@@ -212,7 +219,10 @@ final class Markets implements EventListener {
             final Market market = market(trade.instrumentId());
             final LastTrade last = new LastTrade(
                     trade.instrumentSequence(), trade.tradeId(), price, quantity, trade.takerSide(), time, kind);
-            market.addTrade(last, trade.notional());
+            // Redis is read and rewritten in slices, so a market may have been saved after the common point.
+            if (last.instrumentSequence() > market.lastTradeSequence()) {
+                market.addTrade(last, trade.notional());
+            }
             listener.onTrade(market, last);
         }
     }
@@ -264,6 +274,7 @@ final class Markets implements EventListener {
             touched.add(market);
         }
         market.onBookEvent(instrumentSequence, time);
+        revision++;
         return market;
     }
 

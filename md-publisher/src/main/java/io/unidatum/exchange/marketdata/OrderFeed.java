@@ -39,10 +39,13 @@ final class OrderFeed {
         final Sent sent = sentById.computeIfAbsent(market.instrumentId(), id -> new Sent());
         final OrderQueue bids = market.bidOrders();
         final OrderQueue asks = market.askOrders();
+        final boolean mayWait = bids.touched().size() + asks.touched().size() <= MAX_WAITING;
+        if (hasReceivers && mayWait && Feed.isBackPressured(publication)) {
+            hasPendingChanges = true;
+            return false;
+        }
         if (sent.status != market.status() || bids.changes() + asks.changes() > 0) {
-            if (hasReceivers
-                    && !offer(encoder.orderUpdate(market, sent.sequence))
-                    && bids.touched().size() + asks.touched().size() <= MAX_WAITING) {
+            if (hasReceivers && !offer(encoder.orderUpdate(market, sent.sequence)) && mayWait) {
                 hasPendingChanges = true;
                 return false;
             }
@@ -72,14 +75,17 @@ final class OrderFeed {
             heartbeatDueNs = nowNs + FeedLayout.HEARTBEAT_INTERVAL_NS;
             offer(encoder.heartbeat(journalSequence, journalTime));
         }
-        if (hasReceivers && nowNs - snapshotDueNs >= 0 && !markets.isEmpty()) {
-            snapshotDueNs = nowNs + Feed.SNAPSHOT_ROUND_NS / markets.size();
+        if (hasReceivers && nowNs - snapshotDueNs >= 0 && !markets.isEmpty() && !Feed.isBackPressured(publication)) {
+            long pauseNs = SnapshotSchedule.ROUND_NS / markets.size();
             nextSnapshot = (nextSnapshot + 1) % markets.size();
             final Market market = markets.get(nextSnapshot);
             if (publish(market)) {
                 final Sent sent = sentById.get(market.instrumentId());
-                offer(encoder.orderSnapshot(market, sent.sequence, sent.time));
+                final int length = encoder.orderSnapshot(market, sent.sequence, sent.time);
+                offer(length);
+                pauseNs = Math.max(pauseNs, SnapshotSchedule.pauseNs(length));
             }
+            snapshotDueNs = nowNs + pauseNs;
         }
     }
 

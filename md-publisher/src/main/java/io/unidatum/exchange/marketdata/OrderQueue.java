@@ -3,14 +3,15 @@ package io.unidatum.exchange.marketdata;
 import io.unidatum.exchange.protocol.FeedLayout;
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * One side's orders in price-time priority. The first {@link FeedLayout#MAX_ORDERS} form the published window. No
  * operation traverses the queue. Does not allocate in steady state. Not thread safe.
  */
 final class OrderQueue {
-    private final Long2ObjectHashMap<RestingOrder> lastByPrice = new Long2ObjectHashMap<>();
+    /** Limits the pool, since every market would otherwise keep the memory of its own peak. */
+    private static final int MAX_FREE = 256;
+
     private final List<RestingOrder> touched = new ArrayList<>();
 
     /** Sentinel before the best order, so that every order has a predecessor. */
@@ -19,6 +20,7 @@ final class OrderQueue {
     private final BookSide levels;
     private RestingOrder windowEnd = head;
     private RestingOrder free;
+    private int freeCount;
     private int windowSize;
 
     OrderQueue(final BookSide levels) {
@@ -42,17 +44,13 @@ final class OrderQueue {
 
     /** Appends an order to its price level, which must already exist in {@code levels}. */
     RestingOrder add(final long publicId, final long price, final long quantity) {
-        final RestingOrder order = free == null ? new RestingOrder() : free;
-        free = order.next;
+        final RestingOrder order = acquire();
         order.publicId = publicId;
         order.price = price;
         order.quantity = quantity;
 
-        RestingOrder previous = lastByPrice.put(price, order);
-        if (previous == null) {
-            final int depth = levels.depthOf(price);
-            previous = depth == 0 ? head : lastByPrice.get(levels.price(depth - 1));
-        }
+        final RestingOrder ahead = levels.replaceLastOrder(order);
+        final RestingOrder previous = ahead == null ? head : ahead;
         link(order, previous.next);
         link(previous, order);
 
@@ -73,12 +71,9 @@ final class OrderQueue {
             return;
         }
         final RestingOrder previous = order.previous;
-        if (order.next == null || order.next.price != order.price) {
-            if (previous.price == order.price) {
-                lastByPrice.put(order.price, previous);
-            } else {
-                lastByPrice.remove(order.price);
-            }
+        final boolean isLastOfLevel = order.next == null || order.next.price != order.price;
+        if (isLastOfLevel && previous.price == order.price) {
+            levels.replaceLastOrder(previous);
         }
         link(previous, order.next);
         if (order.isInWindow) {
@@ -136,9 +131,24 @@ final class OrderQueue {
         }
     }
 
+    private RestingOrder acquire() {
+        final RestingOrder order = free;
+        if (order == null) {
+            return new RestingOrder();
+        }
+        free = order.next;
+        freeCount--;
+        return order;
+    }
+
     private void release(final RestingOrder order) {
-        order.next = free;
-        free = order;
+        if (freeCount < MAX_FREE) {
+            // A stale link would keep a whole chain of discarded orders alive.
+            order.previous = null;
+            order.next = free;
+            free = order;
+            freeCount++;
+        }
     }
 
     private static void link(final RestingOrder first, final RestingOrder second) {

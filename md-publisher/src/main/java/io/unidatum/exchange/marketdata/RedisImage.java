@@ -6,7 +6,14 @@ import java.util.List;
 /**
  * The data for one atomic write to Redis. Immutable.
  *
- * @param complete true for all data; false for only the markets that changed since the last image.
+ * @param beginsRewrite whether a rewrite of all markets begins with this image.
+ * @param hasMore whether some markets are left for later images to rewrite.
  * @param time cluster time of the last included event in ns; 0 if there is none.
  */
-record RedisImage(boolean complete, JournalPoint point, long time, List<String> symbols, List<MarketImage> markets) {}
+record RedisImage(
+        boolean beginsRewrite,
+        boolean hasMore,
+        JournalPoint point,
+        long time,
+        List<String> symbols,
+        List<MarketImage> markets) {}

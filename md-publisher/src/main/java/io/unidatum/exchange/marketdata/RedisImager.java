@@ -5,17 +5,26 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.LongHashSet;
 
 /** Builds {@link RedisImage}s from the markets. Confined to the thread that owns the markets. */
 final class RedisImager {
     /** Number of recent trades stored in Redis per market. */
     static final int LISTED_TRADES = 100;
 
+    /**
+     * The number of levels, trades and minutes after which an image rewrites no further market. Redis serves nobody
+     * else during a write, and a day of hundreds of markets would take longer than the lease lasts.
+     */
+    static final int REWRITE_SLICE = 20_000;
+
     private static final long NEVER = -1;
 
     private final Long2LongHashMap imagedSequence = new Long2LongHashMap(NEVER);
     private final Long2LongHashMap imagedMinute = new Long2LongHashMap(NEVER);
+    private final LongHashSet rewritten = new LongHashSet();
     private final int bookDepth;
+    private long imagedRevision = NEVER;
 
     RedisImager(final int bookDepth) {
         this.bookDepth = bookDepth;
@@ -25,31 +34,45 @@ final class RedisImager {
     void reset() {
         imagedSequence.clear();
         imagedMinute.clear();
+        rewritten.clear();
+        imagedRevision = NEVER;
     }
 
-    /** Whether any market has changed since the last image. */
+    /** Whether any market has had an event since the last image, or has yet to be rewritten. */
     boolean hasChanges(final Markets markets) {
-        for (final Market market : markets.all()) {
-            if (isChanged(market)) {
-                return true;
-            }
-        }
-        return false;
+        return markets.revision() != imagedRevision || hasMoreToRewrite(markets);
     }
 
-    /** Copies everything, or what has changed since the last image. */
-    RedisImage image(final Markets markets, final boolean complete, final JournalPoint point, final long time) {
+    /** Copies what has changed since the last image, and the next slice of the markets that have to be rewritten. */
+    RedisImage image(final Markets markets, final boolean beginsRewrite, final JournalPoint point, final long time) {
+        if (beginsRewrite) {
+            rewritten.clear();
+        }
         final List<String> symbols = new ArrayList<>();
         final List<MarketImage> images = new ArrayList<>();
+        int room = REWRITE_SLICE;
         for (final Market market : markets.all()) {
             symbols.add(market.symbol());
-            if (complete || isChanged(market)) {
-                images.add(image(market, complete));
+            final boolean complete = room > 0 && rewritten.add(market.instrumentId());
+            if (complete || imagedSequence.containsKey(market.instrumentId()) && isChanged(market)) {
+                final MarketImage image = image(market, complete);
+                images.add(image);
                 imagedSequence.put(market.instrumentId(), market.sequence());
                 imagedMinute.put(market.instrumentId(), market.window().newestMinute());
+                if (complete) {
+                    room -= 2 * bookDepth
+                            + image.newTrades().size()
+                            + image.minutes().size();
+                }
             }
         }
-        return new RedisImage(complete, point, time, List.copyOf(symbols), List.copyOf(images));
+        imagedRevision = markets.revision();
+        return new RedisImage(
+                beginsRewrite, hasMoreToRewrite(markets), point, time, List.copyOf(symbols), List.copyOf(images));
+    }
+
+    private boolean hasMoreToRewrite(final Markets markets) {
+        return rewritten.size() < markets.all().size();
     }
 
     private boolean isChanged(final Market market) {
@@ -73,6 +96,7 @@ final class RedisImager {
         }
         return new MarketImage(
                 market.symbol(),
+                complete,
                 market.status(),
                 market.statusUntil(),
                 market.sequence(),

@@ -17,6 +17,12 @@ final class RedisKeys {
     /** The lease key. It identifies the active writer and expires if that publisher stops writing. */
     static final String WRITER = "md:writer";
 
+    /**
+     * A status field that exists until a new writer has rewritten every market. It holds the earlier sequence that all
+     * markets' trades have reached, and to which the stored position and chain hash then belong.
+     */
+    static final String SAVED_SEQUENCE = "saved_sequence";
+
     private RedisKeys() {}
 
     static String book(final String symbol) {
@@ -58,6 +64,20 @@ final class RedisKeys {
         return status;
     }
 
+    /** Returns a status that reports progress, but leaves the point to restore from unchanged. */
+    static Map<String, String> interimStatus(final RedisImage image, final long nowNs, final String savedSequence) {
+        final Map<String, String> status = status(image, nowNs);
+        status.remove("position");
+        status.remove("chain_hash");
+        status.put(SAVED_SEQUENCE, savedSequence);
+        return status;
+    }
+
+    /** Returns the sequence that the stored trades of all markets have reached; empty if there is none. */
+    static String savedSequence(final Map<String, String> status) {
+        return status.getOrDefault(SAVED_SEQUENCE, status.getOrDefault("sequence", ""));
+    }
+
     static String json(final Map<String, String> status) {
         final ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("sequence", Long.parseLong(status.get("sequence")));
@@ -72,10 +92,10 @@ final class RedisKeys {
      * @throws IllegalArgumentException if it is missing or malformed.
      */
     static JournalPoint parsePoint(final Map<String, String> status) {
-        final String sequence = status.get("sequence");
+        final String sequence = savedSequence(status);
         final String position = status.get("position");
         final String chainHash = status.get("chain_hash");
-        if (sequence == null || position == null || chainHash == null) {
+        if (sequence.isEmpty() || position == null || chainHash == null) {
             throw new IllegalArgumentException("no journal point in " + STATUS);
         }
         return new JournalPoint(

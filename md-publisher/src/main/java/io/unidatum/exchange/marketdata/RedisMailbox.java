@@ -15,7 +15,7 @@ final class RedisMailbox {
         NONE,
         /** The changes since the last image. */
         CHANGES,
-        /** A complete image. */
+        /** The first image of a rewrite of all markets. */
         ALL
     }
 

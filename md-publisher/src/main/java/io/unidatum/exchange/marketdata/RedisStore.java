@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 final class RedisStore implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int THREADS = 2;
+    private static final int MARKETS_PER_READ = 16;
     private static final Logger LOG = LoggerFactory.getLogger(RedisStore.class);
 
     private final Map<String, Long> writtenMinute = new HashMap<>();
@@ -42,6 +43,8 @@ final class RedisStore implements AutoCloseable {
 
     /** Whether Redis has been written before. If so, a market that it lacks has had no trades published yet. */
     private boolean hasEarlierWrite;
+
+    private String savedSequence = "";
 
     private RedisStore(
             final ClientResources resources,
@@ -81,7 +84,7 @@ final class RedisStore implements AutoCloseable {
     }
 
     /**
-     * Loads the trades that a publisher saved.
+     * Loads the trades that a publisher saved. Each market includes at least the trades up to the returned point.
      *
      * @return the trades, or empty if they are missing or corrupt.
      * @throws RedisException if Redis does not respond.
@@ -91,27 +94,12 @@ final class RedisStore implements AutoCloseable {
         if (!status.containsKey("symbols")) {
             return Optional.empty();
         }
-        final String[] symbols = status.get("symbols").split(",");
-        commands.multi();
-        commands.hgetall(RedisKeys.STATUS);
-        for (final String symbol : symbols) {
-            commands.hgetall(RedisKeys.minutes(symbol));
-            commands.lrange(RedisKeys.trades(symbol), 0, -1);
-        }
-        final TransactionResult result = await(commands.exec());
+        final List<String> symbols = List.of(status.get("symbols").split(","));
+        final Map<String, SavedTrades.SavedMarket> markets = new HashMap<>();
         try {
-            final JournalPoint point = RedisKeys.parsePoint(result.get(0));
-            final Map<String, SavedTrades.SavedMarket> markets = new HashMap<>();
-            for (int i = 0; i < symbols.length; i++) {
-                final Map<String, String> minutes = result.get(1 + 2 * i);
-                final List<String> trades = result.get(2 + 2 * i);
-                markets.put(
-                        symbols[i],
-                        new SavedTrades.SavedMarket(
-                                trades.stream().map(RedisDocuments::parseTrade).toList(),
-                                minutes.entrySet().stream()
-                                        .map(entry -> RedisDocuments.parseMinute(entry.getKey(), entry.getValue()))
-                                        .toList()));
+            final JournalPoint point = loadSlice(symbols, 0, markets);
+            for (int from = MARKETS_PER_READ; from < symbols.size(); from += MARKETS_PER_READ) {
+                loadSlice(symbols, from, markets);
             }
             return Optional.of(new SavedTrades(point, markets));
         } catch (final ClassCastException | IllegalArgumentException ex) {
@@ -119,8 +107,33 @@ final class RedisStore implements AutoCloseable {
         }
     }
 
+    /** Reads some markets atomically, and returns the journal point that was stored at that moment. */
+    private JournalPoint loadSlice(
+            final List<String> symbols, final int from, final Map<String, SavedTrades.SavedMarket> markets) {
+        final List<String> slice = symbols.subList(from, Math.min(from + MARKETS_PER_READ, symbols.size()));
+        commands.multi();
+        commands.hgetall(RedisKeys.STATUS);
+        for (final String symbol : slice) {
+            commands.hgetall(RedisKeys.minutes(symbol));
+            commands.lrange(RedisKeys.trades(symbol), 0, -1);
+        }
+        final TransactionResult result = await(commands.exec());
+        for (int i = 0; i < slice.size(); i++) {
+            final Map<String, String> minutes = result.get(1 + 2 * i);
+            final List<String> trades = result.get(2 + 2 * i);
+            markets.put(
+                    slice.get(i),
+                    new SavedTrades.SavedMarket(
+                            trades.stream().map(RedisDocuments::parseTrade).toList(),
+                            minutes.entrySet().stream()
+                                    .map(entry -> RedisDocuments.parseMinute(entry.getKey(), entry.getValue()))
+                                    .toList()));
+        }
+        return RedisKeys.parsePoint(result.get(0));
+    }
+
     /**
-     * Tries to become the active writer. The first image written afterwards must be complete.
+     * Tries to become the active writer. The first image written afterwards must begin a rewrite.
      *
      * @param sequence the last journal event that this publisher has applied.
      * @return false if the lease was not acquired.
@@ -132,12 +145,17 @@ final class RedisStore implements AutoCloseable {
         }
         writtenMinute.clear();
         publishedTo.clear();
-        final String symbols = await(commands.hget(RedisKeys.STATUS, "symbols"));
+        final Map<String, String> status = await(commands.hgetall(RedisKeys.STATUS));
+        savedSequence = RedisKeys.savedSequence(status);
+        final String symbols = status.get("symbols");
         hasEarlierWrite = symbols != null;
         if (hasEarlierWrite) {
+            // The requests are pipelined, because a round trip for each market could outlast the lease.
+            final Map<String, RedisFuture<String>> newest = new HashMap<>();
             for (final String symbol : symbols.split(",")) {
-                publishedTo.put(symbol, newestListed(symbol));
+                newest.put(symbol, commands.lindex(RedisKeys.trades(symbol), 0));
             }
+            newest.forEach((symbol, trade) -> publishedTo.put(symbol, sequenceOf(trade)));
         }
         return true;
     }
@@ -161,19 +179,26 @@ final class RedisStore implements AutoCloseable {
     boolean write(final RedisImage image, final long nowNs) {
         final RedisScript script = lease.script();
         for (final MarketImage market : image.markets()) {
-            write(market, image.complete(), script);
+            writeBook(market, script);
+            // Changes can be added only to a history that was written under this lease.
+            if (market.complete() || writtenMinute.containsKey(market.symbol())) {
+                writeHistory(market, script);
+                writtenMinute.put(market.symbol(), market.newestMinute());
+                publishedTo.put(market.symbol(), market.sequence());
+            }
         }
-        final Map<String, String> status = RedisKeys.status(image, nowNs);
+        final Map<String, String> status;
+        if (writtenMinute.keySet().containsAll(image.symbols())) {
+            status = RedisKeys.status(image, nowNs);
+            script.add("HDEL", RedisKeys.STATUS, RedisKeys.SAVED_SEQUENCE);
+            savedSequence = RedisKeys.savedSequence(status);
+            hasEarlierWrite = true;
+        } else {
+            status = RedisKeys.interimStatus(image, nowNs, savedSequence);
+        }
         script.set(RedisKeys.STATUS, status).add("PUBLISH", RedisKeys.STATUS_CHANNEL, RedisKeys.json(status));
-        if (!script.run(commands)) {
-            return false;
-        }
-        for (final MarketImage market : image.markets()) {
-            writtenMinute.put(market.symbol(), market.newestMinute());
-            publishedTo.put(market.symbol(), market.sequence());
-        }
-        hasEarlierWrite = true;
-        return true;
+        // If this fails, the progress recorded above is reset when the lease is next acquired.
+        return script.run(commands);
     }
 
     /**
@@ -191,14 +216,17 @@ final class RedisStore implements AutoCloseable {
         shutDown(client, resources);
     }
 
-    private void write(final MarketImage market, final boolean complete, final RedisScript script) {
+    private static void writeBook(final MarketImage market, final RedisScript script) {
         final String symbol = market.symbol();
         final String book = RedisDocuments.book(market);
         script.add("SET", RedisKeys.book(symbol), book).add("PUBLISH", RedisKeys.bookChannel(symbol), book);
         final String ticker = RedisDocuments.ticker(market);
         script.add("SET", RedisKeys.ticker(symbol), ticker).add("PUBLISH", RedisKeys.tickerChannel(symbol), ticker);
+    }
 
-        if (complete) {
+    private void writeHistory(final MarketImage market, final RedisScript script) {
+        final String symbol = market.symbol();
+        if (market.complete()) {
             script.add("DEL", RedisKeys.trades(symbol), RedisKeys.minutes(symbol));
         }
         if (!market.newTrades().isEmpty()) {
@@ -218,7 +246,7 @@ final class RedisStore implements AutoCloseable {
                     .forEach(minute -> minutes.put(Long.toString(minute.minute()), RedisDocuments.minute(minute)));
             script.set(RedisKeys.minutes(symbol), minutes);
         }
-        if (!complete) {
+        if (!market.complete()) {
             final List<String> expired = expiredMinutes(market);
             if (!expired.isEmpty()) {
                 script.add("HDEL", RedisKeys.minutes(symbol), expired);
@@ -234,9 +262,9 @@ final class RedisStore implements AutoCloseable {
                 .toList();
     }
 
-    private long newestListed(final String symbol) {
+    private static long sequenceOf(final RedisFuture<String> newestTrade) {
         try {
-            final String newest = await(commands.lindex(RedisKeys.trades(symbol), 0));
+            final String newest = await(newestTrade);
             return newest == null ? 0 : RedisDocuments.parseTrade(newest).instrumentSequence();
         } catch (final RedisException | IllegalArgumentException ex) {
             if (ex instanceof RedisException && !String.valueOf(ex.getMessage()).contains("WRONGTYPE")) {

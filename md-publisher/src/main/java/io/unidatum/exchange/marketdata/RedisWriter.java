@@ -127,7 +127,7 @@ final class RedisWriter implements AutoCloseable {
         while (!closed) {
             mailbox.requestImage(next);
             RedisImage image = mailbox.take(PING_INTERVAL_MS);
-            while (image == null || (next == Request.ALL && !image.complete())) {
+            while (image == null || (next == Request.ALL && !image.beginsRewrite())) {
                 if (image == null) {
                     if (sequence.getAsLong() < 0) {
                         store.yield();
@@ -150,8 +150,12 @@ final class RedisWriter implements AutoCloseable {
                 }
                 throw ex;
             }
-            if (image.complete()) {
+            if (image.beginsRewrite()) {
                 completeDueNs = System.nanoTime() + COMPLETE_INTERVAL_NS;
+            }
+            if (image.hasMore()) {
+                // One interval for each slice keeps the average cost of rewriting the same at any size.
+                completeDueNs += COMPLETE_INTERVAL_NS;
             }
             Thread.sleep(context.redisIntervalMs);
             next = System.nanoTime() - completeDueNs >= 0 ? Request.ALL : Request.CHANGES;

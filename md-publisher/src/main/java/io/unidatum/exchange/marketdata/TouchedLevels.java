@@ -5,11 +5,15 @@ import org.agrona.collections.LongHashSet;
 
 /** Prices of one side whose level has changed, each once, in the order of their first change. Not thread safe. */
 final class TouchedLevels {
-    private final LongArrayList prices = new LongArrayList();
-    private final LongHashSet seen = new LongHashSet();
+    /** Larger collections are replaced after use, because clearing a set takes time in proportion to its capacity. */
+    private static final int MAX_REUSED_SIZE = 128;
 
+    private LongArrayList prices = new LongArrayList();
+    private LongHashSet seen = new LongHashSet();
+
+    /** Adds a price, unless there are already too many for an update, so that a snapshot will replace it. */
     void add(final long price) {
-        if (seen.add(price)) {
+        if (size() <= FeedEncoder.MAX_UPDATE_LEVELS && seen.add(price)) {
             prices.addLong(price);
         }
     }
@@ -23,7 +27,12 @@ final class TouchedLevels {
     }
 
     void clear() {
-        prices.clear();
-        seen.clear();
+        if (size() > MAX_REUSED_SIZE) {
+            prices = new LongArrayList();
+            seen = new LongHashSet();
+        } else {
+            prices.clear();
+            seen.clear();
+        }
     }
 }

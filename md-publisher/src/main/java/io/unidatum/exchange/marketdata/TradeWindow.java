@@ -1,6 +1,5 @@
 package io.unidatum.exchange.marketdata;
 
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,12 +12,13 @@ final class TradeWindow {
     private static final long NANOS_PER_MINUTE = TimeUnit.MINUTES.toNanos(1);
     private static final long NONE = Long.MIN_VALUE;
 
+    /** A slot is null until it has its first trade. */
     private final Minute[] ring = new Minute[MINUTES];
+
     private long newest = NONE;
 
-    TradeWindow() {
-        Arrays.setAll(ring, index -> new Minute());
-    }
+    /** The cached sum of all minutes before the newest; null if it is out of date. */
+    private Minute earlier;
 
     static long minuteOf(final long timeNs) {
         return Math.floorDiv(timeNs, NANOS_PER_MINUTE);
@@ -31,7 +31,7 @@ final class TradeWindow {
         if (newest - minute >= MINUTES) {
             return;
         }
-        final Minute slot = slot(minute);
+        final Minute slot = slotToChange(minute);
         if (slot.minute != minute) {
             slot.begin(minute, price);
         }
@@ -42,51 +42,36 @@ final class TradeWindow {
     void restore(final MinuteSummary summary) {
         advance(summary.minute());
         if (newest - summary.minute() < MINUTES) {
-            slot(summary.minute()).restore(summary);
+            slotToChange(summary.minute()).restore(summary);
         }
     }
 
     /** Advances the end of the window to the given minute since 1970. */
     void advance(final long minute) {
-        if (newest == NONE) {
+        if (minute > newest) {
             newest = minute;
-            return;
+            earlier = null;
         }
-        final long first = Math.max(newest + 1, minute - MINUTES + 1);
-        for (long next = first; next <= minute; next++) {
-            slot(next).minute = NONE;
-        }
-        newest = Math.max(newest, minute);
     }
 
     /** Sums up the whole window. */
     WindowSummary summary() {
-        long open = 0;
-        long high = 0;
-        long low = 0;
-        long volume = 0;
-        long quoteVolume = 0;
-        long tradeCount = 0;
-        if (newest != NONE) {
-            for (long minute = newest - MINUTES + 1; minute <= newest; minute++) {
-                final Minute slot = slot(minute);
-                if (slot.minute == minute) {
-                    open = tradeCount == 0 ? slot.open : open;
-                    high = tradeCount == 0 ? slot.high : Math.max(high, slot.high);
-                    low = tradeCount == 0 ? slot.low : Math.min(low, slot.low);
-                    volume = saturatedSum(volume, slot.volume);
-                    quoteVolume = saturatedSum(quoteVolume, slot.quoteVolume);
-                    tradeCount += slot.tradeCount;
-                }
+        if (earlier == null) {
+            earlier = new Minute();
+            for (int age = MINUTES - 1; age > 0; age--) {
+                earlier.append(find(newest - age));
             }
         }
-        return new WindowSummary(open, high, low, volume, quoteVolume, tradeCount);
+        final Minute sum = new Minute();
+        sum.append(earlier);
+        sum.append(find(newest));
+        return new WindowSummary(sum.open, sum.high, sum.low, sum.volume, sum.quoteVolume, sum.tradeCount);
     }
 
     /** One minute of the window, or null if it had no trade. */
     MinuteSummary minute(final long minute) {
-        final Minute slot = slot(minute);
-        return slot.minute == minute ? slot.summary() : null;
+        final Minute slot = find(minute);
+        return slot == null ? null : slot.summary();
     }
 
     /** The newest minute, counted from 1970; {@link Long#MIN_VALUE} when the window has never been moved. */
@@ -94,8 +79,20 @@ final class TradeWindow {
         return newest;
     }
 
-    private Minute slot(final long minute) {
-        return ring[(int) Math.floorMod(minute, (long) MINUTES)];
+    private Minute find(final long minute) {
+        final Minute slot = ring[Math.floorMod(minute, MINUTES)];
+        return slot != null && slot.minute == minute && newest - minute < MINUTES ? slot : null;
+    }
+
+    private Minute slotToChange(final long minute) {
+        if (minute != newest) {
+            earlier = null;
+        }
+        final int index = Math.floorMod(minute, MINUTES);
+        if (ring[index] == null) {
+            ring[index] = new Minute();
+        }
+        return ring[index];
     }
 
     private static long saturatedSum(final long a, final long b) {
@@ -115,6 +112,19 @@ final class TradeWindow {
 
         void begin(final long newMinute, final long price) {
             restore(new MinuteSummary(newMinute, price, price, price, price, 0, 0, 0));
+        }
+
+        /** Adds the trades of a later period, which may be null. */
+        void append(final Minute later) {
+            if (later == null) {
+                return;
+            }
+            open = tradeCount == 0 ? later.open : open;
+            high = Math.max(high, later.high);
+            low = tradeCount == 0 ? later.low : Math.min(low, later.low);
+            volume = saturatedSum(volume, later.volume);
+            quoteVolume = saturatedSum(quoteVolume, later.quoteVolume);
+            tradeCount += later.tradeCount;
         }
 
         void add(final long price, final long quantity, final long notional) {

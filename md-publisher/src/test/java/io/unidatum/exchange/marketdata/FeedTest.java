@@ -10,6 +10,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.journal.JournalHandler;
+import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.FeedLayout;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -174,6 +176,25 @@ class FeedTest implements JournalHandler {
 
         assertThat(receiveRunsOfTrades(subscription)).hasSize(2).allSatisfy(run -> assertThat(tradeSequences())
                 .containsSequence(run));
+    }
+
+    @Test
+    void countsATradeOnceIfItsMarketWasSavedAfterTheCommonPoint() {
+        final List<EventScript.Frame> frames = new ArrayList<>(model.order(1, Side.SELL, TICK, Decimal8.ONE, false));
+        frames.addAll(model.order(1, Side.BUY, TICK, Decimal8.ONE, true));
+        deliver(frames);
+        final TradeWindow window = markets.market(1).window();
+        final SavedTrades.SavedMarket saved = new SavedTrades.SavedMarket(
+                List.copyOf(model.trades(1)), List.of(window.minute(window.newestMinute())));
+
+        markets = new Markets(feed);
+        final Market restored = markets.add(1, ModelExchange.SYMBOLS[0]);
+        markets.restoreTrades(new SavedTrades(JournalPoint.START, Map.of(restored.symbol(), saved)));
+        deliver(frames);
+        trade(1);
+
+        assertThat(restored.window().summary().tradeCount()).isEqualTo(2);
+        assertThat(restored.tradesAfter(0, 10)).hasSize(2);
     }
 
     @Test

@@ -206,6 +206,34 @@ class RedisStoreTest implements MarketListener {
     }
 
     @Test
+    void rewritesManyMarketsInSlicesAndKeepsThemRestorableMeanwhile() {
+        for (int id = 2; id <= 20; id++) {
+            final TradeWindow window = markets.add(id, "M" + id).window();
+            for (int minute = 0; minute < TradeWindow.MINUTES; minute++) {
+                window.onTrade(TIME - TimeUnit.MINUTES.toNanos(minute), 1, 1, 1);
+            }
+        }
+        write(true);
+        assertThat(redis.commands().exists("md:minutes:M20")).isZero();
+        assertThat(store.load()).isEmpty();
+        assertThat(imager.hasChanges(markets)).isTrue();
+        write(false);
+        assertThat(imager.hasChanges(markets)).isFalse();
+
+        store.yield();
+        final JournalPoint later = new JournalPoint(99, 8192, 3);
+        assertThat(store.lead(later.sequence(), 1)).isTrue();
+        store.write(imager.image(markets, true, later, TIME), TIME);
+        assertThat(redis.commands().hget("md:status", "sequence")).isEqualTo("99");
+        assertThat(store.load().orElseThrow().point()).isEqualTo(POINT);
+
+        store.write(imager.image(markets, false, later, TIME), TIME);
+        final SavedTrades saved = store.load().orElseThrow();
+        assertThat(saved.point()).isEqualTo(later);
+        assertThat(saved.markets().get("M20").minutes()).hasSize(TradeWindow.MINUTES);
+    }
+
+    @Test
     void refusesAWrongPassword() {
         assertThatThrownBy(() -> RedisStore.connect(context("wrong"))).isInstanceOf(RedisException.class);
     }

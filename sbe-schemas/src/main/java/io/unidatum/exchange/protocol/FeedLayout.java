@@ -31,7 +31,10 @@ public final class FeedLayout {
     /** Maximum number of levels per side in a snapshot. A deeper book is marked as truncated. */
     public static final int MAX_SNAPSHOT_LEVELS = 1000;
 
-    /** Maximum interval between snapshots of a book, in ns. */
+    /**
+     * Maximum interval between snapshots of a book, in ns. With many deep books, it holds only for snapshots that
+     * extend a truncated book or follow {@link #MAX_SNAPSHOT_LEVELS} events; the others are spread over a longer time.
+     */
     public static final long SNAPSHOT_INTERVAL_NS = 1_000_000_000L;
 
     /** Heartbeat interval in ns. */
