@@ -61,7 +61,7 @@ final class BalancesPage {
         entries = 0;
         end = begin;
         while (end < begin + max) {
-            final int more = count(accounts.at(end));
+            final int more = accounts.at(end).balanceCount();
             if (entries > 0 && entries + more > EngineLimits.MAX_BALANCES_PER_PAGE) {
                 break;
             }
@@ -71,19 +71,9 @@ final class BalancesPage {
         nextCursor = end < accounts.size() ? accounts.at(end).id : 0;
     }
 
-    private int count(final Account account) {
-        int count = 0;
-        for (int i = 0; i < state.assets.size(); i++) {
-            final Asset asset = state.assets.at(i);
-            if ((account.available(asset) | account.held(asset)) != 0) {
-                count++;
-            }
-        }
-        return count;
-    }
-
     private void write(final Account account, final BalancesEncoder.EntriesEncoder group) {
-        for (int i = 0; i < state.assets.size(); i++) {
+        int remaining = account.balanceCount();
+        for (int i = 0; remaining > 0; i++) {
             final Asset asset = state.assets.at(i);
             final long available = account.available(asset);
             final long held = account.held(asset);
@@ -93,6 +83,7 @@ final class BalancesPage {
                         .assetId(asset.id)
                         .available(available)
                         .held(held);
+                remaining--;
             }
         }
     }

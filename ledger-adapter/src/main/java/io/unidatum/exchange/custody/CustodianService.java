@@ -5,6 +5,7 @@ import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.ledger.cluster.AdapterCommand;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
+import io.unidatum.exchange.ledger.cluster.DepositLookup;
 import io.unidatum.exchange.ledger.cluster.RequestId;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.held.HeldItem;
@@ -95,11 +96,13 @@ final class CustodianService {
         }
         final byte[] depositId = Secp256k1.sha256(("custodian\0" + id).getBytes(StandardCharsets.UTF_8));
         final String hex = HexFormat.of().formatHex(depositId);
+        final String booked = account + " " + assetId + " " + amount;
+        final DepositLookup lookup = database.byIndex(connection -> DepositLookup.of(connection, depositId));
         final CommandResult result = execute(
-                AdapterCommands.deposit(account, assetId, amount, depositId),
-                RequestId.derived("deposit", hex, account + " " + assetId + " " + amount));
-        if (result.rejectReason() == RejectReason.DUPLICATE_DEPOSIT) {
-            final String booked = account + " " + assetId + " " + amount;
+                AdapterCommands.deposit(account, assetId, amount, depositId, lookup.checkedSequence()),
+                lookup.requestId(hex + " " + booked));
+        if (result.rejectReason() == RejectReason.DUPLICATE_DEPOSIT
+                || result.rejectReason() == RejectReason.DEPOSIT_NOT_CHECKED) {
             final String known = database.byIndex(connection -> Sql.find(
                     connection,
                     "SELECT account_id || ' ' || asset_id || ' ' || amount FROM deposits WHERE deposit_id = ?",

@@ -4,7 +4,7 @@ import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.ledger.cluster.AdapterCommand;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
-import io.unidatum.exchange.ledger.cluster.RequestId;
+import io.unidatum.exchange.ledger.cluster.DepositLookup;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.ledger.held.HeldItems;
 import io.unidatum.exchange.network.Head;
@@ -77,8 +77,8 @@ final class NetworkCredits {
     private final FlowAttribution attribution;
     private final Map<String, String> unclaimed = new HashMap<>();
 
-    /** Commands that were sent but are not in the ledger yet. They are retried unchanged, and never held. */
-    private final Map<String, AdapterCommand> inFlight = new HashMap<>();
+    /** The amounts that were sent but are not in the ledger yet. They are retried unchanged, and never held. */
+    private final Map<String, Long> inFlight = new HashMap<>();
 
     private final Map<String, Long> postponedUntilMs = new HashMap<>();
     private Head decided;
@@ -186,17 +186,13 @@ final class NetworkCredits {
                 return 1;
             }
             balances.forget(deposit);
-            final long amount = asset.amount(units.get()).orElse(0L);
-            inFlight.put(
-                    deposit.id(),
-                    AdapterCommands.deposit(
-                            deposit.account(),
-                            asset.assetId(),
-                            amount,
-                            HexFormat.of().parseHex(deposit.id())));
+            inFlight.put(deposit.id(), asset.amount(units.get()).orElse(0L));
         }
-        return commands.send(
-                deposit.id(), inFlight.get(deposit.id()), RequestId.derived("deposit", deposit.id()), nowMs);
+        final byte[] id = HexFormat.of().parseHex(deposit.id());
+        final DepositLookup lookup = session.database().byIndex(connection -> DepositLookup.of(connection, id));
+        final AdapterCommand command = AdapterCommands.deposit(
+                deposit.account(), asset.assetId(), inFlight.get(deposit.id()), id, lookup.checkedSequence());
+        return commands.send(deposit.id(), command, lookup.requestId(deposit.id()), nowMs);
     }
 
     /** Returns the units to credit; empty if the deposit waits or is held. */
@@ -254,6 +250,8 @@ final class NetworkCredits {
                     result.account(),
                     reason);
             unclaimed.put(id, reason.name());
+        } else if (reason == RejectReason.DEPOSIT_NOT_CHECKED) {
+            commands.trouble("deposits wait until the ledger has caught up with the journal");
         } else if (reason != RejectReason.DUPLICATE_DEPOSIT) {
             commands.trouble("the cluster refuses deposits: " + reason
                     + (reason == RejectReason.NOT_AUTHORISED

@@ -225,7 +225,7 @@ final class AdminTranslator {
         final Capacity limits = Capacity.decode(event.limits());
         final AuditDetails details = new AuditDetails("CapacityChanged");
         for (final Resource resource : Resource.values()) {
-            details.number(resource.label(), Math.toIntExact(limits.get(resource)));
+            details.number(resource.label(), limits.get(resource));
         }
         batch.audit(sequence, time, null, event.origin(), details.text("reason", event.reason()));
     }

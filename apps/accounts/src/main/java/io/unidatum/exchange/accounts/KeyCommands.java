@@ -4,6 +4,7 @@ import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.RejectMemory;
 import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -52,7 +53,11 @@ final class KeyCommands {
                 .expireTime(key.expiresAt() == null ? 0 : nanoseconds(key.expiresAt()))
                 .networks(key.networks());
         command.permissions().clear().read(true).trade(key.mayTrade()).withdraw(key.mayWithdraw());
-        require(send(commands));
+        if (enabled) {
+            require(send(commands));
+        } else {
+            disable(commands);
+        }
     }
 
     /** Sets a key's spending limit for one asset. */
@@ -80,7 +85,7 @@ final class KeyCommands {
                 .networks("")
                 .permissions()
                 .clear();
-        require(send(commands));
+        disable(commands);
     }
 
     /** Returns the sequence of the last event in the journal, which covers every command completed so far. */
@@ -103,6 +108,14 @@ final class KeyCommands {
                 .validUntil(client.clusterTimeNs() + TIMEOUT_NS);
     }
 
+    /** Only a key that the cluster does not have can lack room, and such a key needs no disabling. */
+    private void disable(final CommandEncoder command) {
+        final RejectReason reason = send(command);
+        if (reason != RejectReason.API_KEY_CAPACITY) {
+            require(reason);
+        }
+    }
+
     private RejectReason send(final CommandEncoder command) {
         try {
             final CommandResult result = client.send(command.buffer(), command.offset(), command.length(), TIMEOUT_NS)
@@ -121,7 +134,21 @@ final class KeyCommands {
                 "the exchange cannot do this right now, and nothing was changed: try again in a moment");
     }
 
+    /** Whether a request failed because the cluster has no room for another key. */
+    static boolean lacksRoomForKey(final Refusal refusal) {
+        return refusal.code().equals(RejectReason.API_KEY_CAPACITY.name());
+    }
+
     private static void require(final RejectReason reason) {
+        if (RejectMemory.isCapacity(reason)) {
+            final String what =
+                    switch (reason) {
+                        case ACCOUNT_CAPACITY -> "accounts: try again later";
+                        case API_KEY_CAPACITY -> "API keys and sessions: revoke one, or try again later";
+                        default -> "spending limits: try again later";
+                    };
+            throw new Refusal(422, reason.name(), "the exchange has no room for more " + what);
+        }
         if (reason != RejectReason.NONE) {
             LOGGER.error("event=command_rejected reason={}", reason);
             throw new Refusal(

@@ -71,10 +71,25 @@ final class UserKeys {
     /** A newly created key. The message is the notification text in development mode, otherwise null. */
     record CreatedKey(KeyTerms terms, String message) {}
 
-    /** Starts a session. At the session limit the oldest is revoked, so abandoned sessions never prevent a login. */
+    /**
+     * Starts a session. At the user's session limit, or if the exchange has no room for another key, the oldest is
+     * revoked, so that the user can still log in to cancel and withdraw.
+     */
     KeyTerms begin(final Person person, final KeyRequest request) {
         list(person).stream().filter(Listed::isSession).skip(MAX_KEYS - 1).forEach(session -> revoke(session.terms()));
-        return create(person, request, null);
+        try {
+            return create(person, request, null);
+        } catch (final Refusal ex) {
+            if (!KeyCommands.lacksRoomForKey(ex)) {
+                throw ex;
+            }
+            final Listed oldest = list(person).stream()
+                    .filter(key -> key.isSession() && key.terms().account() == request.account())
+                    .reduce((newer, older) -> older)
+                    .orElseThrow(() -> ex);
+            revoke(oldest.terms());
+            return create(person, request, null);
+        }
     }
 
     /** Replaces a session with one for another of the user's accounts, keeping the expiry time. */
@@ -170,7 +185,12 @@ final class UserKeys {
         try {
             commands.set(key, true);
         } catch (final Refusal ex) {
-            revoke(key);
+            if (KeyCommands.lacksRoomForKey(ex)) {
+                // The cluster does not have this id, so it must not be reused in preference to one that it has.
+                database.change("DELETE FROM market_key WHERE key_id = ?", key.id());
+            } else {
+                revoke(key);
+            }
             throw ex;
         }
         return key;

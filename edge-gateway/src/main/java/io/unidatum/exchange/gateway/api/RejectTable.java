@@ -26,7 +26,12 @@ public final class RejectTable {
                                 + "/docs/matching#orders");
             case EXPIRED_COMMAND ->
                 retry(503, reason, "the request reached the cluster too late and had no effect: send it again");
-            case VALID_UNTIL_TOO_FAR, NOT_INITIALISED, OVERLOADED ->
+            case OVERLOADED ->
+                retry(
+                        503,
+                        reason,
+                        "the exchange has too many recent requests, or is at another limit: try again later");
+            case VALID_UNTIL_TOO_FAR, NOT_INITIALISED ->
                 retry(503, reason, "the exchange cannot accept requests now: send it again later");
             case NOT_AUTHORISED, NOT_PROVEN ->
                 retry(503, reason, "the cluster does not accept this gateway's key: its operator must register it");
@@ -196,6 +201,14 @@ public final class RejectTable {
                         422,
                         reason,
                         "your market-maker protection has frozen your quotes in this symbol: wait, or set it again");
+            case ORDER_CAPACITY -> noRoom(reason, "open orders: cancel some, or use an order that does not rest");
+            case ACCOUNT_CAPACITY -> noRoom(reason, "accounts: reuse a sub-account, or contact its operator");
+            case BALANCE_CAPACITY -> noRoom(reason, "balances: use assets that the account already holds");
+            case POSITION_CAPACITY -> noRoom(reason, "positions: use symbols in which the account already has one");
+            case API_KEY_CAPACITY -> noRoom(reason, "API keys and sessions: revoke one first");
+            case SPENDING_LIMIT_CAPACITY -> noRoom(reason, "spending limits: contact its operator");
+            case CONNECTION_CAPACITY -> noRoom(reason, "logical connections: log one out, or connect without one");
+            case WITHDRAWAL_CAPACITY -> noRoom(reason, "withdrawals: try again later");
             // The remaining reasons apply to admin commands, which clients cannot send.
             default -> of(422, reason, "the exchange refused the request: contact its operator");
         };
@@ -231,6 +244,11 @@ public final class RejectTable {
 
     private static ApiError of(final int status, final RejectReason reason, final String message) {
         return new ApiError(status, reason.name(), message);
+    }
+
+    /** The status is not 503, because clients would retry at once or try another gateway, and neither helps. */
+    private static ApiError noRoom(final RejectReason reason, final String what) {
+        return of(422, reason, "the exchange has no room for more " + what);
     }
 
     private static ApiError retry(final int status, final RejectReason reason, final String message) {

@@ -19,6 +19,7 @@ class RejectTableTest {
             RejectReason.INVALID_RATE,
             RejectReason.INVALID_LIMIT,
             RejectReason.LAST_OPERATOR,
+            RejectReason.DEPOSIT_NOT_CHECKED,
             RejectReason.UNSUPPORTED_VERSION,
             RejectReason.UNKNOWN_CONSUMER,
             RejectReason.INVALID_POSITION,

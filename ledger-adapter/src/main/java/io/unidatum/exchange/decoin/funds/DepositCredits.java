@@ -4,7 +4,7 @@ import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
-import io.unidatum.exchange.ledger.cluster.RequestId;
+import io.unidatum.exchange.ledger.cluster.DepositLookup;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.ledger.held.HeldItems;
@@ -75,17 +75,21 @@ final class DepositCredits {
         all.stream().filter(Due::isRejected).forEach(due -> unclaimed.put(due.txId(), "refused by the operator"));
         cover.request(all.stream().filter(due -> !due.isRejected()).toList());
         for (final Due due : all.stream().filter(cover::covers).toList()) {
-            work += commands.send(
-                    due.txId(),
-                    AdapterCommands.deposit(
-                            due.account(),
-                            due.assetId(),
-                            due.amount(),
-                            HexFormat.of().parseHex(due.txId())),
-                    RequestId.derived("deposit", due.txId()),
-                    nowMs);
+            if (commands.mayBeSent(due.txId(), nowMs)) {
+                work += credit(due, nowMs);
+            }
         }
         return work;
+    }
+
+    private int credit(final Due due, final long nowMs) throws SQLException {
+        final byte[] id = HexFormat.of().parseHex(due.txId());
+        final DepositLookup lookup = transfers.database().byIndex(connection -> DepositLookup.of(connection, id));
+        return commands.send(
+                due.txId(),
+                AdapterCommands.deposit(due.account(), due.assetId(), due.amount(), id, lookup.checkedSequence()),
+                lookup.requestId(due.txId()),
+                nowMs);
     }
 
     private void onOutcome(final String txId, final CommandResult result) {
@@ -95,6 +99,8 @@ final class DepositCredits {
         } else if (FINAL.contains(reason)) {
             LOGGER.error("deposit={} account={} cannot be credited: {}", txId, result.account(), reason);
             unclaimed.put(txId, reason.name());
+        } else if (reason == RejectReason.DEPOSIT_NOT_CHECKED) {
+            commands.trouble("deposits wait until the ledger has caught up with the journal");
         } else if (reason != RejectReason.DUPLICATE_DEPOSIT) {
             LOGGER.error("deposit={} account={} is not credited yet: {}", txId, result.account(), reason);
             commands.trouble("the cluster refuses deposits: " + reason

@@ -16,12 +16,17 @@ public final class AdapterCommands {
      *
      * @param amount above 0.
      * @param depositId the chain transaction's id, 32 bytes. The cluster never credits an id twice.
+     * @param checkedSequence from a {@link DepositLookup}, or 0 without one.
      */
     public static AdapterCommand deposit(
-            final long account, final int assetId, final long amount, final byte[] depositId) {
+            final long account,
+            final int assetId,
+            final long amount,
+            final byte[] depositId,
+            final long checkedSequence) {
         return commands -> {
             final DepositEncoder command = commands.account(account).deposit();
-            command.assetId(assetId).amount(amount);
+            command.assetId(assetId).amount(amount).checkedSequence(checkedSequence);
             Hash256.put(command.depositId(), depositId);
         };
     }

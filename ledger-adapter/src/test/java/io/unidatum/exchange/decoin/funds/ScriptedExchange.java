@@ -51,6 +51,10 @@ public final class ScriptedExchange implements CommandGateway {
     private long sequence = 10;
     private long deposits;
     private long ends;
+
+    /** Starts above 0, as in an exchange that has run for years, so that every sender must search the ledger. */
+    private long forgottenSequence = 1;
+
     private boolean lagging;
     private boolean away;
 
@@ -89,6 +93,12 @@ public final class ScriptedExchange implements CommandGateway {
         while (!lagging && !unwritten.isEmpty()) {
             write(unwritten.remove());
         }
+    }
+
+    /** Forgets the ids of all deposits so far, as the cluster does with old ones. */
+    public synchronized void forgetDepositIds() {
+        depositIds.clear();
+        forgottenSequence = sequence;
     }
 
     /** Creates an asset that can be deposited. */
@@ -175,7 +185,7 @@ public final class ScriptedExchange implements CommandGateway {
                             deposit.assetId(),
                             deposit.amount(),
                             bytes(deposit.depositId()),
-                            id));
+                            deposit.checkedSequence()));
         }
         final EndWithdrawalDecoder end = new EndWithdrawalDecoder().wrapAndApplyHeader(buffer, 0, header);
         return answer(
@@ -208,16 +218,25 @@ public final class ScriptedExchange implements CommandGateway {
     }
 
     private RejectReason deposit(
-            final long account, final int asset, final long amount, final byte[] depositId, final RequestId id) {
+            final long account,
+            final int asset,
+            final long amount,
+            final byte[] depositId,
+            final long checkedSequence) {
         if (!accounts.contains(account)) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         if (!assets.contains(asset) || amount <= 0) {
             return RejectReason.INVALID_AMOUNT;
         }
-        if (!depositIds.add(HexFormat.of().formatHex(depositId))) {
+        final String hex = HexFormat.of().formatHex(depositId);
+        if (depositIds.contains(hex)) {
             return RejectReason.DUPLICATE_DEPOSIT;
         }
+        if (checkedSequence < forgottenSequence) {
+            return RejectReason.DEPOSIT_NOT_CHECKED;
+        }
+        depositIds.add(hex);
         deposits++;
         append(connection -> {
             move(connection, account, asset, amount, 0);

@@ -34,7 +34,7 @@ class AdapterClientTest {
                 final byte[] transaction = new byte[32];
                 transaction[0] = 42;
                 final AdapterCommand deposit =
-                        AdapterCommands.deposit(ExchangeTestCluster.FIRST_ACCOUNT, DEC, 5, transaction);
+                        AdapterCommands.deposit(ExchangeTestCluster.FIRST_ACCOUNT, DEC, 5, transaction, 0);
                 final RequestId id = RequestId.derived("deposit", "42");
 
                 final CommandResult first = client.execute(deposit, id, TIMEOUT_NS);

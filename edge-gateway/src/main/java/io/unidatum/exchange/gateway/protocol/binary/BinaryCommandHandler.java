@@ -5,6 +5,7 @@ import io.unidatum.exchange.gateway.core.orders.CommandSender;
 import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.protocol.RejectMemory;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.RejectCode;
@@ -73,6 +74,10 @@ final class BinaryCommandHandler {
             if (reason == RejectReason.ORDER_TOO_SMALL) {
                 // Use the session-level reject, which clients that predate ORDER_TOO_SMALL understand.
                 session.rejectTooSmall(response.templateId, response.requestIdHigh, response.requestIdLow);
+                return;
+            }
+            if (RejectMemory.isCapacity(reason)) {
+                session.rejectForCapacity(reason, response.templateId, response.requestIdHigh, response.requestIdLow);
                 return;
             }
             session.send(response.frame, 0, PendingResponse.FRAME_LENGTH);

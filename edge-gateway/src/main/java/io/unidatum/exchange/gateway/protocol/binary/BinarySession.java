@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.protocol.socket.ProxyHeader;
 import io.unidatum.exchange.gateway.protocol.socket.Sockets;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.LogonDecoder;
 import io.unidatum.exchange.sbe.session.LogoutReason;
 import io.unidatum.exchange.sbe.session.RejectCode;
@@ -165,6 +166,12 @@ final class BinarySession {
 
     void reject(final RejectCode code, final int templateId, final long requestIdHigh, final long requestIdLow) {
         reject(code, templateId, requestIdHigh, requestIdLow, RejectTexts.of(code));
+    }
+
+    /** Reports a lack of capacity in the text, because older clients cannot decode these reasons in an outcome. */
+    void rejectForCapacity(
+            final RejectReason reason, final int templateId, final long requestIdHigh, final long requestIdLow) {
+        reject(RejectCode.OVERLOADED, templateId, requestIdHigh, requestIdLow, RejectTexts.ofCapacity(reason));
     }
 
     /** Rejects an order below the minimum value. */

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
+import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.RejectCode;
 
 /** Human-readable texts for Reject messages, at most 64 characters each. Stateless. */
@@ -8,6 +9,11 @@ final class RejectTexts {
     static final String ORDER_TOO_SMALL = "ORDER_TOO_SMALL: worth less than min_notional";
 
     private RejectTexts() {}
+
+    /** Sent with {@link RejectCode#OVERLOADED}; clients recognise the reason by the first word. */
+    static String ofCapacity(final RejectReason reason) {
+        return reason + ": the exchange has no room for more";
+    }
 
     /** Returns the unique text of a reject code. */
     static String of(final RejectCode code) {

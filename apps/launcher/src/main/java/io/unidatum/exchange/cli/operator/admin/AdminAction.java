@@ -101,7 +101,7 @@ abstract class AdminAction extends ClusterCommand {
             throw new UserError(String.valueOf(ex.getCause().getMessage()));
         }
         if (result.rejectReason() != RejectReason.NONE) {
-            throw new UserError("rejected, " + Rejects.explain(result.rejectReason()));
+            throw Rejects.error(result.rejectReason());
         }
         return result;
     }

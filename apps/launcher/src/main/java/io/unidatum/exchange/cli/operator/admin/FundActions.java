@@ -1,8 +1,17 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AssetView;
+import io.unidatum.exchange.ledger.cluster.AdapterCommands;
+import io.unidatum.exchange.ledger.cluster.DepositLookup;
 import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.sql.Connection;
+import java.sql.SQLException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -13,7 +22,10 @@ final class FundActions {
     @Command(
             name = "deposit",
             description = "Credits an account. Each deposit id is credited only once: repeating it has no effect.")
-    static final class Deposit extends AdminAction {
+    static final class Deposit extends AdminAction implements UsesRunningSettings {
+        @Mixin
+        private PostgresSettings postgres;
+
         @Parameters(index = "0", paramLabel = "ACCOUNT", description = "Account to credit")
         private long account;
 
@@ -35,10 +47,36 @@ final class FundActions {
             final AssetView target = asset(view(), asset);
             final long units = decimal(amount);
             propose(client, "Credit account " + account + " with " + Decimal8.format(units) + " " + target.name());
-            applyAndReport(
-                    client,
-                    Requests.deposit(account, target.assetId(), units, Bootstrap.transactionId(id)),
-                    "Account " + account + " is credited with " + Decimal8.format(units) + " " + target.name());
+            final byte[] depositId = Bootstrap.transactionId(id);
+            final String done =
+                    "Account " + account + " is credited with " + Decimal8.format(units) + " " + target.name();
+            try {
+                applyAndReport(client, Requests.deposit(account, target.assetId(), units, depositId), done);
+            } catch (final UserError ex) {
+                if (!Rejects.isCauseOf(RejectReason.DEPOSIT_NOT_CHECKED, ex)) {
+                    throw ex;
+                }
+                // PostgreSQL is needed only once the cluster has forgotten some ids.
+                final long checked = searchLedger(depositId);
+                applyAndReport(
+                        client,
+                        AdapterCommands.deposit(account, target.assetId(), units, depositId, checked)::encode,
+                        done);
+            }
+        }
+
+        /** Returns the event up to which the ledger has no deposit with this id. */
+        private long searchLedger(final byte[] depositId) {
+            try (Connection connection =
+                    postgres.connections(data, "exchange-deposit").getConnection()) {
+                final DepositLookup lookup = DepositLookup.of(connection, depositId);
+                if (lookup.isBooked()) {
+                    throw Rejects.error(RejectReason.DUPLICATE_DEPOSIT);
+                }
+                return lookup.checkedSequence();
+            } catch (final SQLException ex) {
+                throw postgres.unusable(ex);
+            }
         }
     }
 

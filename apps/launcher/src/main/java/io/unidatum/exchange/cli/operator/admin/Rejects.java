@@ -1,11 +1,20 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Explains why an operator's command was rejected and how to fix it. */
 final class Rejects {
     private Rejects() {}
+
+    static UserError error(final RejectReason reason) {
+        return new UserError("rejected, " + explain(reason));
+    }
+
+    static boolean isCauseOf(final RejectReason reason, final UserError error) {
+        return error(reason).getMessage().equals(error.getMessage());
+    }
 
     static String explain(final RejectReason reason) {
         return reason + ": "
@@ -24,6 +33,15 @@ final class Rejects {
                     case UNKNOWN_FEE_TIER -> "there is no such fee tier: create it with 'exchange admin fee-tier'";
                     case ALREADY_EXISTS -> "this id or name exists already";
                     case DUPLICATE_DEPOSIT -> "a deposit with this id was credited before; the balance is unchanged";
+                    case DEPOSIT_NOT_CHECKED -> "the ledger in PostgreSQL is behind: try again when it has caught up";
+                    case ORDER_CAPACITY,
+                            ACCOUNT_CAPACITY,
+                            BALANCE_CAPACITY,
+                            POSITION_CAPACITY,
+                            API_KEY_CAPACITY,
+                            SPENDING_LIMIT_CAPACITY,
+                            CONNECTION_CAPACITY,
+                            WITHDRAWAL_CAPACITY -> "the exchange has no room for more: see 'exchange admin capacity'";
                     case INSUFFICIENT_BALANCE ->
                         "the available balance is smaller: what open orders and withdrawals hold does not count";
                     case BALANCE_OVERFLOW -> "the balance would be too large for the exchange's integers";

@@ -58,7 +58,7 @@ final class Requests {
     }
 
     static Request deposit(final long account, final int assetId, final long amount, final byte[] depositId) {
-        return AdapterCommands.deposit(account, assetId, amount, depositId)::encode;
+        return AdapterCommands.deposit(account, assetId, amount, depositId, 0)::encode;
     }
 
     static Request adjust(final long account, final int assetId, final long amount, final String reason) {

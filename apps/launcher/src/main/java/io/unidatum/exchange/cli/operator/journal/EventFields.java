@@ -1,10 +1,13 @@
 package io.unidatum.exchange.cli.operator.journal;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.EventListener;
 import io.unidatum.exchange.protocol.EventReader;
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.Hash256Decoder;
 import io.unidatum.exchange.sbe.common.OriginDecoder;
+import io.unidatum.exchange.sbe.common.ResourceCountsDecoder;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -66,6 +69,13 @@ final class EventFields {
             json.writeStringField(
                     "requestId", VerifyCommand.hex(origin.requestIdHigh()) + VerifyCommand.hex(origin.requestIdLow()));
             json.writeNumberField("actor", origin.actor());
+            json.writeEndObject();
+        } else if (value instanceof ResourceCountsDecoder counts) {
+            final Capacity capacity = Capacity.decode(counts);
+            json.writeObjectFieldStart(field.name());
+            for (final Resource resource : Resource.values()) {
+                json.writeNumberField(resource.label(), capacity.get(resource));
+            }
             json.writeEndObject();
         } else if (value instanceof Hash256Decoder hash) {
             json.writeStringField(

@@ -1,0 +1,33 @@
+package io.unidatum.exchange.ledger.cluster;
+
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/**
+ * The result of searching the ledger for a deposit id. The cluster keeps recent ids only, and credits a deposit if this
+ * search covers all that it has forgotten. A restored database therefore credits nothing until it has caught up.
+ *
+ * @param isBooked whether the ledger has a deposit with this id.
+ * @param ledgerSequence the last event in the ledger.
+ */
+public record DepositLookup(boolean isBooked, long ledgerSequence) {
+    /** One statement, so that both values come from the same snapshot of the same server. */
+    private static final String LOOK_UP = """
+        SELECT EXISTS (SELECT FROM deposits WHERE deposit_id = ?),
+          coalesce((SELECT sequence FROM journal_position WHERE consumer = 'ledger'), 0)""";
+
+    public static DepositLookup of(final Connection connection, final byte[] depositId) throws SQLException {
+        return Sql.find(connection, LOOK_UP, row -> new DepositLookup(row.getBoolean(1), row.getLong(2)), depositId);
+    }
+
+    /** The event up to which the id is known not to have been credited. */
+    public long checkedSequence() {
+        return isBooked ? 0 : ledgerSequence;
+    }
+
+    /** Derives a request id. It includes the sequence, because the cluster rejects a known id with other content. */
+    public RequestId requestId(final String deposit) {
+        return RequestId.derived("deposit", deposit, Long.toString(checkedSequence()));
+    }
+}
