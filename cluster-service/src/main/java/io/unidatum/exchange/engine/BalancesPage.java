@@ -14,7 +14,7 @@ final class BalancesPage {
     static final int MAX_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH
             + BalancesEncoder.BLOCK_LENGTH
             + BalancesEncoder.EntriesEncoder.HEADER_SIZE
-            + EngineLimits.MAX_BALANCES_OF_ACCOUNT * BalancesEncoder.EntriesEncoder.sbeBlockLength();
+            + EngineLimits.MAX_ASSETS * BalancesEncoder.EntriesEncoder.sbeBlockLength();
 
     private final BalancesQueryDecoder query = new BalancesQueryDecoder();
     private final BalancesEncoder response = new BalancesEncoder();
@@ -31,16 +31,13 @@ final class BalancesPage {
     /**
      * Writes the response to the buffer at offset 0.
      *
-     * @return its length, or 0 if one account has more balances than fit in a response.
+     * @return its length.
      */
     int write(final Command command, final long lastSequence, final MutableDirectBuffer buffer) {
         query.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final AccountRegistry accounts = state.accounts;
         final int begin = query.cursor() < 0 ? accounts.size() : accounts.firstFrom(query.cursor());
         choose(begin);
-        if (entries > EngineLimits.MAX_BALANCES_OF_ACCOUNT) {
-            return 0;
-        }
         final BalancesEncoder.EntriesEncoder group = response.wrapAndApplyHeader(buffer, 0, header)
                 .requestIdHigh(command.requestIdHigh())
                 .requestIdLow(command.requestIdLow())

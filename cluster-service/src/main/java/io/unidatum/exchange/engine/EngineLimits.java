@@ -20,8 +20,6 @@ final class EngineLimits {
     /** The default limit on a firm's open orders. */
     static final int MAX_OPEN_ORDERS_PER_ACCOUNT = 100_000;
 
-    
-
     static final int MAX_OPEN_WITHDRAWALS_PER_ACCOUNT = 16;
 
     static final int MAX_CONNECTIONS_PER_ACCOUNT = 16;
@@ -49,9 +47,6 @@ final class EngineLimits {
 
     /** The page size of a BalancesQuery response, unless a single account has more balances. */
     static final int MAX_BALANCES_PER_PAGE = 40;
-
-    /** The maximum number of one account's balances that fit in a response. */
-    static final int MAX_BALANCES_OF_ACCOUNT = 512;
 
     /** The maximum number of accounts scanned for one BalancesQuery. */
     static final int MAX_ACCOUNTS_SCANNED = 4096;

@@ -195,8 +195,7 @@ public final class ExchangeStateMachine {
         if (state.principals.roleOf(principal) == null) {
             return reject(RejectReason.NOT_AUTHORISED);
         }
-        final int length = balances.write(command, framer.lastSequence(), responses.buffer());
-        return length > 0 ? length : reject(RejectReason.OVERLOADED);
+        return balances.write(command, framer.lastSequence(), responses.buffer());
     }
 
     /**

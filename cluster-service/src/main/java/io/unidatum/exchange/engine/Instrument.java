@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.book.BookPools;
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.MatchListener;
 import io.unidatum.exchange.book.MatchingBook;
@@ -61,7 +62,11 @@ final class Instrument implements Timed {
 
     private int heapIndex = NOT_TIMED;
 
-    Instrument(final InstrumentTerms terms, final int slot, final MatchListener<EngineOrder> listener) {
+    Instrument(
+            final InstrumentTerms terms,
+            final int slot,
+            final MatchListener<EngineOrder> listener,
+            final BookPools pools) {
         this.slot = slot;
         id = terms.id();
         base = terms.base();
@@ -73,7 +78,7 @@ final class Instrument implements Timed {
         symbol = terms.symbol();
         notionalPerTickLot = Money.notionalPerTickLot(tickSize, lotSize);
         minTickLots = 1 + (ProtocolLimits.MIN_NOTIONAL - 1) / notionalPerTickLot;
-        book = new MatchingBook<>(listener);
+        book = new MatchingBook<>(listener, pools);
     }
 
     @Override

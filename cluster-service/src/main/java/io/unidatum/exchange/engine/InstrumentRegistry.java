@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.book.BookPools;
 import io.unidatum.exchange.book.MatchListener;
 import java.util.Collection;
 import java.util.TreeMap;
@@ -7,6 +8,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 final class InstrumentRegistry {
+    private final BookPools bookPools = new BookPools();
     private final Long2ObjectHashMap<Instrument> byId = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<Instrument> byAssets = new Long2ObjectHashMap<>();
     private final TreeMap<Long, Instrument> sorted = new TreeMap<>();
@@ -35,7 +37,7 @@ final class InstrumentRegistry {
     }
 
     Instrument create(final InstrumentTerms terms, final MatchListener<EngineOrder> listener) {
-        final Instrument instrument = new Instrument(terms, byId.size(), listener);
+        final Instrument instrument = new Instrument(terms, byId.size(), listener, bookPools);
         byId.put(instrument.id, instrument);
         byAssets.put(key(instrument.base.id, instrument.quote.id), instrument);
         sorted.put(instrument.id, instrument);

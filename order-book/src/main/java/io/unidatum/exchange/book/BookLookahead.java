@@ -95,7 +95,7 @@ public final class BookLookahead {
         }
         for (int i = 0; i < count; i++) {
             final TrieLeaf leaf = leaves[i];
-            levels[i] = leaf == null ? null : leaf.levels[tries[i].index(prices[i])];
+            levels[i] = leaf == null ? null : leaf.level(tries[i].index(prices[i]));
         }
         for (int i = 0; i < count; i++) {
             final PriceLevel level = levels[i];

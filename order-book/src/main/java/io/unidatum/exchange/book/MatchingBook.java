@@ -14,8 +14,8 @@ package io.unidatum.exchange.book;
  * @param <T> the type of every order in the book.
  */
 public final class MatchingBook<T extends BookOrder> {
-    private final PriceLadder<T> bids = new PriceLadder<>(BookSide.BUY);
-    private final PriceLadder<T> asks = new PriceLadder<>(BookSide.SELL);
+    private final PriceLadder<T> bids;
+    private final PriceLadder<T> asks;
     /** Indexed by side ordinal. Sides arrive in random order, so a branch would be mispredicted half the time. */
     private final PriceLadder<T>[] ladders;
 
@@ -29,8 +29,20 @@ public final class MatchingBook<T extends BookOrder> {
      *
      * @param listener receives every match.
      */
-    @SuppressWarnings({"unchecked", "rawtypes"})
     public MatchingBook(final MatchListener<T> listener) {
+        this(listener, new BookPools());
+    }
+
+    /**
+     * Creates an empty book that shares its memory with others.
+     *
+     * @param listener receives every match.
+     * @param pools shared only with books on the same thread.
+     */
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    public MatchingBook(final MatchListener<T> listener, final BookPools pools) {
+        bids = new PriceLadder<>(BookSide.BUY, pools);
+        asks = new PriceLadder<>(BookSide.SELL, pools);
         this.listener = listener;
         ladders = new PriceLadder[] {bids, asks};
         estimate = new FillEstimate<>(listener);

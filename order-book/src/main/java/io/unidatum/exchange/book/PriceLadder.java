@@ -9,11 +9,11 @@ final class PriceLadder<T extends BookOrder> {
     /** The best rank of an empty side. An ask at {@code Long.MAX_VALUE} has the same rank. */
     private static final long NONE = Long.MAX_VALUE;
 
+    private final BookPools pools;
     private final PriceTrie trie;
     /** XOR mask that converts a price to its rank without a branch. The lowest rank is best on both sides. */
     private final long rankMask;
 
-    private PriceLevel levelPool;
     private PriceLevel best;
     /** The previous best level, cached until a level is added or removed. A new best price is often short-lived. */
     private PriceLevel displaced;
@@ -24,8 +24,9 @@ final class PriceLadder<T extends BookOrder> {
     private long withdrawn;
     private int guardedOrders;
 
-    PriceLadder(final BookSide side) {
-        trie = new PriceTrie(side == BookSide.BUY);
+    PriceLadder(final BookSide side, final BookPools pools) {
+        this.pools = pools;
+        trie = new PriceTrie(side == BookSide.BUY, pools);
         rankMask = side == BookSide.BUY ? -1 : 0;
     }
 
@@ -43,7 +44,7 @@ final class PriceLadder<T extends BookOrder> {
 
     PriceLevel level(final long price) {
         final TrieLeaf leaf = trie.find(price);
-        return leaf == null ? null : leaf.levels[trie.index(price)];
+        return leaf == null ? null : leaf.level(trie.index(price));
     }
 
     boolean isEmpty() {
@@ -211,36 +212,28 @@ final class PriceLadder<T extends BookOrder> {
     }
 
     private PriceLevel found(final TrieLeaf leaf) {
-        return leaf == null ? null : leaf.levels[trie.found()];
+        return leaf == null ? null : leaf.level(trie.found());
     }
 
     private PriceLevel getOrAdd(final long price) {
         final TrieLeaf leaf = trie.leaf(price);
-        final PriceLevel level = leaf.levels[trie.index(price)];
+        final PriceLevel level = leaf.level(trie.index(price));
         return level == null ? addLevel(leaf, price) : level;
     }
 
     private PriceLevel addLevel(final TrieLeaf leaf, final long price) {
-        PriceLevel level = levelPool;
-        if (level == null) {
-            level = new PriceLevel(this);
-        } else {
-            levelPool = level.nextInPool;
-        }
+        final PriceLevel level = pools.acquireLevel();
+        level.ladder = this;
         level.price = price;
         level.leaf = leaf;
         displaced = null;
-        leaf.levels[trie.index(price)] = level;
-        trie.add(leaf, price);
+        leaf.add(trie.index(price), level);
         return level;
     }
 
     private void release(final PriceLevel level) {
-        final TrieLeaf leaf = level.leaf;
-        leaf.levels[trie.index(level.price)] = null;
-        trie.remove(leaf, level.price);
-        level.nextInPool = levelPool;
-        levelPool = level;
+        trie.remove(level.leaf, level.price);
+        pools.release(level);
         displaced = null;
     }
 

@@ -2,7 +2,7 @@ package io.unidatum.exchange.book;
 
 /** The orders on one side at one price, in arrival order. Only the owning book modifies a level. */
 public final class PriceLevel extends QueueNode implements BookLevel {
-    final PriceLadder<?> ladder;
+    PriceLadder<?> ladder;
     TrieLeaf leaf;
     PriceLevel nextInPool;
     long price;
@@ -12,8 +12,7 @@ public final class PriceLevel extends QueueNode implements BookLevel {
     long hidden;
     int orderCount;
 
-    PriceLevel(final PriceLadder<?> ladder) {
-        this.ladder = ladder;
+    PriceLevel() {
         previous = this;
         next = this;
     }

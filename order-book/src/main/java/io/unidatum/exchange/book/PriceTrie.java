@@ -17,13 +17,13 @@ final class PriceTrie {
     /** XOR mask that reverses the child order for descending prices, so that bids and asks share the same code. */
     private final int mirrorMask;
 
-    private TrieBranch root = new TrieBranch();
+    private final BookPools pools;
+    private TrieBranch root = new TrieBranch(true);
     private int rootShift = BITS;
-    private TrieBranch branchPool;
-    private TrieLeaf leafPool;
     private int found;
 
-    PriceTrie(final boolean descending) {
+    PriceTrie(final boolean descending, final BookPools pools) {
+        this.pools = pools;
         mirrorMask = descending ? MASK : 0;
     }
 
@@ -39,7 +39,7 @@ final class PriceTrie {
         }
         TrieNode node = root;
         for (int shift = rootShift; shift > 0; shift -= BITS) {
-            node = ((TrieBranch) node).children[index(price >>> shift)];
+            node = ((TrieBranch) node).child(index(price >>> shift));
             if (node == null) {
                 return null;
             }
@@ -64,13 +64,9 @@ final class PriceTrie {
         return leaf;
     }
 
-    void add(final TrieLeaf leaf, final long price) {
-        leaf.bitmap |= 1L << index(price);
-    }
-
     /** Removes a price that is in the set. The leaf may be recycled, so the caller must not use it afterwards. */
     void remove(final TrieLeaf leaf, final long price) {
-        leaf.bitmap &= ~(1L << index(price));
+        leaf.remove(index(price));
         if (leaf.bitmap == 0) {
             release(leaf);
         }
@@ -90,7 +86,7 @@ final class PriceTrie {
             height++;
         }
         for (; height > 0; height--) {
-            node = ((TrieBranch) node).children[Long.numberOfTrailingZeros(above)];
+            node = ((TrieBranch) node).child(Long.numberOfTrailingZeros(above));
             above = node.bitmap;
         }
         found = Long.numberOfTrailingZeros(above);
@@ -111,7 +107,7 @@ final class PriceTrie {
             height++;
         }
         for (; height > 0; height--) {
-            node = ((TrieBranch) node).children[MASK - Long.numberOfLeadingZeros(below)];
+            node = ((TrieBranch) node).child(MASK - Long.numberOfLeadingZeros(below));
             below = node.bitmap;
         }
         found = MASK - Long.numberOfLeadingZeros(below);
@@ -130,11 +126,11 @@ final class PriceTrie {
         int shift = rootShift;
         for (; shift > BITS; shift -= BITS) {
             final int index = index(price >>> shift);
-            final TrieBranch child = (TrieBranch) branch.children[index];
+            final TrieBranch child = (TrieBranch) branch.child(index);
             branch = child == null ? addBranch(branch, index) : child;
         }
         final int index = index(price >>> BITS);
-        final TrieLeaf child = (TrieLeaf) branch.children[index];
+        final TrieLeaf child = (TrieLeaf) branch.child(index);
         return child == null ? addLeaf(branch, index) : child;
     }
 
@@ -146,35 +142,20 @@ final class PriceTrie {
     private void growRoot() {
         if (root.bitmap != 0) {
             final TrieBranch old = root;
-            root = acquireBranch();
+            root = pools.acquireBranch();
             root.put(index(0), old);
         }
         rootShift += BITS;
     }
 
     private TrieBranch addBranch(final TrieBranch parent, final int index) {
-        final TrieBranch branch = acquireBranch();
+        final TrieBranch branch = pools.acquireBranch();
         parent.put(index, branch);
         return branch;
     }
 
-    private TrieBranch acquireBranch() {
-        final TrieBranch branch = branchPool;
-        if (branch == null) {
-            return new TrieBranch();
-        }
-        branchPool = branch.parent;
-        branch.parent = null;
-        return branch;
-    }
-
     private TrieLeaf addLeaf(final TrieBranch parent, final int index) {
-        TrieLeaf leaf = leafPool;
-        if (leaf == null) {
-            leaf = new TrieLeaf();
-        } else {
-            leafPool = leaf.nextInPool;
-        }
+        final TrieLeaf leaf = pools.acquireLeaf();
         parent.put(index, leaf);
         return leaf;
     }
@@ -182,14 +163,13 @@ final class PriceTrie {
     private void release(final TrieLeaf leaf) {
         TrieBranch branch = leaf.parent;
         branch.remove(leaf.indexInParent);
-        leaf.prefix = TrieLeaf.NO_PREFIX;
-        leaf.nextInPool = leafPool;
-        leafPool = leaf;
+        // Another trie may reuse the leaf for the same prices, so it must not stay in this cache.
+        recent[(int) leaf.prefix & LEAF_CACHE_SIZE - 1] = null;
+        pools.release(leaf);
         while (branch.bitmap == 0 && branch != root) {
             final TrieBranch parent = branch.parent;
             parent.remove(branch.indexInParent);
-            branch.parent = branchPool;
-            branchPool = branch;
+            pools.release(branch);
             branch = parent;
         }
     }

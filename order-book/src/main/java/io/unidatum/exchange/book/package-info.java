@@ -15,6 +15,6 @@
  * <p>Prices and quantities are positive integers in units that the caller chooses. Prices in whole ticks work best,
  * because the price index (a radix tree, {@link io.unidatum.exchange.book.PriceTrie}) needs one tree level per six bits
  * of the largest price. Orders, levels and tree nodes are pooled, so a book stops allocating once it has reached its
- * peak depth. Books are not thread safe.
+ * peak depth, unless its prices are scattered over more than a million ticks. Books are not thread safe.
  */
 package io.unidatum.exchange.book;

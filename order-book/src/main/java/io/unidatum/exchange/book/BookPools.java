@@ -1,0 +1,75 @@
+package io.unidatum.exchange.book;
+
+/**
+ * Reusable price levels and index nodes. Books on one thread can share them, so that their memory follows the peak of
+ * their total depth and not the sum of each book's peak. Not thread safe.
+ */
+public final class BookPools {
+    /** The first nodes stay dense, which is fastest. They cover a million prices and take 5 to 10 MB. */
+    private static final int DENSE_NODES = 1 << 14;
+
+    private int denseNodesLeft;
+    private PriceLevel levels;
+    private TrieLeaf leaves;
+    private TrieBranch branches;
+
+    /** Creates empty pools. */
+    public BookPools() {
+        this(DENSE_NODES);
+    }
+
+    BookPools(final int denseNodes) {
+        denseNodesLeft = denseNodes;
+    }
+
+    PriceLevel acquireLevel() {
+        final PriceLevel level = levels;
+        if (level == null) {
+            return new PriceLevel();
+        }
+        levels = level.nextInPool;
+        return level;
+    }
+
+    TrieLeaf acquireLeaf() {
+        final TrieLeaf leaf = leaves;
+        if (leaf == null) {
+            return new TrieLeaf(takeDenseNode());
+        }
+        leaves = leaf.nextInPool;
+        return leaf;
+    }
+
+    TrieBranch acquireBranch() {
+        final TrieBranch branch = branches;
+        if (branch == null) {
+            return new TrieBranch(takeDenseNode());
+        }
+        branches = branch.parent;
+        branch.parent = null;
+        return branch;
+    }
+
+    void release(final PriceLevel level) {
+        level.nextInPool = levels;
+        levels = level;
+    }
+
+    void release(final TrieLeaf leaf) {
+        leaf.nextInPool = leaves;
+        leaves = leaf;
+    }
+
+    void release(final TrieBranch branch) {
+        branch.parent = branches;
+        branches = branch;
+    }
+
+    private boolean takeDenseNode() {
+        if (denseNodesLeft == 0) {
+            return false;
+        }
+        denseNodesLeft--;
+        return true;
+    }
+}
