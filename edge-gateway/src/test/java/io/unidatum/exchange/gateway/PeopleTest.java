@@ -44,6 +44,9 @@ class PeopleTest {
     class Keys extends PeopleKeyCases {}
 
     @Nested
+    class FullExchange extends PeopleCapacityCases {}
+
+    @Nested
     class Addresses extends PeopleAddressCases {}
 
     @Nested

@@ -73,6 +73,24 @@ class CustodianApiTest {
     }
 
     @Test
+    void shouldNotCreditADepositAgainThatTheClusterHasForgotten() throws Exception {
+        final String deposit = "{\"id\":\"SEPA 1\",\"account\":\"1001\",\"asset\":\"CHF\",\"amount\":\"7\"}";
+        // The database lacks the deposit, as after a restore.
+        exchange.lagging(true);
+        assertThat(send("POST", "deposits", deposit)).startsWith("200");
+        exchange.forgetDepositIds();
+        assertThat(send("POST", "deposits", deposit)).startsWith("503");
+
+        exchange.lagging(false);
+        assertThat(send("POST", "deposits", deposit)).startsWith("200");
+        assertThat(send("POST", "deposits", deposit.replace("7", "8"))).startsWith("409");
+        assertThat(exchange.deposits()).isEqualTo(1);
+        assertThat(send("POST", "deposits", deposit.replace("SEPA 1", "SEPA 2")))
+                .startsWith("200");
+        assertThat(exchange.deposits()).isEqualTo(2);
+    }
+
+    @Test
     void shouldTellWhatToPayAndHearWhatBecameOfIt() throws Exception {
         final long paid = exchange.requestWithdrawal(ALICE, USD, 25 * ONE, 0, "DE89370400440532013000");
         final long refused = exchange.requestWithdrawal(ALICE, USD, ONE, 0, "DE89370400440532013001");

@@ -48,4 +48,20 @@ class BalancesTest {
             }
         });
     }
+
+    @Test
+    void shouldKeepTheOtherBalancesWhileItDropsEmptiedOnes() {
+        final AssetRegistry registry = new AssetRegistry();
+        final MutableLong total = new MutableLong();
+        final Account account = new Account(1000, 0, total);
+        for (int id = 1; id <= ASSETS; id++) {
+            registry.create(id, id);
+            account.addAvailable(registry.get(id), id);
+        }
+        for (int id = 1; id <= ASSETS; id++) {
+            assertThat(account.available(registry.get(id))).isEqualTo(id);
+            account.addAvailable(registry.get(id), -id);
+            assertThat(total.get()).isEqualTo(ASSETS - id);
+        }
+    }
 }

@@ -1,7 +1,11 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.protocol.Capacity;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.testing.property.Generator;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
@@ -59,6 +63,30 @@ class StateMachineModelTest {
             between.forEach(exchange::step);
             exchange.switchOn(3);
             after.forEach(exchange::step);
+        });
+    }
+
+    /** Limits close to the usage are reached often. A node restored in the middle must decide the same. */
+    @Test
+    void shouldDoWhatTheModelDoesAtItsCapacity() {
+        Property.tries(30).check(inputs -> {
+            final ModelledExchange exchange = new ModelledExchange(EncodingVersions.LASTING_STOPS);
+            inputs.draw("before", Histories.upTo(40)).forEach(exchange::step);
+            exchange.switchOn(EncodingVersions.CAPACITY);
+            final int resources = Resource.values().length;
+            final List<Integer> room = inputs.draw("room", integers(0, 11).list(resources, resources));
+            exchange.operate(c -> c.setCapacity(Capacity.of(resource -> {
+                final int more = room.get(resource.ordinal());
+                return more > 7 ? 0 : exchange.engine.machine.usage(resource) + more;
+            })));
+            inputs.draw("between", Histories.upTo(150)).forEach(exchange::step);
+
+            final EngineUnderTest restored = new EngineUnderTest();
+            restored.restore(exchange.engine.snapshot());
+            final int restoredAt = exchange.log.size();
+            inputs.draw("after", Histories.upTo(150)).forEach(exchange::step);
+            exchange.log.stream().skip(restoredAt).forEach(restored::apply);
+            assertThat(restored.machine.stateHash()).isEqualTo(exchange.engine.machine.stateHash());
         });
     }
 

@@ -41,6 +41,10 @@ final class RecordedJournal implements JournalSink {
 
     /** Creates a journal that continues from the position of a restored state machine. */
     RecordedJournal(final ExchangeStateMachine machine) {
+        startAt(machine);
+    }
+
+    void startAt(final ExchangeStateMachine machine) {
         lastSequence = machine.lastSequence();
         chainHash = machine.chainHash();
         position = machine.journalPosition();

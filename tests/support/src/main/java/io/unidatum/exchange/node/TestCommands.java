@@ -1,6 +1,7 @@
 package io.unidatum.exchange.node;
 
 import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.runtime.Ed25519Key;
@@ -130,10 +131,16 @@ public final class TestCommands {
 
     /** Credits an account under a random deposit id. */
     public static Command deposit(final long account, final int assetId, final long amount) {
+        return deposit(account, assetId, amount, 0);
+    }
+
+    /** Credits an account under a random id, which the ledger does not have up to the given event. */
+    public static Command deposit(
+            final long account, final int assetId, final long amount, final long checkedSequence) {
         final byte[] depositId = new byte[PrincipalKey.LENGTH];
         RANDOM.nextBytes(depositId);
         return encode(account, command -> {
-            final DepositEncoder encoder = command.deposit();
+            final DepositEncoder encoder = command.deposit().checkedSequence(checkedSequence);
             encoder.assetId(assetId).amount(amount);
             put(encoder.depositId(), depositId);
         });
@@ -252,6 +259,11 @@ public final class TestCommands {
                 .marginNs(marginNs)
                 .scarceMembers((short) scarceMembers)
                 .reason(""));
+    }
+
+    /** Sets the limits that are not 0. */
+    public static Command setCapacity(final Capacity limits) {
+        return encode(0, command -> limits.encode(command.setCapacity().limits()));
     }
 
     /** Writes the state's hash into the journal. */

@@ -38,7 +38,7 @@ class AdminCommandTest {
         cluster = ExchangeTestCluster.launch(1);
         cluster.bootstrap(2);
         cluster.operatorKey().save(folder.resolve("operator.key"));
-        assertThat(admin(0, "encoding-version", "9")).startsWith("Encoding version 9 is switched on");
+        assertThat(admin(0, "encoding-version", "10")).startsWith("Encoding version 10 is switched on");
     }
 
     @AfterAll

@@ -1,0 +1,89 @@
+package io.unidatum.exchange.engine;
+
+import static io.unidatum.exchange.engine.Exchange.BTC;
+import static io.unidatum.exchange.engine.Exchange.accept;
+import static io.unidatum.exchange.engine.Market.MAKER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.protocol.Capacity;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The cluster forgets old deposit ids, and still credits none twice. */
+class DepositWindowTest {
+    private static final int WINDOW = 10;
+
+    private final Exchange exchange = new Market().exchange;
+
+    @Test
+    void shouldCreditEachOfManyDepositsOnceWithinASmallWindow() {
+        switchOn(exchange);
+        final Map<Long, Long> checkedById = new TreeMap<>();
+        for (long id = 100; id < 2_300; id++) {
+            checkedById.put(id, exchange.machine.lastSequence());
+            accept(deposit(exchange, id, checkedById.get(id)));
+        }
+        assertThat(exchange.machine.usage(Resource.DEPOSIT_IDS)).isEqualTo(WINDOW);
+
+        // Each is sent again as by a database that was restored to just before it.
+        final Exchange restarted = restart();
+        checkedById.forEach((id, checked) -> {
+            final RejectReason expected =
+                    id < 2_300 - WINDOW ? RejectReason.DEPOSIT_NOT_CHECKED : RejectReason.DUPLICATE_DEPOSIT;
+            assertThat(deposit(exchange, id, checked).reason()).isEqualTo(expected);
+            assertThat(deposit(restarted, id, checked).reason()).isEqualTo(expected);
+        });
+        for (final long unchecked : new long[] {0, -1, exchange.machine.lastSequence() + 1}) {
+            assertThat(deposit(exchange, 100, unchecked).reason()).isEqualTo(RejectReason.DEPOSIT_NOT_CHECKED);
+        }
+    }
+
+    @Test
+    void shouldKeepCreditingAndKeepTheIdsWhileTheLedgerIsBehind() {
+        switchOn(exchange);
+        final long ledgerSequence = exchange.machine.lastSequence();
+        for (long id = 100; id < 130; id++) {
+            accept(deposit(exchange, id, ledgerSequence));
+        }
+        assertThat(deposit(exchange, 100, ledgerSequence).reason()).isEqualTo(RejectReason.DUPLICATE_DEPOSIT);
+        accept(deposit(exchange, 130, exchange.machine.lastSequence()));
+        assertThat(exchange.machine.usage(Resource.DEPOSIT_IDS)).isEqualTo(WINDOW);
+    }
+
+    @Test
+    void shouldForgetTheSameIdsOnANodeThatStartedFromAnOlderSnapshot() {
+        for (long id = 130; id > 100; id--) {
+            accept(deposit(exchange, id, 0));
+        }
+        final Exchange restarted = restart();
+        for (final Exchange node : List.of(exchange, restarted)) {
+            switchOn(node);
+            accept(deposit(node, 200, node.machine.lastSequence()));
+            assertThat(node.machine.usage(Resource.DEPOSIT_IDS)).isEqualTo(WINDOW);
+        }
+        assertThat(restarted.machine.stateHash()).isEqualTo(exchange.machine.stateHash());
+    }
+
+    private Exchange restart() {
+        final Exchange restarted = new Exchange();
+        Exchange.restore(restarted.machine, exchange.snapshot());
+        restarted.journal.startAt(restarted.machine);
+        restarted.now = exchange.now;
+        restarted.commands.requestId = exchange.commands.requestId;
+        return restarted;
+    }
+
+    private static void switchOn(final Exchange node) {
+        accept(node.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
+        accept(node.operate(c -> c.setCapacity(Capacity.NONE.with(Resource.DEPOSIT_IDS, WINDOW))));
+    }
+
+    private static Answer deposit(final Exchange node, final long id, final long checkedSequence) {
+        return node.adapt(MAKER, c -> c.deposit(BTC, 1, id, checkedSequence));
+    }
+}
