@@ -49,7 +49,8 @@ final class FirmHandlers {
         if (named == null && master.subAccounts.length == ProtocolLimits.MAX_SUB_ACCOUNTS) {
             return RejectReason.TOO_MANY_SUB_ACCOUNTS;
         }
-        final RejectReason room = named == null ? state.capacity.checkOne(Resource.ACCOUNTS, master, command) : RejectReason.NONE;
+        final RejectReason room =
+                named == null ? state.capacity.checkOne(Resource.ACCOUNTS, master, command) : RejectReason.NONE;
         if (room != RejectReason.NONE) {
             return room;
         }

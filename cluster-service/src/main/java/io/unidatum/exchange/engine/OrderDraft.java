@@ -186,7 +186,9 @@ final class OrderDraft {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
         if (!order.mayRest && !order.isConditional()) {
-            return replaced.count() == 0 ? state.capacity.checkFill(order.account, order.instrument) : RejectReason.NONE;
+            return replaced.count() == 0
+                    ? state.capacity.checkFill(order.account, order.instrument)
+                    : RejectReason.NONE;
         }
         final RejectReason room = state.capacity.checkOrders(order.account, order.instrument, 1 - replaced.count());
         if (room != RejectReason.NONE) {

@@ -118,16 +118,20 @@ final class RegistrySnapshotReader {
         SnapshotReader.check(state.accounts.get(apiKey.account()) != null, "an API key belongs to an unknown account");
         final Account owner = state.accounts.get(apiKey.account());
         SnapshotReader.check(owner != null, "an API key belongs to an unknown account");
-        state.apiKeys.set(owner, new ApiKeys.ApiKey(
-                apiKey.apiKeyId(),
-                apiKey.account(),
-                apiKey.generation(),
-                apiKey.permissions().getRaw(),
-                apiKey.enabled() == BooleanType.TRUE,
-                hasTerms ? apiKey.expireTime() : 0,
-                hasTerms
-                        ? new FixedText()
-                                .read(apiKey.buffer(), apiKey.offset() + ApiKeyStateDecoder.networksEncodingOffset())
-                        : FixedText.EMPTY));
+        state.apiKeys.set(
+                owner,
+                new ApiKeys.ApiKey(
+                        apiKey.apiKeyId(),
+                        apiKey.account(),
+                        apiKey.generation(),
+                        apiKey.permissions().getRaw(),
+                        apiKey.enabled() == BooleanType.TRUE,
+                        hasTerms ? apiKey.expireTime() : 0,
+                        hasTerms
+                                ? new FixedText()
+                                        .read(
+                                                apiKey.buffer(),
+                                                apiKey.offset() + ApiKeyStateDecoder.networksEncodingOffset())
+                                : FixedText.EMPTY));
     }
 }

@@ -34,7 +34,10 @@ final class RequestSnapshotWriter {
                     .lastSequence(table.get(record, RequestTable.LAST_SEQUENCE))
                     .time(table.get(record, RequestTable.TIME))
                     .reserveFirm(table.get(record, RequestTable.RESERVE_FIRM));
-            output.emit(output.version() >= SnapshotWriter.WITH_CAPACITY ? RequestStateEncoder.BLOCK_LENGTH : RequestStateEncoder.reserveFirmEncodingOffset());
+            output.emit(
+                    output.version() >= SnapshotWriter.WITH_CAPACITY
+                            ? RequestStateEncoder.BLOCK_LENGTH
+                            : RequestStateEncoder.reserveFirmEncodingOffset());
         }
     }
 }

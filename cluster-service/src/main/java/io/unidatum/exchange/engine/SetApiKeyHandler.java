@@ -51,7 +51,8 @@ final class SetApiKeyHandler implements CommandHandler {
         if (before != null && before.account() != account.id) {
             return RejectReason.ALREADY_EXISTS;
         }
-        final RejectReason room = before == null ? state.capacity.checkOne(Resource.API_KEYS, account, command) : RejectReason.NONE;
+        final RejectReason room =
+                before == null ? state.capacity.checkOne(Resource.API_KEYS, account, command) : RejectReason.NONE;
         if (room != RejectReason.NONE) {
             return room;
         }

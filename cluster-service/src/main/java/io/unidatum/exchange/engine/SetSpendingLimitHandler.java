@@ -49,7 +49,9 @@ final class SetSpendingLimitHandler implements CommandHandler {
         if (decoder.amount() < 0 || present == null && state.budgets.countOf(apiKeyId) == SpendingLimit.MAX_PER_KEY) {
             return RejectReason.INVALID_LIMIT;
         }
-        final RejectReason room = present == null ? state.capacity.checkOne(Resource.SPENDING_LIMITS, account, command) : RejectReason.NONE;
+        final RejectReason room = present == null
+                ? state.capacity.checkOne(Resource.SPENDING_LIMITS, account, command)
+                : RejectReason.NONE;
         if (room != RejectReason.NONE) {
             return room;
         }

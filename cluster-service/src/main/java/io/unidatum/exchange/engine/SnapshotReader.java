@@ -121,7 +121,8 @@ final class SnapshotReader {
                 snapshotHeader.wrap(buffer, block, blockLength, version);
                 readHeader(buffer);
             }
-            case DepositStateDecoder.TEMPLATE_ID -> CapacitySnapshot.read(deposit.wrap(buffer, block, blockLength, version), state);
+            case DepositStateDecoder.TEMPLATE_ID ->
+                CapacitySnapshot.read(deposit.wrap(buffer, block, blockLength, version), state);
             case CapacityStateDecoder.TEMPLATE_ID ->
                 CapacitySnapshot.read(new CapacityStateDecoder().wrap(buffer, block, blockLength, version), state);
             case SpendingLimitStateDecoder.TEMPLATE_ID -> spending.readLimit(buffer, block, blockLength, version);

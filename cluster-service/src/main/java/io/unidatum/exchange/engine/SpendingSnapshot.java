@@ -30,7 +30,9 @@ final class SpendingSnapshot {
                     .period(budget.period);
             output.emit(SpendingLimitStateEncoder.BLOCK_LENGTH);
         }
-        accounts.stream().filter(account -> account.spendingLimitCount != 0).forEach(account -> writeOrders(output, account));
+        accounts.stream()
+                .filter(account -> account.spendingLimitCount != 0)
+                .forEach(account -> writeOrders(output, account));
     }
 
     private static void writeOrders(final SnapshotOutput output, final Account account) {

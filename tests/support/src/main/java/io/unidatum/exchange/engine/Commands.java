@@ -172,11 +172,11 @@ final class Commands extends TraderCommands {
     }
 
     byte[] deposit(final int asset, final long amount, final long depositId) {
- return deposit(asset, amount, depositId, 0);
-}
+        return deposit(asset, amount, depositId, 0);
+    }
 
- byte[] deposit(final int asset, final long amount, final long depositId, final long checkedSequence) {
- final DepositEncoder encoder = next().deposit().checkedSequence(checkedSequence);
+    byte[] deposit(final int asset, final long amount, final long depositId, final long checkedSequence) {
+        final DepositEncoder encoder = next().deposit().checkedSequence(checkedSequence);
         encoder.assetId(asset).amount(amount);
         encoder.depositId().w0(depositId).w1(0).w2(0).w3(0);
         return message();
@@ -216,11 +216,11 @@ final class Commands extends TraderCommands {
     }
 
     byte[] setCapacity(final Capacity limits) {
- limits.encode(next().setCapacity().reason("why").limits());
- return message();
-}
+        limits.encode(next().setCapacity().reason("why").limits());
+        return message();
+    }
 
- byte[] setRetention(final long marginNs, final int scarceMembers) {
+    byte[] setRetention(final long marginNs, final int scarceMembers) {
         next().setRetention()
                 .marginNs(marginNs)
                 .scarceMembers((short) scarceMembers)

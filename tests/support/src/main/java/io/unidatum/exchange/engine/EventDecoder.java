@@ -330,7 +330,7 @@ final class EventDecoder {
                     case SpendingChangedDecoder.TEMPLATE_ID -> new SpendingChangedDecoder();
                     case SpendingLimitChangedDecoder.TEMPLATE_ID -> new SpendingLimitChangedDecoder();
                     case RetentionChangedDecoder.TEMPLATE_ID -> new RetentionChangedDecoder();
- case CapacityChangedDecoder.TEMPLATE_ID -> new CapacityChangedDecoder();
+                    case CapacityChangedDecoder.TEMPLATE_ID -> new CapacityChangedDecoder();
                     case SubAccountChangedDecoder.TEMPLATE_ID -> new SubAccountChangedDecoder();
                     case VolumeTierChangedDecoder.TEMPLATE_ID -> new VolumeTierChangedDecoder();
                     case MarketFeesChangedDecoder.TEMPLATE_ID -> new MarketFeesChangedDecoder();

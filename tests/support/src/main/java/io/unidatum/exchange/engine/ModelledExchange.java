@@ -155,13 +155,14 @@ final class ModelledExchange {
                 : Answer.decode(new UnsafeBuffer(response)).reason();
     }
 
-    /** Checks that TestOrder predicted the result. It ignores the request store, rate limits and a dormant ReplaceOrder. */
+    /** Checks that TestOrder predicted the result. It ignores request ids, load and a dormant ReplaceOrder. */
     private void requirePredicted(final RejectReason verdict, final byte[] response) {
 
         final Answer answer = Answer.decode(new UnsafeBuffer(response));
         final boolean isExempt = answer.replayed()
                 || answer.reason() == RejectReason.REQUEST_ID_REUSED
-                || answer.reason() == RejectReason.RATE_LIMITED || answer.reason() == RejectReason.OVERLOADED
+                || answer.reason() == RejectReason.RATE_LIMITED
+                || answer.reason() == RejectReason.OVERLOADED
                 || answer.commandTemplateId() == ReplaceOrderDecoder.TEMPLATE_ID
                         && !engine.machine.state().knowsVersion9();
         if (!isExempt && answer.reason() != verdict) {

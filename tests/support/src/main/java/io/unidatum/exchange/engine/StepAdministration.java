@@ -133,7 +133,7 @@ final class StepAdministration {
         writer.header(e.header(), step, writer.account(step));
         e.assetId(1 + step.b() % 3).amount(amount);
         e.checkedSequence(step.d() % 4 == 0 ? 0 : writer.model.lastSequence() + 2 - step.d() % 40);
- e.depositId().w0(id).w1(0).w2(0).w3(0);
+        e.depositId().w0(id).w1(0).w2(0).w3(0);
         return writer.message(e);
     }
 

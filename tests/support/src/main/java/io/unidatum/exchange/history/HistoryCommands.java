@@ -207,11 +207,11 @@ final class HistoryCommands {
     }
 
     int capacity(final Capacity limits) {
- limits.encode(next().setCapacity().reason("history").limits());
- return length();
-}
+        limits.encode(next().setCapacity().reason("history").limits());
+        return length();
+    }
 
- int adjust(final int asset, final long amount) {
+    int adjust(final int asset, final long amount) {
         next().adjustBalance().assetId(asset).amount(amount).reason("random");
         return length();
     }

@@ -72,9 +72,9 @@ final class ModelAccounts {
             account.ownLimits.remove(d.instrumentId());
         } else {
             if (command.role != Role.OPERATOR) {
- exchange.capacity.checkPosition(account, d.instrumentId());
-}
- account.ownLimits.put(d.instrumentId(), limits);
+                exchange.capacity.checkPosition(account, d.instrumentId());
+            }
+            account.ownLimits.put(d.instrumentId(), limits);
         }
         exchange.adminEvents.limits(account, d.instrumentId(), limits, d.reason());
     }
@@ -176,7 +176,7 @@ final class ModelAccounts {
             Rejected.when(
                     present == null && account.connections.size() >= MAX_CONNECTIONS,
                     RejectReason.TOO_MANY_CONNECTIONS);
- exchange.capacity.check(Resource.CONNECTIONS, account, present == null ? 1 : 0);
+            exchange.capacity.check(Resource.CONNECTIONS, account, present == null ? 1 : 0);
             final ModelConnection connection =
                     account.connections.computeIfAbsent(command.connectionId, ModelConnection::new);
             connection.sessionId = d.sessionId();

@@ -71,7 +71,7 @@ final class ModelAdministration {
         Rejected.when(!state.feeTiers.containsKey((int) d.feeTier()), RejectReason.UNKNOWN_FEE_TIER);
         Rejected.when(state.accounts.containsKey(command.account), RejectReason.ALREADY_EXISTS);
         exchange.capacity.check(Resource.ACCOUNTS, null, 1);
- create(command.account, d.feeTier());
+        create(command.account, d.feeTier());
     }
 
     private void create(final long id, final int feeTier) {
@@ -93,9 +93,9 @@ final class ModelAdministration {
         final int version = command.read(new SetEncodingVersionDecoder()).encodingVersion();
         Rejected.when(version < state.encodingVersion || version > NEWEST_ENCODING, RejectReason.UNSUPPORTED_VERSION);
         if (state.encodingVersion < 10) {
- state.deposits.replaceAll((id, sequence) -> state.lastSequence + 1);
-}
- state.encodingVersion = version;
+            state.deposits.replaceAll((id, sequence) -> state.lastSequence + 1);
+        }
+        state.encodingVersion = version;
         exchange.adminEvents.version();
     }
 

@@ -58,7 +58,8 @@ final class ModelCapacity {
                 account == null || count(resource, a -> a.master == account.master) + more <= limits.share(resource);
         final long room = limits.get(resource) - (holdsLittle ? 0 : limits.reserve(resource));
         Rejected.when(
-                usage(resource) + more > room, RejectReason.valueOf(resource.name().replaceAll("S$", "_CAPACITY")));
+                usage(resource) + more > room,
+                RejectReason.valueOf(resource.name().replaceAll("S$", "_CAPACITY")));
     }
 
     void checkFill(final ModelAccount account, final ModelInstrument instrument) {
@@ -119,7 +120,8 @@ final class ModelCapacity {
             case POSITIONS -> state.instruments.keySet().stream().filter(id -> hasPosition(account, id));
             case API_KEYS -> exchange.spending.keysOf(account);
             case SPENDING_LIMITS ->
-                exchange.spending.keysOf(account)
+                exchange.spending
+                        .keysOf(account)
                         .flatMap(key -> exchange.spending.limits.getOrDefault(key, Map.of()).values().stream());
             case CONNECTIONS -> account.connections.values().stream();
             case WITHDRAWALS -> state.withdrawals.stream().filter(w -> w.isOpen && w.account == account);

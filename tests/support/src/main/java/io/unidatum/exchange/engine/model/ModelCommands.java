@@ -73,7 +73,9 @@ final class ModelCommands {
         withdrawals();
         retention(exchange.retention);
         firms();
- add(SetCapacityDecoder.TEMPLATE_ID, new Kind(SetCapacityDecoder.BLOCK_LENGTH, 8, OPERATOR, exchange.capacity::onSet));
+        add(
+                SetCapacityDecoder.TEMPLATE_ID,
+                new Kind(SetCapacityDecoder.BLOCK_LENGTH, 8, OPERATOR, exchange.capacity::onSet));
         add7(new ReplaceOrderDecoder(), GATEWAY, new ModelReplacements(exchange)::onReplace);
         add(
                 NewOrderListDecoder.TEMPLATE_ID,
@@ -167,7 +169,11 @@ final class ModelCommands {
                 OPERATOR,
                 admin::onSetEncodingVersion);
         add0(SetAccountDecoder.TEMPLATE_ID, SetAccountDecoder.BLOCK_LENGTH, OPERATOR, exchange.accounts::onSetAccount);
-        add0(DepositDecoder.TEMPLATE_ID, DepositDecoder.checkedSequenceEncodingOffset(), creditors, exchange.accounts::onDeposit);
+        add0(
+                DepositDecoder.TEMPLATE_ID,
+                DepositDecoder.checkedSequenceEncodingOffset(),
+                creditors,
+                exchange.accounts::onDeposit);
         add0(
                 AdjustBalanceDecoder.TEMPLATE_ID,
                 AdjustBalanceDecoder.BLOCK_LENGTH,

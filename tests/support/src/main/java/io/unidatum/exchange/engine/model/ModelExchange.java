@@ -106,7 +106,9 @@ public final class ModelExchange {
     /** The whole state as messages of the snapshot's schema, in order. */
     public List<ModelMessage> snapshot() {
         return new ModelSnapshot(state, withdrawals.today(), retention, spending)
-                .write(capacity.snapshot(), Stream.concat(Stream.concat(fees.snapshot(), makers.snapshot()), firms.snapshot()));
+                .write(
+                        capacity.snapshot(),
+                        Stream.concat(Stream.concat(fees.snapshot(), makers.snapshot()), firms.snapshot()));
     }
 
     /** The number of requests that are remembered. */

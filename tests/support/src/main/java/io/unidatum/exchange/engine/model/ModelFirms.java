@@ -51,7 +51,8 @@ final class ModelFirms {
         Rejected.when(
                 present.stream().anyMatch(a -> a != named && a.name.equals(d.name())), RejectReason.ALREADY_EXISTS);
         Rejected.when(named == null && present.size() == 100, RejectReason.TOO_MANY_SUB_ACCOUNTS);
- exchange.capacity.check(Resource.ACCOUNTS, command.role == Role.OPERATOR ? null : master, named == null ? 1 : 0);
+        exchange.capacity.check(
+                Resource.ACCOUNTS, command.role == Role.OPERATOR ? null : master, named == null ? 1 : 0);
 
         final ModelAccount account = named == null ? create(master) : named;
         account.name = d.name();
@@ -71,9 +72,9 @@ final class ModelFirms {
         Rejected.when(from.blocked || state.encodingVersion >= 9 && to.blocked, RejectReason.ACCOUNT_BLOCKED);
         final BigInteger amount = Exact.of(d.amount());
         Rejected.when(state.available(from, d.assetId()).compareTo(amount) < 0, RejectReason.INSUFFICIENT_BALANCE);
- if (!from.total(d.assetId()).equals(amount)) {
- exchange.capacity.checkBalance(to, d.assetId());
-}
+        if (!from.total(d.assetId()).equals(amount)) {
+            exchange.capacity.checkBalance(to, d.assetId());
+        }
         exchange.spending.check(exchange.spending.keyOf(command), d.assetId(), amount);
 
         exchange.spending.spend(exchange.spending.keyOf(command), d.assetId(), amount);

@@ -56,7 +56,7 @@ final class ModelMakers {
                     d.windowNs() < 1_000_000 || d.windowNs() > HOUR || d.freezeNs() < 0 || d.freezeNs() > HOUR,
                     RejectReason.INVALID_DURATION);
             exchange.capacity.checkPosition(p.account, p.instrument.id);
- p.quantity = d.quantity();
+            p.quantity = d.quantity();
             p.window = d.windowNs();
             p.freeze = d.freezeNs();
             p.account.protections.put(p.instrument.id, p);

@@ -44,7 +44,8 @@ public record ModelMessage(byte[] bytes) {
 
     static {
         final List<Supplier<MessageDecoderFlyweight>> all = List.of(
-                SnapshotHeaderDecoder::new, CapacityStateDecoder::new,
+                SnapshotHeaderDecoder::new,
+                CapacityStateDecoder::new,
                 FeeTierStateDecoder::new,
                 AssetStateDecoder::new,
                 InstrumentStateDecoder::new,

@@ -258,9 +258,9 @@ final class ModelNewOrders {
                 state.findOpen(order.account, 0, order.clientOrderId) != null, RejectReason.DUPLICATE_CLIENT_ORDER_ID);
         if (ModelMatching.mayRest(order.type, order.timeInForce)) {
             rules.checkRoomForOrders(order.account, order.instrument, 1);
-} else {
- exchange.capacity.checkFill(order.account, order.instrument);
-}
+        } else {
+            exchange.capacity.checkFill(order.account, order.instrument);
+        }
         if (order.type == OrderType.TRAILING_STOP) {
             rules.checkRoomForTrailing(order.account, order.instrument);
         }

@@ -137,10 +137,10 @@ final class ModelOrderRules {
                     .count();
             Rejected.when(open + more > limit, RejectReason.TOO_MANY_OPEN_ORDERS);
         }
- if (more > 0) {
- exchange.capacity.check(Resource.ORDERS, account, more);
- exchange.capacity.checkFill(account, instrument);
-}
+        if (more > 0) {
+            exchange.capacity.check(Resource.ORDERS, account, more);
+            exchange.capacity.checkFill(account, instrument);
+        }
     }
 
     void checkRoomForTrailing(final ModelAccount account, final ModelInstrument instrument) {

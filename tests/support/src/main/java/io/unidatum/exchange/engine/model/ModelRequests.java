@@ -23,7 +23,14 @@ final class ModelRequests {
     /** The granularity of expiry in ns. */
     private static final long TICK = 1 << 20;
 
-    private static final Set<Integer> PROTECTIVE = Set.of(CancelOrderDecoder.TEMPLATE_ID, MassCancelDecoder.TEMPLATE_ID, FirmMassCancelDecoder.TEMPLATE_ID, KillSwitchDecoder.TEMPLATE_ID, SetConnectionDecoder.TEMPLATE_ID, SetDeadManTimerDecoder.TEMPLATE_ID, SetFirmDeadManTimerDecoder.TEMPLATE_ID);
+    private static final Set<Integer> PROTECTIVE = Set.of(
+            CancelOrderDecoder.TEMPLATE_ID,
+            MassCancelDecoder.TEMPLATE_ID,
+            FirmMassCancelDecoder.TEMPLATE_ID,
+            KillSwitchDecoder.TEMPLATE_ID,
+            SetConnectionDecoder.TEMPLATE_ID,
+            SetDeadManTimerDecoder.TEMPLATE_ID,
+            SetFirmDeadManTimerDecoder.TEMPLATE_ID);
 
     record Id(long high, long low) {}
 

@@ -39,7 +39,7 @@ final class ModelSpending {
 
     private final Map<Long, Long> accountOfKey = new HashMap<>();
     private final ModelExchange exchange;
- private final ModelState state;
+    private final ModelState state;
     private final EventWriter writer;
 
     ModelSpending(final ModelExchange exchange) {
@@ -56,7 +56,7 @@ final class ModelSpending {
     void onSetApiKey(final ModelCommand command) {
         final SetApiKeyDecoder d = command.read(new SetApiKeyDecoder());
         exchange.capacity.check(Resource.API_KEYS, null, accountOfKey.containsKey(d.apiKeyId()) ? 0 : 1);
- accountOfKey.put(d.apiKeyId(), command.account);
+        accountOfKey.put(d.apiKeyId(), command.account);
         final ApiKeyChangedEncoder e = writer.next(new ApiKeyChangedEncoder());
         writer.origin(e.origin());
         e.account(command.account)
@@ -91,8 +91,8 @@ final class ModelSpending {
                 d.period() == SpendingPeriod.NULL_VAL || d.period() == SpendingPeriod.SBE_UNKNOWN,
                 RejectReason.UNKNOWN_ENUM_VALUE);
         Rejected.when(d.amount() < 0, RejectReason.INVALID_LIMIT);
- final boolean exists = limits.getOrDefault(key, Map.of()).containsKey(asset);
- exchange.capacity.check(Resource.SPENDING_LIMITS, null, exists ? 0 : 1);
+        final boolean exists = limits.getOrDefault(key, Map.of()).containsKey(asset);
+        exchange.capacity.check(Resource.SPENDING_LIMITS, null, exists ? 0 : 1);
         final Limit limit =
                 limits.computeIfAbsent(key, id -> new TreeMap<>()).computeIfAbsent(asset, id -> new Limit());
         limit.key = key;

@@ -69,7 +69,7 @@ final class ModelWithdrawals {
                 .filter(w -> w.isOpen && w.account == account)
                 .count();
         Rejected.when(open >= MAX_OPEN, RejectReason.TOO_MANY_WITHDRAWALS);
- exchange.capacity.check(Resource.WITHDRAWALS, account, 1);
+        exchange.capacity.check(Resource.WITHDRAWALS, account, 1);
         final ModelWithdrawal withdrawal = new ModelWithdrawal(
                 state.nextWithdrawalId, account, asset, amount, rules.fee(), state.time, d.address());
         Rejected.when(
