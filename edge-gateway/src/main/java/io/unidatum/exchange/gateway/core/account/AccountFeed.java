@@ -46,6 +46,9 @@ public class AccountFeed implements ExchangeViewListener {
 
     private Recorder recorder;
     private ExchangeView view;
+    /** Kept apart from the view's sequence, which changes while a state image is loaded into the same view. */
+    private long dispatchedSequence;
+
     private OrderRecord latest;
     private OrderView accepted;
     private Execution acceptance;
@@ -110,7 +113,7 @@ public class AccountFeed implements ExchangeViewListener {
 
     /** Returns the global sequence of the last event dispatched. */
     public long sequence() {
-        return view.sequence();
+        return dispatchedSequence;
     }
 
     /** Returns the global sequence of the event being dispatched. */
@@ -125,8 +128,9 @@ public class AccountFeed implements ExchangeViewListener {
 
     /** Switches to a view loaded from a state image, and notifies all listeners. */
     public void onLoaded(final ExchangeView loaded) {
-        final long deliveredUntil = acceptance != null ? acceptance.sequence() - 1 : view == null ? 0 : view.sequence();
-        view = loaded;
+        final long deliveredUntil = acceptance != null ? acceptance.sequence() - 1 : dispatchedSequence;
+view = loaded;
+dispatchedSequence = loaded.sequence();
         latest = null;
         accepted = null;
         acceptance = null;
@@ -303,7 +307,8 @@ public class AccountFeed implements ExchangeViewListener {
 
     @Override
     public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
-        if (lastOfCommand) {
+        dispatchedSequence = lastSequence;
+if (lastOfCommand) {
             dispatchAccepted();
         }
         if (!notified.isEmpty()) {

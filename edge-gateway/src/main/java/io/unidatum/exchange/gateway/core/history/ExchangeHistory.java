@@ -221,10 +221,7 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
      * image.
      */
     private static long lastFill(final AccountView owner) {
-        return owner.fills().isEmpty()
-                ? owner.fundsSequence()
-                : Math.max(
-                        owner.fundsSequence(), owner.fills().iterator().next().sequence());
+        return Math.max(owner.fundsSequence(), owner.fillSequence());
     }
 
     private static long lastChange(final AccountView owner) {

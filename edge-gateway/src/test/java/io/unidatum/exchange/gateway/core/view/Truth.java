@@ -25,7 +25,7 @@ import org.agrona.DirectBuffer;
 public final class Truth implements JournalHandler {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final ExchangeView view = new ExchangeView(Integer.MAX_VALUE, 1, Integer.MAX_VALUE);
+    private final ExchangeView view = new ExchangeView(Long.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
     private final TreeMap<Long, List<Consumer<Truth>>> claims = new TreeMap<>();
 
     /** Adds what must hold once the event and the rest of its command have happened. */

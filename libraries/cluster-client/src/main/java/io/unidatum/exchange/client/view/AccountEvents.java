@@ -50,13 +50,14 @@ final class AccountEvents {
                 now.windowNs(),
                 now.freezeNs(),
                 now.frozenUntil());
-        changes.accountChanged(now.account(), now.accountSequence()).protection(view);
+        changes.accountChanged(now.account(), now.accountSequence());
+changes.state.put(view);
         changes.listener.onProtection(view);
     }
 
     void onLimits(final AccountLimitsChangedDecoder limits) {
         final AccountView view = changes.accountChanged(limits.account(), limits.accountSequence());
-        view.limits(
+        changes.state.put(view, 
                 (int) limits.instrumentId(),
                 new LimitsView(limits.maxOrderQuantity(), limits.maxOrderNotional(), limits.maxPosition()));
         changes.listener.onAccount(view);
@@ -86,7 +87,7 @@ final class AccountEvents {
     }
 
     void onConnection(final ConnectionChangedDecoder connection) {
-        final AccountView owner = changes.accountChanged(connection.account(), connection.accountSequence());
+        changes.accountChanged(connection.account(), connection.accountSequence());
         final ConnectionView view = new ConnectionView(
                 connection.account(),
                 connection.connectionId(),
@@ -95,14 +96,14 @@ final class AccountEvents {
                 connection.deadline(),
                 connection.state(),
                 changes.sequence);
-        owner.connection(view);
+        changes.state.put(view);
         changes.listener.onConnection(view);
     }
 
     void onSpendingLimit(final SpendingLimitChangedDecoder limit) {
         final AccountView owner = changes.accountChanged(limit.account(), limit.accountSequence());
         if (limit.assetId() == 0) {
-            changes.state.spending.remove(limit.apiKeyId());
+            changes.state.removeSpendingLimits(limit.apiKeyId());
             owner.openOrders().stream()
                     .filter(order -> order.chargedKey() == limit.apiKeyId())
                     .forEach(order -> order.chargedKey(0));

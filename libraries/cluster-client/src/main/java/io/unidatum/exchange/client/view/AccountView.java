@@ -1,5 +1,9 @@
 package io.unidatum.exchange.client.view;
 
+import org.agrona.collections.ArrayUtil;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.function.Consumer;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.TradingVolume;
 import io.unidatum.exchange.sbe.common.AccountStatus;
@@ -15,39 +19,34 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** An account with its balances, orders and fills. Mutable; read it only on the view's thread. */
+/**
+ * An account with its balances, positions and orders. Mutable; read it only on the view's thread.
+ *
+ * <p>A gateway holds millions of these, so a field that most accounts do not use belongs in {@link AccountExtras}.
+ */
 public final class AccountView {
-    private static final int MAX_ENDED_WITHDRAWALS = 100;
+    private static final PositionView[] NO_POSITIONS = {};
+    private static final Comparator<PositionView> BY_INSTRUMENT = Comparator.comparingInt(PositionView::instrumentId);
 
     private final long account;
-    private final Map<Integer, BalanceView> balances = new TreeMap<>();
-    private final Map<Long, OrderView> openOrders = new TreeMap<>();
-    private final Map<String, OrderView> ordersByClientId = new HashMap<>();
-    private final ArrayDeque<OrderView> closedOrders = new ArrayDeque<>(0);
-    private final ArrayDeque<FillView> fills = new ArrayDeque<>(0);
-    private final Map<Integer, PositionView> positions = new TreeMap<>();
-    private final Map<Integer, LimitsView> limits = new TreeMap<>();
-    private final Map<Long, ConnectionView> connections = new TreeMap<>(Long::compareUnsigned);
-    private final Map<Long, WithdrawalView> openWithdrawals = new TreeMap<>(Long::compareUnsigned);
-    private final ArrayDeque<WithdrawalView> endedWithdrawals = new ArrayDeque<>(0);
-    private final Map<Integer, ProtectionView> protections = new TreeMap<>();
-    private final List<AccountView> subAccounts = new ArrayList<>(0);
-    private AccountView master = this;
-    private String name = "";
+    private long[] balances = PackedBalances.NONE;
+    private PositionView[] positions = NO_POSITIONS;
+    private AccountExtras extras = AccountExtras.NONE;
+    // These three are null while they are empty.
+    private OrderChain openOrders;
+    private OrderChain closedOrders;
     private TradingVolume volume;
-    private int earnedTier = FeeSchedule.NONE;
-    private LimitsView accountLimits = LimitsView.NONE;
-    private long deadManTimeout;
-    private long deadManDeadline;
-    private boolean deadManCoversFirm;
+
+    private short feeTier;
+    private short earnedTier = FeeSchedule.NONE;
+    private int maxOpenOrders;
+    private int maxOrdersPerSecond;
     private long accountSequence;
-    private AccountStatus status = AccountStatus.ACTIVE;
-    private int feeTier;
-    private long maxOpenOrders;
-    private long maxOrdersPerSecond;
+    private long fundsSequence;
+    private long fillSequence;
     private long maxMissingOrderId;
     private long maxMissingSequence;
-    private long fundsSequence;
+    private long maxMissingTime;
 
     AccountView(final long account) {
         this.account = account;
@@ -64,136 +63,153 @@ public final class AccountView {
 
     /** The status, which determines whether the account may trade. */
     public AccountStatus status() {
-        return status;
+        return extras.status;
     }
 
     /** Whether neither the account nor its master is blocked. */
     public boolean isActive() {
-        return status == AccountStatus.ACTIVE && master.status == AccountStatus.ACTIVE;
+        return status() == AccountStatus.ACTIVE && master().status() == AccountStatus.ACTIVE;
     }
 
     /** The fee tier that an operator assigned to the firm. */
     public int feeTier() {
-        return master.feeTier;
+        return master().feeTier;
     }
 
     /** The tier that the firm has earned by volume; {@link FeeSchedule#NONE} if there is none. */
     public int earnedTier() {
-        return master.earnedTier;
+        return master().earnedTier;
     }
 
     /** The firm's volume in the 30 days before a {@linkplain TradingVolume#day day}, in the volume asset. */
     public long volumeBefore(final long day) {
-        return master.volume == null ? 0 : master.volume.before(day);
+        return master().volume == null ? 0 : master().volume.before(day);
     }
 
     /** The firm's master account: this one, unless it is a sub-account. */
     public AccountView master() {
-        return master;
+        return isSubAccount() ? extras.master : this;
     }
 
     public boolean isSubAccount() {
-        return master != this;
+        return extras.master != null;
     }
 
     /** A sub-account's name; empty for other accounts. */
     public String name() {
-        return name;
+        return extras.name;
     }
 
     /** A master's sub-accounts, in order of id; unmodifiable. */
     public List<AccountView> subAccounts() {
-        return Collections.unmodifiableList(subAccounts);
+        return Collections.unmodifiableList(extras.subAccounts);
     }
 
     /** This account, then its sub-accounts. */
     public Stream<AccountView> withSubAccounts() {
-        return Stream.concat(Stream.of(this), subAccounts.stream());
+        return Stream.concat(Stream.of(this), extras.subAccounts.stream());
     }
 
     /** All accounts of the firm, the master first. */
     public Stream<AccountView> firm() {
-        return master.withSubAccounts();
+        return master().withSubAccounts();
     }
 
     /** The enabled market-maker protections, by instrument id; unmodifiable. */
     public Map<Integer, ProtectionView> protections() {
-        return Collections.unmodifiableMap(protections);
+        return Collections.unmodifiableMap(extras.protections);
     }
 
     /** Maximum number of open orders; 0 if the exchange-wide limit applies. */
     public long maxOpenOrders() {
-        return maxOpenOrders;
+        return Integer.toUnsignedLong(maxOpenOrders);
     }
 
     /** Maximum number of new orders and amendments per second; 0 for no limit. */
     public long maxOrdersPerSecond() {
-        return maxOrdersPerSecond;
+        return Integer.toUnsignedLong(maxOrdersPerSecond);
     }
 
-    /** Returns the balance of an asset, or null if the account never held it. */
+    /** Returns the balance of an asset, or null if there is none. A zero balance is kept only for a while. */
     public BalanceView balance(final int assetId) {
-        return balances.get(assetId);
+        return PackedBalances.get(balances, account, assetId);
     }
 
     /** The account's balances in order of asset id, unmodifiable. */
     public Collection<BalanceView> balances() {
-        return Collections.unmodifiableCollection(balances.values());
+        return PackedBalances.all(balances, account);
     }
 
     /** The account's positions in order of instrument id, including flat ones with a history; unmodifiable. */
     public Collection<PositionView> positions() {
-        return Collections.unmodifiableCollection(positions.values());
+        return List.of(positions);
     }
 
-    /** Returns the position in an instrument, or null if the account never traded it. */
+    /** Returns the position in an instrument, or null if there is none. */
     public PositionView position(final int instrumentId) {
-        return positions.get(instrumentId);
+        final int index = Arrays.binarySearch(positions, new PositionView(instrumentId), BY_INSTRUMENT);
+return index < 0 ? null : positions[index];
     }
 
     /** The account's default risk limits, which apply to instruments without an override. */
     public LimitsView limits() {
-        return accountLimits;
+        return extras.accountLimits;
     }
 
     /** The per-instrument limit overrides, by instrument id; unmodifiable. */
     public Map<Integer, LimitsView> instrumentLimits() {
-        return Collections.unmodifiableMap(limits);
+        return Collections.unmodifiableMap(extras.limits);
     }
 
     /** Returns the effective limits for an instrument: its override, or else the account's defaults. */
     public LimitsView limits(final int instrumentId) {
-        return limits.getOrDefault(instrumentId, accountLimits);
+        return extras.limits.getOrDefault(instrumentId, extras.accountLimits);
     }
 
     /** The account's logical connections that are open or lost, in order of id; unmodifiable. */
     public Collection<ConnectionView> connections() {
-        return Collections.unmodifiableCollection(connections.values());
+        return Collections.unmodifiableCollection(extras.connections.values());
     }
 
     /** The dead-man timeout in ns; 0 if the timer is off. */
     public long deadManTimeout() {
-        return deadManTimeout;
+        return extras.deadManTimeout;
     }
 
     /** The cluster time, in ns, at which all orders are cancelled unless the timer is set again; 0 if it is off. */
     public long deadManDeadline() {
-        return deadManDeadline;
+        return extras.deadManDeadline;
     }
 
     /** Whether the dead-man timer also cancels the orders of sub-accounts. */
     public boolean deadManCoversFirm() {
-        return deadManCoversFirm;
+        return extras.deadManCoversFirm;
     }
 
     /** The open orders, oldest first; unmodifiable. */
     public Collection<OrderView> openOrders() {
-        return Collections.unmodifiableCollection(openOrders.values());
+        return openOrders == null ? List.of() : openOrders.sortedById();
+    }
+
+    /**
+     * Returns the open orders lazily, in order of id.
+     *
+     * @param cursor the order to start at. If it is null or not one of the open orders, all are returned.
+     */
+    public Stream<OrderView> openOrders(final OrderView cursor, final boolean oldestFirst) {
+        if (openOrders == null) {
+            return Stream.empty();
+        }
+        final OrderChain sorted = openOrders.sortedById();
+        if (cursor != null && cursor.isOpen() && cursor.account() == account) {
+            return OrderChain.walk(cursor, oldestFirst);
+        }
+        return OrderChain.walk(oldestFirst ? sorted.first() : sorted.last(), oldestFirst);
     }
 
     /** The closed orders that the view keeps, most recently closed first; unmodifiable. */
     public Collection<OrderView> closedOrders() {
-        return Collections.unmodifiableCollection(closedOrders);
+        return closedOrders == null ? List.of() : OrderChain.walk(closedOrders.last(), false).toList();
     }
 
     /**
@@ -209,14 +225,19 @@ public final class AccountView {
         return maxMissingSequence;
     }
 
-    /** The fills that the view keeps, newest first; unmodifiable. */
-    public Collection<FillView> fills() {
-        return Collections.unmodifiableCollection(fills);
+    /** An upper bound on the cluster time, in ns, at which a closed order that the view lacks was accepted. */
+    public long maxMissingTime() {
+        return maxMissingTime;
+    }
+
+    /** The global sequence of the account's last fill; 0 if it has had none since the state image. */
+    public long fillSequence() {
+        return fillSequence;
     }
 
     /**
      * The global sequence of the last deposit, withdrawal or end of a withdrawal, or transfer within a master's firm;
-     * after a state image, the image's sequence, which may be later.
+     * after a state image, the image's sequence, which may be later. It also covers the last change of any evicted zero balance.
      */
     public long fundsSequence() {
         return fundsSequence;
@@ -224,33 +245,30 @@ public final class AccountView {
 
     /** The withdrawals that are held, oldest first; unmodifiable. */
     public Collection<WithdrawalView> openWithdrawals() {
-        return Collections.unmodifiableCollection(openWithdrawals.values());
+        return Collections.unmodifiableCollection(extras.openWithdrawals.values());
     }
 
     /** Returns an open or recently ended withdrawal, or null if it is unknown or was evicted. */
     public WithdrawalView withdrawal(final long withdrawalId) {
-        final WithdrawalView open = openWithdrawals.get(withdrawalId);
-        return open != null
-                ? open
-                : endedWithdrawals.stream()
-                        .filter(ended -> ended.withdrawalId() == withdrawalId)
-                        .findFirst()
-                        .orElse(null);
+        final WithdrawalView open = extras.openWithdrawals.get(withdrawalId);
+        return open != null ? open : extras.endedWithdrawals.get(withdrawalId);
     }
 
+
     void subAccountOf(final AccountView owner, final String newName) {
-        if (master != owner) {
-            master = owner;
-            owner.subAccounts.add(this);
+        if (master() != owner) {
+            edit(own -> own.master = owner);
+            owner.edit(own -> own.addSubAccount(this));
         }
-        name = newName;
+        edit(own -> own.name = newName);
     }
 
     void earnedTier(final int tier) {
-        earnedTier = tier;
+        earnedTier = (short) tier;
     }
 
     void traded(final long day, final long amount) {
+        final AccountView master = master();
         if (master.volume == null) {
             master.volume = new TradingVolume();
         }
@@ -262,100 +280,122 @@ public final class AccountView {
     }
 
     void protection(final ProtectionView protection) {
-        if (protection.quantity() == 0) {
-            protections.remove(protection.instrumentId());
-        } else {
-            protections.put(protection.instrumentId(), protection);
-        }
+        final ProtectionView enabled = protection.quantity() == 0 ? null : protection;
+        edit(own -> own.protections = AccountExtras.with(own.protections, protection.instrumentId(), enabled));
     }
 
     void fundsSequence(final long sequence) {
         fundsSequence = sequence;
     }
 
-    void withdrawal(final WithdrawalView withdrawal) {
-        fundsSequence = withdrawal.sequence();
-        if (withdrawal.state() == WithdrawalState.HELD) {
-            openWithdrawals.put(withdrawal.withdrawalId(), withdrawal);
-            return;
-        }
-        openWithdrawals.remove(withdrawal.withdrawalId());
-        endedWithdrawals.addFirst(withdrawal);
-        if (endedWithdrawals.size() > MAX_ENDED_WITHDRAWALS) {
-            endedWithdrawals.removeLast();
-        }
+    void fillSequence(final long sequence) {
+        fillSequence = sequence;
     }
 
-    BalanceView balanceOf(final int assetId) {
-        return balances.computeIfAbsent(assetId, id -> new BalanceView(account, id));
+    void withdrawal(final WithdrawalView withdrawal) {
+        fundsSequence = withdrawal.sequence();
+        final long id = withdrawal.withdrawalId();
+        final boolean isOpen = withdrawal.state() == WithdrawalState.HELD;
+        edit(own -> {
+            own.openWithdrawals = AccountExtras.with(own.openWithdrawals, id, isOpen ? withdrawal : null);
+            own.endedWithdrawals = AccountExtras.with(own.endedWithdrawals, id, isOpen ? null : withdrawal);
+        });
+    }
+
+    void forgetEndedWithdrawal(final long withdrawalId) {
+        edit(own -> own.endedWithdrawals = AccountExtras.with(own.endedWithdrawals, withdrawalId, null));
+    }
+
+    void balance(final BalanceView balance) {
+        balances = PackedBalances.put(balances, balance);
+    }
+
+    void forgetIfUnchanged(final BalanceView zero) {
+        if (zero.equals(balance(zero.assetId()))) {
+            balances = PackedBalances.remove(balances, zero.assetId());
+            fundsSequence = Math.max(fundsSequence, zero.sequence());
+        }
     }
 
     PositionView positionOf(final int instrumentId) {
-        return positions.computeIfAbsent(instrumentId, PositionView::new);
+        PositionView position = position(instrumentId);
+        if (position == null) {
+            position = new PositionView(instrumentId);
+            positions = ArrayUtil.add(positions, position);
+            Arrays.sort(positions, BY_INSTRUMENT);
+        }
+        return position;
+    }
+
+    void forgetIfBlank(final PositionView held) {
+        if (held.position().isBlank()) {
+            positions = ArrayUtil.remove(positions, held);
+        }
+    }
+
+    /** Whether the account has a position, risk limits or maker protection in an instrument. */
+    boolean hasStateIn(final int instrumentId) {
+        final PositionView held = position(instrumentId);
+        return held != null && !held.position().isBlank() || extras.limits.containsKey(instrumentId) || extras.protections.containsKey(instrumentId);
     }
 
     void limits(final int instrumentId, final LimitsView newLimits) {
+        final LimitsView set = newLimits.equals(LimitsView.NONE) ? null : newLimits;
         if (instrumentId == 0) {
-            accountLimits = newLimits;
-        } else if (newLimits.equals(LimitsView.NONE)) {
-            limits.remove(instrumentId);
+            edit(own -> own.accountLimits = set == null ? LimitsView.NONE : set);
         } else {
-            limits.put(instrumentId, newLimits);
+            edit(own -> own.limits = AccountExtras.with(own.limits, instrumentId, set));
         }
     }
 
     void connection(final ConnectionView connection) {
-        if (connection.state() == ConnectionState.CLOSED) {
-            connections.remove(connection.connectionId());
-        } else {
-            connections.put(connection.connectionId(), connection);
-        }
+        final ConnectionView live = connection.state() == ConnectionState.CLOSED ? null : connection;
+        edit(own -> own.connections = AccountExtras.with(own.connections, connection.connectionId(), live));
     }
 
     void deadManCoversFirm(final boolean coversFirm) {
-        this.deadManCoversFirm = coversFirm;
+        edit(own -> own.deadManCoversFirm = coversFirm);
     }
 
     void deadManTimer(final long timeout, final long deadline) {
-        this.deadManTimeout = timeout;
-        this.deadManDeadline = deadline;
-    }
-
-    /** The newest order with this client order id, null if none is known. */
-    OrderView orderByClientId(final String clientOrderId) {
-        return ordersByClientId.get(clientOrderId);
+        edit(own -> {
+            own.deadManTimeout = timeout;
+            own.deadManDeadline = deadline;
+        });
     }
 
     void open(final OrderView order) {
-        openOrders.put(order.orderId(), order);
-        if (!order.clientOrderId().isEmpty()) {
-            ordersByClientId.put(order.clientOrderId(), order);
+        if (openOrders == null) {
+            openOrders = new OrderChain();
         }
+        openOrders.append(order);
     }
 
-    /** Moves an order to the closed list. Returns the order evicted to make room, or null if there is none. */
+    /** Moves an order to the closed ones. Returns the order to evict if there are now too many, otherwise null. */
     OrderView close(final OrderView order, final int maxClosedOrders) {
-        openOrders.remove(order.orderId());
-        closedOrders.addFirst(order);
-        if (closedOrders.size() <= maxClosedOrders) {
-            return null;
+        openOrders.unlink(order);
+        if (openOrders.isEmpty()) {
+            openOrders = null;
         }
-        final OrderView forgotten = closedOrders.removeLast();
-        forgotten(forgotten.orderId(), forgotten.lastSequence());
-        ordersByClientId.remove(forgotten.clientOrderId(), forgotten);
-        return forgotten;
+        if (closedOrders == null) {
+            closedOrders = new OrderChain();
+        }
+        closedOrders.append(order);
+        return closedOrders.size() > maxClosedOrders ? closedOrders.first() : null;
     }
 
-    void forgotten(final long orderId, final long sequence) {
+    void forget(final OrderView closed) {
+        closedOrders.unlink(closed);
+        if (closedOrders.isEmpty()) {
+            closedOrders = null;
+        }
+        forgotten(closed.orderId(), closed.lastSequence(), closed.acceptedTime());
+    }
+
+    void forgotten(final long orderId, final long sequence, final long acceptedTime) {
         maxMissingOrderId = Math.max(maxMissingOrderId, orderId);
         maxMissingSequence = Math.max(maxMissingSequence, sequence);
-    }
-
-    void fill(final FillView fill, final int maxFills) {
-        fills.addFirst(fill);
-        if (fills.size() > maxFills) {
-            fills.removeLast();
-        }
+        maxMissingTime = Math.max(maxMissingTime, acceptedTime);
     }
 
     void accountSequence(final long sequence) {
@@ -363,9 +403,15 @@ public final class AccountView {
     }
 
     void terms(final AccountStatus newStatus, final int tier, final long openOrderLimit, final long orderRateLimit) {
-        this.status = newStatus;
-        this.feeTier = tier;
-        this.maxOpenOrders = openOrderLimit;
-        this.maxOrdersPerSecond = orderRateLimit;
+        edit(own -> own.status = newStatus);
+        this.feeTier = (short) tier;
+        this.maxOpenOrders = (int) openOrderLimit;
+        this.maxOrdersPerSecond = (int) orderRateLimit;
+    }
+
+    private void edit(final Consumer<AccountExtras> change) {
+        final AccountExtras own = extras == AccountExtras.NONE ? new AccountExtras() : extras;
+        change.accept(own);
+        extras = own.isEmpty() ? AccountExtras.NONE : own;
     }
 }

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.client.view;
 
+import io.unidatum.exchange.protocol.Capacity;
+import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Role;
@@ -41,7 +43,7 @@ final class AdministrationEvents {
 
     void onVolumeTier(final VolumeTierChangedDecoder tier) {
         if (tier.assetId() != state.fees.volumeAsset()) {
-            state.sortedAccounts.values().forEach(AccountView::forgetVolume);
+            state.accounts.values().forEach(AccountView::forgetVolume);
         }
         state.fees.setMinVolume(tier.feeTier(), tier.assetId(), tier.minVolume());
     }
@@ -60,6 +62,11 @@ final class AdministrationEvents {
 
     void onEncodingVersion(final EncodingVersionChangedDecoder encodingVersion) {
         state.encodingVersion = encodingVersion.encodingVersion();
+    }
+
+    void onCapacity(final CapacityChangedDecoder capacity) {
+        state.capacity = Capacity.decode(capacity.limits());
+        state.reportedUsage = Capacity.decode(capacity.usage());
     }
 
     void onInstrument(final InstrumentCreatedDecoder instrument) {

@@ -19,6 +19,11 @@ public record ApiKeyView(
         boolean enabled,
         long expireTime,
         String networks) {
+    /** Shares the empty allowlist, for which a decoder creates a new string each time. */
+    public ApiKeyView {
+        networks = networks.isEmpty() ? "" : networks;
+    }
+
     /** Creates a key with no expiry time or network restriction. */
     public ApiKeyView(
             final long apiKeyId,

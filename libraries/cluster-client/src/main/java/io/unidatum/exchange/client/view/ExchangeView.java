@@ -1,5 +1,10 @@
 package io.unidatum.exchange.client.view;
 
+import java.util.Arrays;
+import io.unidatum.exchange.protocol.Capacity;
+import java.util.Comparator;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
 import io.unidatum.exchange.protocol.FeeSchedule;
@@ -17,25 +22,36 @@ import org.agrona.DirectBuffer;
  * both the reader's duty cycle and every access with the same lock.
  */
 public final class ExchangeView implements JournalHandler, SnapshotMessageHandler {
+    /** The number of fills that the view keeps of one order. */
+    public static final int MAX_FILLS_PER_ORDER = 200;
+
+    private static final int MAX_CLOSED_ORDERS_PER_ACCOUNT = 1_000;
+    private static final long DEFAULT_HISTORY_BYTES = 16 << 20;
+
     private final ViewState state;
     private final ViewImage image;
     private final ViewEvents events;
     private boolean betweenCommands = true;
 
-    /** Creates an empty view that retains 1,000 closed orders and 1,000 fills per account, and 200 fills per order. */
+    /** Creates an empty view with a small history cache. */
     public ExchangeView() {
-        this(1_000, 1_000, 200);
+        this(DEFAULT_HISTORY_BYTES);
+    }
+
+    /** Creates an empty view whose history cache has the given size in bytes. */
+    public ExchangeView(final long historyBytes) {
+        this(historyBytes, MAX_CLOSED_ORDERS_PER_ACCOUNT, MAX_FILLS_PER_ORDER);
     }
 
     /**
      * Creates an empty view.
      *
-     * @param maxClosedOrders closed orders retained per account.
-     * @param maxFills fills retained per account.
+     * @param historyBytes the heap that the closed orders, fills and other history of all accounts may take together.
+     * @param maxClosedOrders closed orders retained per account, so that a busy account does not displace all others.
      * @param maxFillsPerOrder fills retained per order; the order's totals still include every fill.
      */
-    public ExchangeView(final int maxClosedOrders, final int maxFills, final int maxFillsPerOrder) {
-        state = new ViewState(maxClosedOrders, maxFills, maxFillsPerOrder);
+    public ExchangeView(final long historyBytes, final int maxClosedOrders, final int maxFillsPerOrder) {
+        state = new ViewState(historyBytes, maxClosedOrders, maxFillsPerOrder);
         image = new ViewImage(state);
         events = new ViewEvents(state);
     }
@@ -46,6 +62,12 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return this;
     }
 
+    /** Empties the view and releases its memory. The header of a state image has the same effect. */
+    public void clear() {
+        state.clear();
+        betweenCommands = true;
+    }
+
     @Override
     public void onSnapshotMessage(
             final int templateId,
@@ -54,6 +76,8 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
             final int blockLength,
             final int version) {
         image.onMessage(templateId, buffer, offset, blockLength, version);
+state.history.trim();
+betweenCommands = true;
     }
 
     @Override
@@ -80,6 +104,8 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         state.sequence = lastSequence;
         betweenCommands = lastOfCommand;
         events.listener().onFrameEnd(lastSequence, lastOfCommand);
+// Trim last, so that listeners can look up what this frame has closed.
+state.history.trim();
     }
 
     /** The global sequence of the last event in the view; 0 if there is none. */
@@ -113,6 +139,24 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
     /** The version of the events' encoding that the cluster uses. */
     public int encodingVersion() {
         return state.encodingVersion;
+    }
+
+    /** The limits of the exchange. */
+    public Capacity capacity() {
+        return state.capacity;
+    }
+
+    /**
+     * How much of each resource the view holds. It holds no remembered requests or deposit ids, so their numbers are
+     * those of the state image or of the last change of capacity.
+     */
+    public Capacity usage() {
+        return Capacity.of(state::usage);
+    }
+
+    /** The estimated size of the history cache, in bytes. */
+    public long historyBytes() {
+        return state.history.bytes();
     }
 
     /** Whether the genesis command has been executed. */
@@ -165,9 +209,14 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return state.account(account);
     }
 
-    /** All accounts, in order of id. */
+    /** Copies all accounts and sorts them by id, which is too slow to do for each request. */
     public Collection<AccountView> accounts() {
-        return Collections.unmodifiableCollection(state.sortedAccounts.values());
+        return state.accounts.values().sorted(Comparator.comparing(AccountView::account, Long::compareUnsigned)).toList();
+    }
+
+    /** Visits all accounts in no particular order. */
+    public void forEachAccount(final Consumer<AccountView> visitor) {
+        state.accounts.values().forEach(visitor);
     }
 
     /** Returns the API key with this id, or null if there is none. */
@@ -175,9 +224,9 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return state.apiKeys.get(apiKeyId);
     }
 
-    /** All API keys, in order of id. */
+    /** Copies all API keys and sorts them by id, which is too slow to do for each request. */
     public Collection<ApiKeyView> apiKeys() {
-        return Collections.unmodifiableCollection(state.apiKeys.values());
+        return state.apiKeys.values().sorted(Comparator.comparing(ApiKeyView::apiKeyId, Long::compareUnsigned)).toList();
     }
 
     /** A key's spending limits, in order of asset id; empty if it may spend without limit. */
@@ -231,14 +280,30 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
      */
     public void restore(final OrderBackfill past) {
         final OrderView order = state.orders.get(past.orderId());
-        if (order != null) {
-            order.restore(past, state.imageSequence, state.maxFillsPerOrder);
-        }
+        if (order == null) {
+return;
+}
+order.restoreTimes(past, state.imageSequence);
+if (!past.fills().isEmpty()) {
+state.restoreFills(order, past.fills());
+state.history.trim();
+}
     }
 
     /** Returns the account's newest retained order with this client order id, open or closed; null if there is none. */
     public OrderView order(final long account, final String clientOrderId) {
-        final AccountView owner = state.account(account);
-        return owner == null ? null : owner.orderByClientId(clientOrderId);
+        return orders(account, clientOrderId).findFirst().orElse(null);
+    }
+
+    /** Returns the account's retained orders with this client order id, newest first; empty if the id is null. */
+    public Stream<OrderView> orders(final long account, final String clientOrderId) {
+        return clientOrderId == null ? Stream.empty() : state.ordersByClientId.find(account, clientOrderId);
+    }
+
+    /** Returns the ids of all open orders, in ascending order. */
+    public long[] openOrderIds() {
+        final long[] ids = state.orders.values().filter(OrderView::isOpen).mapToLong(OrderView::orderId).toArray();
+        Arrays.sort(ids);
+        return ids;
     }
 }

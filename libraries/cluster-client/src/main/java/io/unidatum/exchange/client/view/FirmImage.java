@@ -50,8 +50,7 @@ final class FirmImage {
             }
             case MakerProtectionStateDecoder.TEMPLATE_ID -> {
                 protection.wrap(buffer, offset, blockLength, version);
-                state.accountOf(protection.account())
-                        .protection(new ProtectionView(
+                state.put(new ProtectionView(
                                 protection.account(),
                                 (int) protection.instrumentId(),
                                 protection.quantity(),

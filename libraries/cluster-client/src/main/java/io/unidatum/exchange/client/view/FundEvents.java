@@ -54,7 +54,7 @@ final class FundEvents {
     }
 
     void onRequested(final WithdrawalRequestedDecoder requested) {
-        final AccountView account = changes.accountChanged(requested.account(), requested.accountSequence());
+        changes.accountChanged(requested.account(), requested.accountSequence());
         final WithdrawalView withdrawal = new WithdrawalView(
                 requested.withdrawalId(),
                 requested.account(),
@@ -68,7 +68,7 @@ final class FundEvents {
                 changes.time,
                 0,
                 changes.sequence);
-        account.withdrawal(withdrawal);
+        changes.state.put(withdrawal);
         changes.setBalance(requested.account(), requested.assetId(), requested.available(), requested.held());
         changes.listener.onWithdrawal(withdrawal);
     }
@@ -90,7 +90,7 @@ final class FundEvents {
                 before == null ? 0 : before.requestedTime(),
                 changes.time,
                 changes.sequence);
-        account.withdrawal(withdrawal);
+        changes.state.put(withdrawal);
         changes.setBalance(ended.account(), ended.assetId(), ended.available(), ended.held());
         if (completed) {
             changes.setBalance(HOUSE_ACCOUNT, ended.assetId(), ended.houseAvailable(), ended.houseHeld());

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.client.view;
 
+import java.util.Arrays;
+import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.ExitOptions;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
@@ -14,17 +16,29 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** An open or closed order. Mutable while open; read it only on the view's thread. */
+/**
+ * An open or closed order. Mutable while open; read it only on the view's thread.
+ *
+ * <p>A gateway holds millions of these. Enums are therefore stored as their one-byte wire values, rare terms are
+ * allocated on demand, and the collections that contain an order link it directly.
+ */
 public final class OrderView {
+    OrderView previousInAccount;
+    OrderView nextInAccount;
+    OrderView previousInLevel;
+    OrderView nextInLevel;
+    OrderView nextWithSameHash;
+    /** Null unless the order is closed or has cached fills. */
+    OrderHistory history;
+
     private final long orderId;
     private final long account;
     private final int instrumentId;
-    private final Side side;
-    private final OrderType orderType;
-    private final TimeInForce timeInForce;
+    private final byte side;
+    private final byte orderType;
+    private final byte timeInForce;
     private final String clientOrderId;
     private final long acceptedTime;
-    private final List<FillView> fills = new ArrayList<>(0);
     private long price;
     private long quantity;
     private long leaves;
@@ -32,22 +46,27 @@ public final class OrderView {
     private long filledQuantity;
     private long filledNotional;
     private long fee;
-    private OrderStatus status = OrderStatus.NEW;
-    private CancelReason cancelReason = CancelReason.NULL_VAL;
-    private SelfTradePrevention selfTradePrevention = SelfTradePrevention.CANCEL_NEWEST;
-    private boolean postOnly;
-    private boolean reduceOnly;
-    private boolean massQuote;
-    private boolean rejectIfTriggered;
-    private ExitOptions exitOptions = ExitOptions.NONE;
-    private SpecialTerms specialTerms = SpecialTerms.NONE;
+    private byte status = (byte) OrderStatus.NEW.value();
+    private byte cancelReason = (byte) CancelReason.NULL_VAL.value();
+    private byte selfTradePrevention;
+    private short flags;
     private boolean waiting;
     private boolean pending;
-    private long chargedKey;
-    private long wokenSequence;
-    private long triggeredTime;
     private long updatedTime;
     private long lastSequence;
+    private Extras extras = Extras.NONE;
+
+    /** The state that plain limit and market orders do not have. */
+    private static final class Extras {
+        /** Shared by all plain orders, and never modified. */
+        private static final Extras NONE = new Extras();
+
+        private SpecialTerms specialTerms = SpecialTerms.NONE;
+        private String[] evictedLegIds;
+        private long chargedKey;
+        private long wokenSequence;
+        private long triggeredTime;
+    }
 
     OrderView(
             final long orderId,
@@ -62,10 +81,11 @@ public final class OrderView {
         this.orderId = orderId;
         this.account = account;
         this.instrumentId = instrumentId;
-        this.side = side;
-        this.orderType = orderType;
-        this.timeInForce = timeInForce;
-        this.clientOrderId = clientOrderId;
+        this.side = (byte) side.value();
+        this.orderType = (byte) orderType.value();
+        this.timeInForce = (byte) timeInForce.value();
+        // A decoder creates a new string even for an absent id.
+this.clientOrderId = clientOrderId.isEmpty() ? "" : clientOrderId;
         this.acceptedTime = acceptedTime;
         this.updatedTime = acceptedTime;
         this.lastSequence = acceptedSequence;
@@ -85,15 +105,15 @@ public final class OrderView {
     }
 
     public Side side() {
-        return side;
+        return Side.get(unsigned(side));
     }
 
     public OrderType orderType() {
-        return orderType;
+        return OrderType.get(unsigned(orderType));
     }
 
     public TimeInForce timeInForce() {
-        return timeInForce;
+        return TimeInForce.get(unsigned(timeInForce));
     }
 
     /** The client's own id for the order; empty if none was given. */
@@ -146,39 +166,39 @@ public final class OrderView {
     }
 
     public OrderStatus status() {
-        return status;
+        return OrderStatus.get(unsigned(status));
     }
 
     /** The cancel reason; NULL_VAL if the order was not cancelled. */
     public CancelReason cancelReason() {
-        return cancelReason;
+        return CancelReason.get(unsigned(cancelReason));
     }
 
     public SelfTradePrevention selfTradePrevention() {
-        return selfTradePrevention;
+        return SelfTradePrevention.get(unsigned(selfTradePrevention));
     }
 
     /** Whether the order never takes liquidity. */
     public boolean postOnly() {
-        return postOnly;
+        return OrderFlagsDecoder.postOnly(flags);
     }
 
     /** Whether the order can only make the position smaller. */
     public boolean reduceOnly() {
-        return reduceOnly;
+        return OrderFlagsDecoder.reduceOnly(flags);
     }
 
     public ExitOptions exitOptions() {
-        return exitOptions;
+        return ExitOptions.of(flags);
     }
 
     public boolean massQuote() {
-        return massQuote;
+        return OrderFlagsDecoder.massQuote(flags);
     }
 
     /** The stop price, display quantity and the like; {@link SpecialTerms#NONE} if there are none. */
     public SpecialTerms specialTerms() {
-        return specialTerms;
+        return extras.specialTerms;
     }
 
     /** Whether the order still waits for its trigger; stays true if the order is closed before the trigger fires. */
@@ -195,17 +215,17 @@ public final class OrderView {
 
     /** Whether the order's last event activated it from the pending state. */
     public boolean wasJustActivated() {
-        return wokenSequence != 0 && wokenSequence == lastSequence;
+        return extras.wokenSequence != 0 && extras.wokenSequence == lastSequence;
     }
 
     /** Whether the order, or an amendment to it, is rejected if it would trigger immediately. */
     public boolean rejectIfTriggered() {
-        return rejectIfTriggered;
+        return OrderFlagsDecoder.rejectIfTriggered(flags);
     }
 
     /** The cluster time, in ns, at which the trigger fired; 0 if it has not, or had already fired in a state image. */
     public long triggeredTime() {
-        return triggeredTime;
+        return extras.triggeredTime;
     }
 
     /** The cluster time, in ns, at which the order last changed. */
@@ -220,22 +240,27 @@ public final class OrderView {
 
     /**
      * Returns the fills that the view observed or {@linkplain ExchangeView#restore backfilled}, oldest first, up to the
-     * per-order limit.
+     * per-order limit. Fills that the history cache has evicted are missing.
      *
      * @return an unmodifiable view of the list.
      */
     public List<FillView> fills() {
-        return Collections.unmodifiableList(fills);
+        return history == null ? List.of() : history.fills();
+    }
+
+    /** Returns the client order id of an evicted order of the same list; empty if it has none, or it is not known. */
+    public String clientOrderIdOfEvictedLeg(final long legId) {
+        return extras.evictedLegIds == null ? "" : extras.evictedLegIds[(int) (legId - specialTerms().list().id())];
     }
 
     /** The API key whose spending limit the order counts against; 0 if there is none, or that is not known. */
     public long chargedKey() {
-        return chargedKey;
+        return extras.chargedKey;
     }
 
     /** Whether the order can still trade. */
     public boolean isOpen() {
-        return status == OrderStatus.NEW || status == OrderStatus.PARTIALLY_FILLED;
+        return status() == OrderStatus.NEW || status() == OrderStatus.PARTIALLY_FILLED;
     }
 
     void terms(final long newPrice, final long newQuantity, final long newLeaves) {
@@ -245,42 +270,42 @@ public final class OrderView {
     }
 
     void chargedKey(final long key) {
-        chargedKey = key;
+        if (key != chargedKey()) {
+ownExtras().chargedKey = key;
+}
     }
 
     void displayed(final long newDisplayed) {
         this.displayed = newDisplayed;
     }
 
-    void flags(final SelfTradePrevention prevention, final OrderFlagsDecoder flags) {
-        this.selfTradePrevention =
-                prevention == SelfTradePrevention.NULL_VAL ? SelfTradePrevention.CANCEL_NEWEST : prevention;
-        this.postOnly = flags.postOnly();
-        this.reduceOnly = flags.reduceOnly();
-        this.massQuote = flags.massQuote();
-        this.rejectIfTriggered = flags.rejectIfTriggered();
-        this.pending = flags.pending();
-        this.exitOptions = ExitOptions.of(flags.getRaw());
+    void flags(final SelfTradePrevention prevention, final OrderFlagsDecoder newFlags) {
+        final SelfTradePrevention effective = prevention == SelfTradePrevention.NULL_VAL ? SelfTradePrevention.CANCEL_NEWEST : prevention;
+        this.selfTradePrevention = (byte) effective.value();
+        this.flags = (short) newFlags.getRaw();
+        this.pending = newFlags.pending();
     }
 
     void wake(final long sequence) {
         pending = false;
-        wokenSequence = sequence;
+        ownExtras().wokenSequence = sequence;
     }
 
     void specialTerms(final SpecialTerms newTerms) {
-        this.specialTerms = newTerms;
+        if (!newTerms.equals(specialTerms())) {
+ownExtras().specialTerms = newTerms;
+}
     }
 
     void stopPrice(final long newStopPrice) {
-        this.specialTerms = specialTerms.withStopPrice(newStopPrice);
+        specialTerms(specialTerms().withStopPrice(newStopPrice));
     }
 
     void trigger(final long atStopPrice, final long newPrice, final long time) {
         stopPrice(atStopPrice);
         this.price = newPrice;
         this.waiting = false;
-        this.triggeredTime = time;
+        ownExtras().triggeredTime = time;
     }
 
     void triggeredBefore() {
@@ -291,48 +316,62 @@ public final class OrderView {
         this.filledQuantity = filled;
         this.filledNotional = notional;
         this.fee = charged;
-        this.status = filled == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
+        status(filled == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED);
     }
 
-    void restore(final OrderBackfill past, final long imageSequence, final int maxFills) {
+    void restoreTimes(final OrderBackfill past, final long imageSequence) {
         if (lastSequence == imageSequence && past.lastSequence() <= imageSequence) {
             touched(past.updatedTime(), past.lastSequence());
         }
-        if (triggeredTime == 0 && !waiting) {
-            triggeredTime = past.triggeredTime();
-        }
-        if (fills.isEmpty() || fills.get(0).sequence() > imageSequence) {
-            final List<FillView> later = List.copyOf(fills);
-            fills.clear();
-            past.fills().stream()
-                    .filter(fill -> fill.sequence() <= imageSequence)
-                    .forEach(fills::add);
-            fills.addAll(later);
-            if (fills.size() > maxFills) {
-                fills.subList(maxFills, fills.size()).clear();
-            }
+        if (triggeredTime() == 0 && !waiting && past.triggeredTime() != 0) {
+            ownExtras().triggeredTime = past.triggeredTime();
         }
     }
 
-    void fill(final FillView fill, final long newLeaves, final int maxFills) {
+    void fill(final FillView fill, final long newLeaves) {
         filledQuantity += fill.quantity();
         filledNotional += fill.notional();
         fee += fill.fee();
         leaves = newLeaves;
-        status = newLeaves == 0 ? OrderStatus.FILLED : OrderStatus.PARTIALLY_FILLED;
-        if (fills.size() < maxFills) {
-            fills.add(fill);
-        }
+        status(newLeaves == 0 ? OrderStatus.FILLED : OrderStatus.PARTIALLY_FILLED);
     }
 
     void cancel(final OrderStatus finalStatus, final CancelReason reason) {
         this.leaves = 0;
-        this.status = finalStatus;
-        this.cancelReason = reason;
+        status(finalStatus);
+        this.cancelReason = (byte) reason.value();
     }
 
     void touched(final long time, final long sequence) {
         this.updatedTime = time;
         this.lastSequence = sequence;
+    }
+
+    void onLegEvicted(final OrderView leg) {
+        final OrderListing list = specialTerms().list();
+        if (extras.evictedLegIds == null) {
+            ownExtras().evictedLegIds = new String[list.size()];
+            Arrays.fill(extras.evictedLegIds, "");
+        }
+        extras.evictedLegIds[(int) (leg.orderId - list.id())] = leg.clientOrderId;
+    }
+
+    boolean isPlain() {
+        return extras == Extras.NONE;
+    }
+
+    private void status(final OrderStatus newStatus) {
+        status = (byte) newStatus.value();
+    }
+
+    private Extras ownExtras() {
+        if (isPlain()) {
+            extras = new Extras();
+        }
+        return extras;
+    }
+
+    private static short unsigned(final byte value) {
+        return (short) Byte.toUnsignedInt(value);
     }
 }

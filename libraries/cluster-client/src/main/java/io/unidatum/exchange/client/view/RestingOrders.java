@@ -9,25 +9,28 @@ import java.util.function.Predicate;
 
 /** The orders in an instrument's book, in the order in which they trade. Read it on the view's thread. */
 public final class RestingOrders {
-    private final NavigableMap<Long, LinkedHashSet<OrderView>> bids = new TreeMap<>(Comparator.reverseOrder());
-    private final NavigableMap<Long, LinkedHashSet<OrderView>> asks = new TreeMap<>();
+    // Each price maps to the first order of its level, which is a circular list.
+    private final NavigableMap<Long, OrderView> bids = new TreeMap<>(Comparator.reverseOrder());
+    private final NavigableMap<Long, OrderView> asks = new TreeMap<>();
 
     RestingOrders() {}
 
     /** The price that trades first, in 10<sup>-8</sup> quote per base; 0 if the side is empty. */
     public long bestPrice(final Side side) {
-        final NavigableMap<Long, LinkedHashSet<OrderView>> levels = levels(side);
+        final NavigableMap<Long, OrderView> levels = levels(side);
         return levels.isEmpty() ? 0 : levels.firstKey();
     }
 
     /** Walks through a side, best price first and each level in queue order, until the visitor returns false. */
     public void visit(final Side side, final Predicate<OrderView> visitor) {
-        for (final LinkedHashSet<OrderView> level : levels(side).values()) {
-            for (final OrderView order : level) {
+        for (final OrderView first : levels(side).values()) {
+            OrderView order = first;
+            do {
                 if (!visitor.test(order)) {
                     return;
                 }
-            }
+                order = order.nextInLevel;
+            } while (order != first);
         }
     }
 
@@ -35,22 +38,29 @@ public final class RestingOrders {
     void rest(final OrderView order, final long displayed) {
         remove(order);
         order.displayed(displayed);
-        levels(order.side())
-                .computeIfAbsent(order.price(), price -> new LinkedHashSet<>())
-                .add(order);
+        final OrderView first = levels(order.side()).putIfAbsent(order.price(), order);
+        if (first == null) {
+            link(order, order);
+        } else {
+            link(first.previousInLevel, order);
+            link(order, first);
+        }
     }
 
     /** Removes an order if it is in the book. Call this before changing the order's price. */
     void remove(final OrderView order) {
-        if (order.displayed() != 0) {
-            final NavigableMap<Long, LinkedHashSet<OrderView>> levels = levels(order.side());
-            final LinkedHashSet<OrderView> level = levels.get(order.price());
-            level.remove(order);
-            if (level.isEmpty()) {
-                levels.remove(order.price());
-            }
-            order.displayed(0);
+        if (order.nextInLevel == null) {
+            return;
         }
+        if (order.nextInLevel == order) {
+            levels(order.side()).remove(order.price());
+        } else {
+            link(order.previousInLevel, order.nextInLevel);
+            levels(order.side()).replace(order.price(), order, order.nextInLevel);
+        }
+        order.previousInLevel = null;
+        order.nextInLevel = null;
+        order.displayed(0);
     }
 
     /** Deducts a fill from the displayed quantity. An exhausted iceberg is removed until its refill event. */
@@ -62,7 +72,12 @@ public final class RestingOrders {
         }
     }
 
-    private NavigableMap<Long, LinkedHashSet<OrderView>> levels(final Side side) {
+    private NavigableMap<Long, OrderView> levels(final Side side) {
         return side == Side.BUY ? bids : asks;
+    }
+
+    private static void link(final OrderView previous, final OrderView next) {
+        previous.nextInLevel = next;
+        next.previousInLevel = previous;
     }
 }

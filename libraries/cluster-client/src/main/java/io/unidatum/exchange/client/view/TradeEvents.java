@@ -59,8 +59,9 @@ final class TradeEvents {
             final long fees = trade.makerFee() + trade.takerFee();
             if (fees != 0) {
                 final BalanceView earned =
-                        state.accountOf(ReservedAccounts.FEES).balanceOf(quote);
-                changes.setBalance(ReservedAccounts.FEES, quote, earned.available() + fees, earned.held());
+                        state.accountOf(ReservedAccounts.FEES).balance(quote);
+final long available = earned == null ? 0 : earned.available();
+changes.setBalance(ReservedAccounts.FEES, quote, available + fees, earned == null ? 0 : earned.held());
             }
         }
     }
@@ -89,13 +90,14 @@ final class TradeEvents {
                 changes.time,
                 changes.sequence);
         final AccountView account = state.accountOf(accountId);
-        account.fill(fill, state.maxFills);
+        account.fillSequence(changes.sequence);
         if (state.countsPositions()) {
-            account.positionOf(instrumentId).position().fill(side == Side.BUY, trade.quantity(), trade.notional());
+            state.changePosition(account, instrumentId, position -> position.fill(side == Side.BUY, fill.quantity(), fill.notional()));
         }
         final OrderView order = state.orders.get(orderId);
         if (order != null) {
-            order.fill(fill, leaves, state.maxFillsPerOrder);
+            order.fill(fill, leaves);
+state.addFill(order, fill);
             state.restingOrders(order).traded(order, trade.quantity());
             order.touched(changes.time, changes.sequence);
             if (leaves == 0) {

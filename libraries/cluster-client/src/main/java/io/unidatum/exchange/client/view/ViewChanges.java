@@ -41,8 +41,8 @@ final class ViewChanges {
     }
 
     void setBalance(final long accountId, final int assetId, final long available, final long held) {
-        final BalanceView view = state.accountOf(accountId).balanceOf(assetId);
-        view.set(available, held, sequence);
+        final BalanceView view = new BalanceView(accountId, assetId, available, held, sequence);
+state.put(view);
         listener.onBalance(view);
     }
 }

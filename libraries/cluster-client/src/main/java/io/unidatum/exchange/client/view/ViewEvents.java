@@ -1,5 +1,6 @@
 package io.unidatum.exchange.client.view;
 
+import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.protocol.EventListener;
 import io.unidatum.exchange.protocol.EventReader;
 import io.unidatum.exchange.sbe.event.AccountChangedDecoder;
@@ -117,6 +118,11 @@ final class ViewEvents implements EventListener {
     @Override
     public void onBalanceChanged(final BalanceChangedDecoder event) {
         funds.onBalance(event);
+    }
+
+    @Override
+    public void onCapacityChanged(final CapacityChangedDecoder event) {
+        administration.onCapacity(event);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.client.view;
 
+import io.unidatum.exchange.protocol.Capacity;
+import io.unidatum.exchange.sbe.snapshot.CapacityStateDecoder;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -34,7 +36,8 @@ final class ViewImage {
     private final SnapshotHeaderDecoder header = new SnapshotHeaderDecoder();
     private int snapshotVersion;
     private long lastOrderId;
-    private final FeeTierStateDecoder feeTier = new FeeTierStateDecoder();
+    private final CapacityStateDecoder capacity = new CapacityStateDecoder();
+private final FeeTierStateDecoder feeTier = new FeeTierStateDecoder();
     private final AssetStateDecoder asset = new AssetStateDecoder();
     private final InstrumentStateDecoder instrument = new InstrumentStateDecoder();
     private final PrincipalStateDecoder principal = new PrincipalStateDecoder();
@@ -68,7 +71,12 @@ final class ViewImage {
         // Version 1 snapshots do not populate the fields added in schema version 1, so decode them as version 0.
         final int version = snapshotVersion < 2 ? 0 : schemaVersion;
         switch (templateId) {
-            case FeeTierStateDecoder.TEMPLATE_ID -> {
+            case CapacityStateDecoder.TEMPLATE_ID -> {
+capacity.wrap(buffer, offset, blockLength, version);
+state.capacity = Capacity.decode(capacity.limits());
+state.reportedUsage = Capacity.decode(capacity.usage());
+}
+case FeeTierStateDecoder.TEMPLATE_ID -> {
                 feeTier.wrap(buffer, offset, blockLength, version);
                 state.put(new FeeTierView(feeTier.feeTier(), feeTier.makerRate(), feeTier.takerRate()));
             }
@@ -96,9 +104,7 @@ final class ViewImage {
             }
             case BalanceStateDecoder.TEMPLATE_ID -> {
                 balance.wrap(buffer, offset, blockLength, version);
-                state.accountOf(balance.account())
-                        .balanceOf(balance.assetId())
-                        .set(balance.available(), balance.held(), state.sequence);
+                state.put(new BalanceView(balance.account(), balance.assetId(), balance.available(), balance.held(), state.sequence));
             }
             case OrderStateDecoder.TEMPLATE_ID -> {
                 order.wrap(buffer, offset, blockLength, version);
@@ -176,7 +182,9 @@ final class ViewImage {
         final AccountView view = state.accountOf(account.account());
         view.accountSequence(account.accountSequence());
         view.fundsSequence(state.sequence);
-        view.forgotten(lastOrderId, lastOrderId == 0 ? 0 : state.sequence);
+        if (lastOrderId != 0) {
+view.forgotten(lastOrderId, state.sequence, state.time);
+}
         view.terms(account.status(), account.feeTier(), account.maxOpenOrders(), account.maxOrdersPerSecond());
         view.limits(
                 0,
@@ -257,17 +265,15 @@ final class ViewImage {
     private void onPosition() {
         final AccountView view = state.accountOf(position.account());
         final int instrumentId = (int) position.instrumentId();
-        view.positionOf(instrumentId).position().set(position.quantity(), position.cost(), position.realised());
+        state.changePosition(view, instrumentId, held -> held.set(position.quantity(), position.cost(), position.realised()));
         if (position.hasLimits() == BooleanType.TRUE) {
-            view.limits(
-                    instrumentId,
+            state.put(view, instrumentId,
                     new LimitsView(position.maxOrderQuantity(), position.maxOrderNotional(), position.maxPosition()));
         }
     }
 
     private void onConnection() {
-        state.accountOf(connection.account())
-                .connection(new ConnectionView(
+        state.put(new ConnectionView(
                         connection.account(),
                         connection.connectionId(),
                         connection.sessionId(),
@@ -278,8 +284,7 @@ final class ViewImage {
     }
 
     private void onWithdrawal() {
-        state.accountOf(withdrawal.account())
-                .withdrawal(new WithdrawalView(
+        state.put(new WithdrawalView(
                         withdrawal.withdrawalId(),
                         withdrawal.account(),
                         withdrawal.assetId(),

@@ -1,5 +1,13 @@
 package io.unidatum.exchange.client.view;
 
+import java.util.Arrays;
+import io.unidatum.exchange.protocol.Capacity;
+import java.util.function.Consumer;
+import java.util.List;
+import io.unidatum.exchange.protocol.OrderListing;
+import io.unidatum.exchange.protocol.Position;
+import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,8 +16,12 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /** The view's data. Changed by {@link ViewImage} and {@link ViewEvents}, read through {@link ExchangeView}. */
 final class ViewState {
+    private static final int ZERO_BALANCE_BYTES = 168;
+    private static final int BLANK_POSITION_BYTES = 160;
+    private static final int ENDED_WITHDRAWAL_BYTES = 1_024;
+
+    final HistoryCache history;
     final int maxClosedOrders;
-    final int maxFills;
     final int maxFillsPerOrder;
     final Map<Integer, AssetView> assets = new TreeMap<>();
     final Map<String, AssetView> assetsByName = new HashMap<>();
@@ -18,11 +30,14 @@ final class ViewState {
     final Map<Integer, WithdrawalRulesView> withdrawalRules = new TreeMap<>();
     final Map<Integer, FeeTierView> feeTiers = new TreeMap<>();
     final Map<String, PrincipalView> principals = new TreeMap<>();
-    final Map<Long, ApiKeyView> apiKeys = new TreeMap<>(Long::compareUnsigned);
+    final ShardedMap<ApiKeyView> apiKeys = new ShardedMap<>();
     final Long2ObjectHashMap<Map<Integer, SpendingView>> spending = new Long2ObjectHashMap<>();
-    final Long2ObjectHashMap<OrderView> orders = new Long2ObjectHashMap<>();
-    final Map<Long, AccountView> sortedAccounts = new TreeMap<>(Long::compareUnsigned);
-    private final Long2ObjectHashMap<AccountView> accounts = new Long2ObjectHashMap<>();
+    final ShardedMap<OrderView> orders = new ShardedMap<>();
+    final ClientIdIndex ordersByClientId = new ClientIdIndex();
+    final ShardedMap<AccountView> accounts = new ShardedMap<>();
+    private final long[] counts = new long[Resource.values().length];
+    Capacity capacity = Capacity.MAXIMUM;
+    Capacity reportedUsage = Capacity.NONE;
     FeeSchedule fees = new FeeSchedule();
     boolean isInitialised;
     int encodingVersion = 1;
@@ -33,9 +48,9 @@ final class ViewState {
     /** Sequence of the last event included in the state image. */
     long imageSequence;
 
-    ViewState(final int maxClosedOrders, final int maxFills, final int maxFillsPerOrder) {
+    ViewState(final long historyBytes, final int maxClosedOrders, final int maxFillsPerOrder) {
         this.maxClosedOrders = maxClosedOrders;
-        this.maxFills = maxFills;
+        this.history = new HistoryCache(historyBytes);
         this.maxFillsPerOrder = maxFillsPerOrder;
     }
 
@@ -51,8 +66,12 @@ final class ViewState {
         apiKeys.clear();
         spending.clear();
         orders.clear();
-        sortedAccounts.clear();
-        accounts.clear();
+        ordersByClientId.clear();
+accounts.clear();
+history.clear();
+Arrays.fill(counts, 0);
+capacity = Capacity.MAXIMUM;
+reportedUsage = Capacity.NONE;
         isInitialised = false;
         encodingVersion = 1;
         clusterName = "";
@@ -75,7 +94,6 @@ final class ViewState {
         if (account == null) {
             account = new AccountView(id);
             accounts.put(id, account);
-            sortedAccounts.put(id, account);
         }
         return account;
     }
@@ -96,23 +114,139 @@ final class ViewState {
     }
 
     void put(final long apiKeyId, final SpendingView limit) {
-        spending.computeIfAbsent(apiKeyId, key -> new TreeMap<>()).put(limit.assetId(), limit);
+        if (spending.computeIfAbsent(apiKeyId, key -> new TreeMap<>()).put(limit.assetId(), limit) == null) {
+            count(Resource.SPENDING_LIMITS, 1);
+        }
+    }
+
+    void removeSpendingLimits(final long apiKeyId) {
+        final Map<Integer, SpendingView> removed = spending.remove(apiKeyId);
+        if (removed != null) {
+            count(Resource.SPENDING_LIMITS, -removed.size());
+        }
+    }
+
+    void put(final BalanceView balance) {
+        final AccountView owner = accountOf(balance.account());
+        final BalanceView before = owner.balance(balance.assetId());
+        owner.balance(balance);
+        count(Resource.BALANCES, Boolean.compare(!balance.isZero(), before != null && !before.isZero()));
+        if (balance.isZero()) {
+            history.add(ZERO_BALANCE_BYTES, () -> owner.forgetIfUnchanged(balance));
+        }
+    }
+
+    void put(final ConnectionView connection) {
+        final AccountView owner = accountOf(connection.account());
+        final int before = owner.connections().size();
+        owner.connection(connection);
+        count(Resource.CONNECTIONS, owner.connections().size() - before);
+    }
+
+    void put(final WithdrawalView withdrawal) {
+        final AccountView owner = accountOf(withdrawal.account());
+        final int before = owner.openWithdrawals().size();
+        owner.withdrawal(withdrawal);
+        count(Resource.WITHDRAWALS, owner.openWithdrawals().size() - before);
+        if (withdrawal.state() != WithdrawalState.HELD) {
+            history.add(ENDED_WITHDRAWAL_BYTES, () -> owner.forgetEndedWithdrawal(withdrawal.withdrawalId()));
+        }
+    }
+
+    void put(final ProtectionView protection) {
+        final AccountView owner = accountOf(protection.account());
+        changeInInstrument(owner, protection.instrumentId(), () -> owner.protection(protection));
+    }
+
+    void put(final AccountView owner, final int instrumentId, final LimitsView limits) {
+        changeInInstrument(owner, instrumentId, () -> owner.limits(instrumentId, limits));
+    }
+
+    void changePosition(final AccountView owner, final int instrumentId, final Consumer<Position> change) {
+        final PositionView held = owner.positionOf(instrumentId);
+        changeInInstrument(owner, instrumentId, () -> change.accept(held.position()));
+        if (held.position().isBlank()) {
+            history.add(BLANK_POSITION_BYTES, () -> owner.forgetIfBlank(held));
+        }
     }
 
     void open(final OrderView order) {
         orders.put(order.orderId(), order);
-        accountOf(order.account()).open(order);
+        ordersByClientId.add(order);
+accountOf(order.account()).open(order);
+count(Resource.ORDERS, 1);
     }
 
     RestingOrders restingOrders(final OrderView order) {
         return instruments.get(order.instrumentId()).resting();
     }
 
+    void addFill(final OrderView order, final FillView fill) {
+        final OrderHistory entry = historyOf(order);
+        entry.add(fill);
+        history.touch(entry, entry.size());
+    }
+
+    void restoreFills(final OrderView order, final List<FillView> fills) {
+        final OrderHistory entry = historyOf(order);
+        entry.restore(fills);
+        if (order.isOpen()) {
+            history.touch(entry, entry.size());
+        } else {
+            // Orders must be evicted in the order in which they closed. Otherwise, a lookup by client order id could
+            // take an older order for the newest.
+            history.resize(entry, entry.size());
+        }
+    }
+
     void close(final OrderView order) {
         restingOrders(order).remove(order);
-        final OrderView forgotten = accountOf(order.account()).close(order, maxClosedOrders);
-        if (forgotten != null) {
-            orders.remove(forgotten.orderId());
+        count(Resource.ORDERS, -1);
+        final OrderHistory entry = historyOf(order);
+        history.touch(entry, entry.size());
+        final OrderView excess = accountOf(order.account()).close(order, maxClosedOrders);
+        if (excess != null) {
+            history.evict(excess.history);
         }
+    }
+
+    /** Drops a closed order. The rest of its list keeps its client order id, for reporting the end of the list. */
+    void forget(final OrderView order) {
+        orders.remove(order.orderId());
+        ordersByClientId.remove(order);
+        accountOf(order.account()).forget(order);
+        final OrderListing list = order.specialTerms().list();
+        for (int i = 0; i < list.size(); i++) {
+            final OrderView leg = orders.get(list.id() + i);
+            if (leg != null && leg.specialTerms().list().id() == list.id()) {
+                leg.onLegEvicted(order);
+            }
+        }
+    }
+
+    long usage(final Resource resource) {
+        return switch (resource) {
+            case ACCOUNTS -> accounts.size();
+            case API_KEYS -> apiKeys.size();
+            case REQUESTS, DEPOSIT_IDS -> reportedUsage.get(resource);
+            default -> counts[resource.ordinal()];
+        };
+    }
+
+    private void changeInInstrument(final AccountView owner, final int instrumentId, final Runnable change) {
+        final boolean wasCounted = owner.hasStateIn(instrumentId);
+        change.run();
+        count(Resource.POSITIONS, Boolean.compare(owner.hasStateIn(instrumentId), wasCounted));
+    }
+
+    private void count(final Resource resource, final int change) {
+        counts[resource.ordinal()] += change;
+    }
+
+    private OrderHistory historyOf(final OrderView order) {
+        if (order.history == null) {
+            order.history = new OrderHistory(this, order);
+        }
+        return order.history;
     }
 }

@@ -66,8 +66,8 @@ class ExchangeViewTest {
         assertThat(taker.fills().get(0).maker()).isFalse();
         assertThat(view.account(BOB).openOrders()).isEmpty();
         assertThat(view.account(BOB).closedOrders()).containsExactly(taker);
-        assertThat(view.account(BOB).fills()).containsExactlyElementsOf(taker.fills());
-        assertThat(view.account(ALICE).fills()).singleElement().satisfies(fill -> assertThat(fill.maker())
+        assertThat(view.account(BOB).fillSequence()).isEqualTo(taker.fills().get(0).sequence());
+        assertThat(view.order(resting).fills()).singleElement().satisfies(fill -> assertThat(fill.maker())
                 .isTrue());
         assertThat(view.instrument("DEC/USD").lastPrice()).isEqualTo(100 * ONE);
         // 0.1 % of the maker's and 0.2 % of the taker's 400 USD.
@@ -85,7 +85,7 @@ class ExchangeViewTest {
 
     @Test
     void shouldForgetTheOldestClosedOrdersAndFills() {
-        final ExchangeView view = new ExchangeView(2, 3, 1);
+        final ExchangeView view = new ExchangeView(Long.MAX_VALUE, 2, 1);
         final StateMachineFixture exchange = new StateMachineFixture(view, 2);
         final List<Long> ids = new ArrayList<>();
         exchange.trade(TestCommands.limitOrder(ALICE, 1, Side.SELL, 100 * ONE, 50 * ONE));
@@ -97,7 +97,7 @@ class ExchangeViewTest {
                 .extracting(OrderView::orderId)
                 .containsExactly(ids.get(4), ids.get(3));
         assertThat(view.order(ids.get(0))).isNull();
-        assertThat(view.account(BOB).fills()).hasSize(3);
+        assertThat(view.account(BOB).maxMissingOrderId()).isEqualTo(ids.get(2));
         final OrderView resting = view.account(ALICE).openOrders().iterator().next();
         assertThat(resting.fills()).hasSize(1);
         assertThat(resting.filledQuantity()).isEqualTo(5 * ONE);

@@ -1,0 +1,54 @@
+package io.unidatum.exchange.client.view;
+
+import io.unidatum.exchange.sbe.common.AccountStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+/** The state that few accounts have. It is allocated on demand, and so is each of its collections. */
+final class AccountExtras {
+    /** Shared by all accounts that have none of this state, and never modified. */
+    static final AccountExtras NONE = new AccountExtras();
+
+    Map<Integer, LimitsView> limits = Map.of();
+    Map<Integer, ProtectionView> protections = Map.of();
+    Map<Long, ConnectionView> connections = Map.of();
+    Map<Long, WithdrawalView> openWithdrawals = Map.of();
+    Map<Long, WithdrawalView> endedWithdrawals = Map.of();
+    List<AccountView> subAccounts = List.of();
+    AccountView master;
+    String name = "";
+    AccountStatus status = AccountStatus.ACTIVE;
+    LimitsView accountLimits = LimitsView.NONE;
+    long deadManTimeout;
+    long deadManDeadline;
+    boolean deadManCoversFirm;
+
+    boolean isEmpty() {
+        return limits.isEmpty() && protections.isEmpty() && connections.isEmpty() && openWithdrawals.isEmpty()
+                && endedWithdrawals.isEmpty() && subAccounts.isEmpty() && master == null && status == AccountStatus.ACTIVE
+                && accountLimits.equals(LimitsView.NONE) && deadManTimeout == 0 && deadManDeadline == 0 && !deadManCoversFirm;
+    }
+
+    void addSubAccount(final AccountView subAccount) {
+        if (subAccounts.isEmpty()) {
+            subAccounts = new ArrayList<>(1);
+        }
+        subAccounts.add(subAccount);
+    }
+
+    /** Sets the value of an id, or removes it if the value is null. Returns the map to keep, which is sorted by id. */
+    static <K extends Number, V> Map<K, V> with(final Map<K, V> map, final K id, final V value) {
+        final Map<K, V> result = map.isEmpty() ? new TreeMap<>(AccountExtras::compareIds) : map;
+        if (value == null) {
+            result.remove(id);
+        } else {
+            result.put(id, value);
+        }
+        return result.isEmpty() ? Map.of() : result;
+    }
+
+    private static int compareIds(final Number left, final Number right) {
+        return Long.compareUnsigned(left.longValue(), right.longValue());
+    }
+}
