@@ -59,13 +59,9 @@ final class ViewListener extends AccountFeed {
         loaded.instruments()
                 .forEach(instrument -> instruments.traded(instrument.instrumentId(), instrument.lastPrice()));
         apiKeys.replace(loaded.apiKeys());
-        loaded.accounts().stream()
-                .filter(AccountView::isSubAccount)
-                .forEach(
-                        sub -> apiKeys.putSubAccount(sub.account(), sub.master().account()));
+        loaded.forEachAccount(this::onLoadedAccount);
         connections.replace(loaded);
         minNotional.encodingVersion(loaded.encodingVersion());
-        loaded.accounts().forEach(account -> frameConnections.addAll(account.connections()));
         super.onLoaded(loaded);
     }
 
@@ -109,6 +105,13 @@ final class ViewListener extends AccountFeed {
         // Run after the account listeners, so that a superseded session receives the event before it is closed.
         frameConnections.forEach(connectionSink);
         frameConnections.clear();
+    }
+
+    private void onLoadedAccount(final AccountView account) {
+        if (account.isSubAccount()) {
+            apiKeys.putSubAccount(account.account(), account.master().account());
+        }
+        frameConnections.addAll(account.connections());
     }
 
     private void publishInstruments(final ExchangeView view) {

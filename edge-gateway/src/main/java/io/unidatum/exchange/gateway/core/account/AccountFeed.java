@@ -111,6 +111,11 @@ public class AccountFeed implements ExchangeViewListener {
         return order == null ? null : record(order);
     }
 
+    /** Returns the client order id of an evicted order, given an order of its list that is still in the view. */
+    public String clientOrderIdOfEvictedLeg(final long retainedId, final long evictedId) {
+        return view.order(retainedId).clientOrderIdOfEvictedLeg(evictedId);
+    }
+
     /** Returns the global sequence of the last event dispatched. */
     public long sequence() {
         return dispatchedSequence;

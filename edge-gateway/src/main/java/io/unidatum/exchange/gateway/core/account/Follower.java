@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * <p>The buffer and the live flag are guarded by {@code this}. Only one thread at a time calls the listener.
  */
 final class Follower implements AccountListener {
-    private static final int MAX_WAITING = 50_000;
+    
     private static final long PAUSE_MS = 5;
 
     private final AccountFeed feed;
@@ -29,8 +29,8 @@ final class Follower implements AccountListener {
     private final Consumer<AccountChange> listener;
     private final BooleanSupplier hasRoom;
     private final StoredChanges stored;
-    private List<AccountChange> frame = new ArrayList<>();
-    private List<AccountChange> waiting = new ArrayList<>();
+    private final CatchUpBuffer waiting;
+private List<AccountChange> frame = new ArrayList<>();
     private boolean isLive = true;
     private boolean isReading;
     private long storedUntil;
@@ -43,7 +43,7 @@ final class Follower implements AccountListener {
             final Set<Long> accounts,
             final boolean withSubAccounts,
             final long afterPosition,
-            final StoredChanges stored,
+            final StoredChanges stored, final CatchUpBuffer waiting,
             final Consumer<AccountChange> listener,
             final BooleanSupplier hasRoom) {
         this.feed = feed;
@@ -51,6 +51,7 @@ final class Follower implements AccountListener {
         this.withSubAccounts = withSubAccounts;
         this.deliveredPosition = afterPosition;
         this.stored = stored;
+this.waiting = waiting;
         this.listener = listener;
         this.hasRoom = hasRoom;
     }
@@ -71,6 +72,10 @@ final class Follower implements AccountListener {
     /** Unsubscribes. Runs on the read model's thread, so that it cannot overtake {@link #begin}. */
     void end() {
         accounts.forEach(account -> feed.leave(account, this));
+frame.clear();
+synchronized (this) {
+waiting.clear();
+}
     }
 
     @Override
@@ -135,12 +140,10 @@ final class Follower implements AccountListener {
         frame = new ArrayList<>();
         synchronized (this) {
             if (!isLive) {
-                if (waiting.size() + changes.size() > MAX_WAITING) {
+                if (!waiting.offer(changes)) {
                     waiting.clear();
                     storedUntil = changes.get(changes.size() - 1).sequence();
-                } else {
-                    waiting.addAll(changes);
-                }
+                } 
                 return;
             }
         }
@@ -195,8 +198,7 @@ final class Follower implements AccountListener {
                     isReading = false;
                     return;
                 }
-                next = waiting;
-                waiting = new ArrayList<>();
+                next = waiting.drain();
             }
             deliverAll(next);
         }

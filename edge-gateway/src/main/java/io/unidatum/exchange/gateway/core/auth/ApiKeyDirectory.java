@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.core.auth;
 
+import io.unidatum.exchange.client.view.ShardedMap;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.runtime.IpNetworks;
 import java.util.Collection;
@@ -11,7 +12,9 @@ import java.util.function.BooleanSupplier;
  * thread.
  */
 public final class ApiKeyDirectory {
-    private final ConcurrentHashMap<Long, ApiKeyView> keys = new ConcurrentHashMap<>();
+    /** Guarded by {@code this}. A concurrent map with boxed ids would take more memory than the keys themselves. */
+    private ShardedMap<ApiKeyView> keys = new ShardedMap<>();
+
     private final ConcurrentHashMap<Long, Long> masters = new ConcurrentHashMap<>();
     private volatile BooleanSupplier isComplete = () -> true;
 
@@ -24,7 +27,7 @@ public final class ApiKeyDirectory {
     }
 
     /** Adds or updates a key. */
-    public void put(final ApiKeyView key) {
+    public synchronized void put(final ApiKeyView key) {
         keys.put(key.apiKeyId(), key);
     }
 
@@ -41,8 +44,11 @@ public final class ApiKeyDirectory {
 
     /** Replaces all keys with those of a state image. */
     public void replace(final Collection<ApiKeyView> all) {
-        keys.keySet().retainAll(all.stream().map(ApiKeyView::apiKeyId).toList());
-        all.forEach(this::put);
+        final ShardedMap<ApiKeyView> loaded = new ShardedMap<>();
+all.forEach(key -> loaded.put(key.apiKeyId(), key));
+synchronized (this) {
+keys = loaded;
+}
     }
 
     /**
@@ -69,7 +75,7 @@ public final class ApiKeyDirectory {
     }
 
     /** Returns the key, or null if it does not exist. */
-    public ApiKeyView find(final long apiKeyId) {
+    public synchronized ApiKeyView find(final long apiKeyId) {
         return keys.get(apiKeyId);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 /** Reads the fills and timestamps that a state image omits for open orders. Stateless. */
 final class BackfillRows {
     private static final String ORDERS =
-            "SELECT order_id, last_sequence, updated_at, triggered_at FROM orders WHERE order_id = ANY (?)";
+            "SELECT order_id, last_sequence, updated_at, triggered_at, filled_quantity FROM orders WHERE order_id = ANY (?)";
 
     /** The limit matches the number of fills per order that the read model retains. */
     private static final String FILLS = "SELECT o.order_id, t.* FROM unnest(?) AS o (order_id), LATERAL (SELECT "
@@ -24,20 +24,23 @@ final class BackfillRows {
     private BackfillRows() {}
 
     static List<OrderBackfill> read(final Connection connection, final List<Long> orderIds) throws SQLException {
-        final Array ids = connection.createArrayOf("bigint", orderIds.toArray());
+        // Most open orders have never traded, so search the trades only for those that have.
         final Map<Long, List<FillView>> fills = new HashMap<>();
-        new Query(connection, FILLS).with(ids).each(rows -> {
-            final long orderId = rows.getLong("order_id");
-            fills.computeIfAbsent(orderId, id -> new ArrayList<>())
-                    .add(FillRows.fill(rows, rows.getLong("maker_order_id") == orderId));
-        });
-        return new Query(connection, ORDERS)
-                .with(ids)
+        final List<OrderBackfill> orders = new Query(connection, ORDERS)
+                .with(connection.createArrayOf("bigint", orderIds.toArray()))
                 .list(rows -> new OrderBackfill(
                         rows.getLong("order_id"),
                         rows.getLong("last_sequence"),
                         OrderRows.epochNs(rows, "updated_at"),
                         OrderRows.epochNs(rows, "triggered_at"),
-                        fills.getOrDefault(rows.getLong("order_id"), List.of())));
+                        rows.getLong("filled_quantity") == 0 ? List.of() : fills.computeIfAbsent(rows.getLong("order_id"), id -> new ArrayList<>())));
+        if (!fills.isEmpty()) {
+            final Array traded = connection.createArrayOf("bigint", fills.keySet().toArray());
+            new Query(connection, FILLS).with(traded).each(rows -> {
+                final long orderId = rows.getLong("order_id");
+                fills.get(orderId).add(FillRows.fill(rows, rows.getLong("maker_order_id") == orderId));
+            });
+        }
+        return orders;
     }
 }

@@ -137,7 +137,7 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
     @Override
     public CompletableFuture<Page<OrderRecord>> orders(final OrderFilter filter, final long minSequence) {
         return orders.orders(filter, minSequence)
-                .thenApply(page -> Page.of(page.orders(), filter.limit(), page.warning(), page.sequence()));
+                .thenCompose(page -> orders.withEvictedFills(page.orders()).thenApply(rows -> Page.of(rows, filter.limit(), page.warning(), page.sequence())));
     }
 
     @Override
@@ -220,7 +220,7 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
      * Returns an upper bound on the sequence of the last fill. The funds sequence covers fills that predate the state
      * image.
      */
-    private static long lastFill(final AccountView owner) {
+    static long lastFill(final AccountView owner) {
         return Math.max(owner.fundsSequence(), owner.fillSequence());
     }
 

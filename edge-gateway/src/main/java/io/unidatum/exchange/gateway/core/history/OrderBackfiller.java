@@ -1,5 +1,7 @@
 package io.unidatum.exchange.gateway.core.history;
 
+import java.util.Arrays;
+import io.unidatum.exchange.client.view.OrderBackfill;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
@@ -17,6 +19,8 @@ public final class OrderBackfiller {
 
     private final ReadModel readModel;
     private final History history;
+/** Completes with the current backfill. Confined to the read model's thread. */
+private CompletableFuture<Void> current = CompletableFuture.completedFuture(null);
 
     /** The history is null without PostgreSQL. */
     public OrderBackfiller(final ReadModel readModel, final History history) {
@@ -28,23 +32,34 @@ public final class OrderBackfiller {
      * Starts the backfill of a newly loaded view, and completes when it has finished. Runs on the read model's thread.
      */
     public CompletableFuture<Void> onLoaded(final ExchangeView loaded) {
-        final List<Long> orderIds = loaded.accounts().stream()
-                .flatMap(account -> account.openOrders().stream())
-                .map(OrderView::orderId)
-                .toList();
-        return history == null
-                ? CompletableFuture.completedFuture(null)
-                : complete(loaded, new History.Need(loaded.sequence(), WAIT), orderIds);
+        if (history != null) {
+            current.cancel(false);
+            current = new CompletableFuture<>();
+            proceed(new Backfill(loaded, new History.Need(loaded.sequence(), WAIT), loaded.openOrderIds(), current), 0);
+        }
+        return current;
     }
 
-    private CompletableFuture<Void> complete(
-            final ExchangeView view, final History.Need need, final List<Long> orderIds) {
-        if (orderIds.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+    /** The ids are sorted, so that each batch reads neighbouring rows. */
+    private record Backfill(ExchangeView view, History.Need need, long[] orderIds, CompletableFuture<Void> done) {}
+
+    private void proceed(final Backfill backfill, final int from) {
+        if (from == backfill.orderIds().length) {
+            backfill.done().complete(null);
+            return;
         }
-        final int count = Math.min(BATCH_SIZE, orderIds.size());
-        return history.retryUntilSuccess(() -> history.pasts(orderIds.subList(0, count), need))
-                .thenCompose(pasts -> readModel.execute(() -> pasts.forEach(view::restore)))
-                .thenCompose(done -> complete(view, need, orderIds.subList(count, orderIds.size())));
+        final int to = Math.min(from + BATCH_SIZE, backfill.orderIds().length);
+        final List<Long> batch = Arrays.stream(backfill.orderIds(), from, to)
+                .filter(orderId -> backfill.view().order(orderId) != null).boxed().toList();
+        history.retryUntilSuccess(() -> read(backfill, batch)).thenAccept(pasts -> readModel.execute(() -> {
+            if (!backfill.done().isCancelled()) {
+                pasts.forEach(backfill.view()::restore);
+                proceed(backfill, to);
+            }
+        }));
+    }
+
+    private CompletableFuture<List<OrderBackfill>> read(final Backfill backfill, final List<Long> batch) {
+        return batch.isEmpty() || backfill.done().isCancelled() ? CompletableFuture.completedFuture(List.of()) : history.pasts(batch, backfill.need());
     }
 }

@@ -1,5 +1,11 @@
 package io.unidatum.exchange.gateway.core.history;
 
+import io.unidatum.exchange.client.view.AccountView;
+import java.util.ArrayList;
+import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.client.view.ExchangeView;
+import java.util.function.Function;
+import java.util.HashMap;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
@@ -72,6 +78,71 @@ public final class OrderFinder {
     /** Returns the newest matching order as of the end of the journal, or null if there is none. */
     public CompletableFuture<OrderRecord> latest(final long account, final long orderId, final String clientOrderId) {
         return readModel.journalEnd().thenCompose(end -> find(account, orderId, clientOrderId, end));
+    }
+
+    /**
+     * Like {@link #latest}, but may miss a closed order that was accepted before a cluster time. PostgreSQL is needed only
+     * if the read model lacks a younger order of the account.
+     */
+    public CompletableFuture<OrderRecord> latestSince(final long account, final String clientOrderId, final long sinceNs) {
+        return readModel.journalEnd().thenCompose(end -> readModel.query(account, end, wait, view -> {
+            final OrderRecord known = ReadModel.record(view, view.order(account, clientOrderId), account);
+            final AccountView owner = view.account(account);
+            return known == null && owner != null && owner.maxMissingTime() > sinceNs
+                    ? find(account, 0, clientOrderId, end) : CompletableFuture.completedFuture(known);
+        })).thenCompose(Function.identity());
+    }
+
+    /**
+     * Rereads the orders that a mass cancel has closed. A large one evicts its own orders and leaves the ledger behind,
+     * so an order that cannot have traded in the meantime is derived from its earlier state.
+     *
+     * @param before the orders as they were read before the command.
+     * @param sequence of the command's last event.
+     * @param timeNs the command's cluster time.
+     */
+    public CompletableFuture<List<OrderRecord>> afterMassCancel(final long account, final ReadModel.Orders before, final long sequence, final long timeNs) {
+        return readModel.query(account, sequence, wait, view -> {
+            final AccountView owner = ReadModel.requireAccount(view, account);
+            final boolean mayHaveTraded = ExchangeHistory.lastFill(owner) > before.sequence();
+            final List<OrderRecord> known = new ArrayList<>();
+            final List<Long> evicted = new ArrayList<>();
+            for (final OrderRecord order : before.orders()) {
+                final OrderRecord now = ReadModel.record(view, view.order(order.orderId()), account);
+                if (now != null) {
+                    known.add(now);
+                } else if (mayHaveTraded) {
+                    evicted.add(order.orderId());
+                } else {
+                    known.add(order.cancelled(CancelReason.MASS_CANCEL, sequence, timeNs));
+                }
+            }
+            return stored(account, evicted, owner.maxMissingSequence()).thenApply(older -> merge(Span.newest(before.orders().size()), known, older));
+        }).thenCompose(Function.identity());
+    }
+
+    private CompletableFuture<List<OrderRecord>> stored(final long account, final List<Long> orderIds, final long sequence) {
+        if (orderIds.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        return history == null ? noHistory() : history.orders(account, orderIds, new History.Need(sequence, wait));
+    }
+
+    /**
+     * Adds the evicted fills of orders, as far as PostgreSQL has them now. It neither waits for the ledger nor fails, so
+     * the caller must flag or refuse an order that still {@linkplain OrderRecord#lacksFills lacks fills}.
+     */
+    public CompletableFuture<List<OrderRecord>> withEvictedFills(final List<OrderRecord> orders) {
+        final List<Long> lacking = orders.stream().filter(OrderRecord::lacksFills).map(OrderRecord::orderId).toList();
+        if (lacking.isEmpty() || history == null) {
+            return CompletableFuture.completedFuture(orders);
+        }
+        return history.pasts(lacking, new History.Need(0, wait)).exceptionally(failure -> List.of()).thenApply(pasts -> {
+            final Map<Long, List<Fill>> written = new HashMap<>();
+            pasts.forEach(past -> written.put(past.orderId(), past.fills().stream().map(Fill::of).toList()));
+            return orders.stream().map(order -> written.containsKey(order.orderId())
+                    ? withFills(order, written.get(order.orderId()), ExchangeView.MAX_FILLS_PER_ORDER) : order).toList();
+        });
     }
 
     /** Given some orders of one list, returns all of them in the list's order. */
@@ -150,15 +221,14 @@ public final class OrderFinder {
         if (order == null || order.hasAllFills() || history == null) {
             return CompletableFuture.completedFuture(order);
         }
-        return history.fills(order.orderId()).handle((written, failure) -> {
-            if (failure != null) {
-                return order;
-            }
-            final Map<Long, Fill> byId = new TreeMap<>();
-            written.forEach(fill -> byId.put(fill.tradeId(), fill));
-            order.fills().forEach(fill -> byId.put(fill.tradeId(), fill));
-            return order.withFills(List.copyOf(byId.values()));
-        });
+        return history.fills(order.orderId()).handle((written, failure) -> failure == null ? withFills(order, written, Integer.MAX_VALUE) : order);
+    }
+
+    private static OrderRecord withFills(final OrderRecord order, final List<Fill> written, final int maxFills) {
+        final Map<Long, Fill> byId = new TreeMap<>();
+        written.forEach(fill -> byId.put(fill.tradeId(), fill));
+        order.fills().forEach(fill -> byId.put(fill.tradeId(), fill));
+        return order.withFills(byId.values().stream().limit(maxFills).toList());
     }
 
     static <T> CompletableFuture<T> noHistory() {

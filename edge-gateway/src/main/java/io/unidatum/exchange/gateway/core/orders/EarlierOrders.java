@@ -76,13 +76,9 @@ public final class EarlierOrders {
         if (placement.clientOrderId().isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        // An id that was never used is the common case here, and must not depend on PostgreSQL.
-        return readModel
-                .journalEnd()
-                .thenCompose(end -> readModel.find(account, 0, placement.clientOrderId(), end, OrderEntry.VIEW_WAIT))
-                .thenCompose(known -> withList(
-                        placement,
-                        known.orders().isEmpty() ? null : known.orders().get(0)))
+        // An id that was never used is the common case here, and should not depend on PostgreSQL.
+        return finder.latestSince(account, placement.clientOrderId(), windowStartNs())
+                .thenCompose(order -> withList(placement, order))
                 .thenApply(found -> placement.mayHavePlaced(found) && isRecent(found) ? found : List.of());
     }
 
@@ -112,8 +108,22 @@ public final class EarlierOrders {
                 .thenApply(found -> found.isEmpty() ? null : found.get(0));
     }
 
+    /** Adds the evicted fills of an order that was placed. Fails with IN_DOUBT if they cannot be read. */
+    public CompletableFuture<OrderRecord> withFills(final OrderRecord order) {
+        return finder.withEvictedFills(List.of(order)).thenApply(found -> {
+            if (found.get(0).lacksFills()) {
+                throw CommandSender.inDoubt(order.clientOrderId());
+            }
+            return found.get(0);
+        });
+    }
+
+    private long windowStartNs() {
+        return entry.clusterTimeNs() - OrderEntry.DEDUPLICATION_WINDOW.toNanos();
+    }
+
     private boolean isRecent(final List<OrderRecord> orders) {
-        final long sinceNs = entry.clusterTimeNs() - OrderEntry.DEDUPLICATION_WINDOW.toNanos();
+        final long sinceNs = windowStartNs();
         return orders.stream().anyMatch(order -> order.isOpen() || order.createdNs() > sinceNs);
     }
 

@@ -352,8 +352,7 @@ public final class OrderEntry {
 
     /** Reads the committed order from the read model, falling back to {@code known} if that lags. */
     private CompletableFuture<PlacedOrder> committed(final Supplier<OrderRecord> known, final CommandResult result) {
-        return readModel
-                .order(result.account(), result.orderId(), result.lastSequence(), VIEW_WAIT)
+        return lookUp(result.orderId(), result)
                 .handle((found, failure) -> {
                     if (failure != null) {
                         // The command is committed regardless. This account's reads wait until the read model has
@@ -377,10 +376,17 @@ public final class OrderEntry {
 
     /** Reads an order of a list from the read model, since the outcome describes only the first. */
     private CompletableFuture<PlacedOrder> further(final OrderRecord known, final CommandResult result) {
-        return readModel
-                .order(result.account(), known.orderId(), result.lastSequence(), VIEW_WAIT)
+        return lookUp(known.orderId(), result)
                 .handle((found, failure) ->
                         new PlacedOrder(found == null ? known : found, result.replayed(), found != null));
+    }
+
+    /** Reads an order of an accepted command. By the time of a retry, the order or its fills may have been evicted. */
+    private CompletableFuture<OrderRecord> lookUp(final long orderId, final CommandResult result) {
+        return readModel.order(result.account(), orderId, result.lastSequence(), VIEW_WAIT)
+                .thenCompose(found -> found == null || result.replayed() && found.lacksFills()
+                        ? orders.order(result.account(), orderId, result.lastSequence())
+                        : CompletableFuture.completedFuture(found));
     }
 
     private static <T> CompletableFuture<T> rejected(final CommandResult result) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.core.orders;
 
+import io.unidatum.exchange.gateway.core.view.ActiveAccounts;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import io.github.bucket4j.TimeMeter;
@@ -15,7 +16,7 @@ import org.agrona.concurrent.NanoClock;
  * Thread safe.
  */
 public final class OrderRateLimit {
-    private static final int MAX_ACCOUNTS = 50_000;
+    
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final TimeMeter time;
@@ -23,7 +24,7 @@ public final class OrderRateLimit {
     private final int perSecond;
     private final int perAccountPerSecond;
     private final LongUnaryOperator firmOf;
-    private final ConcurrentHashMap<Long, Bucket> accounts = new ConcurrentHashMap<>();
+    private final ActiveAccounts<Bucket> accounts;
 
     /**
      * Creates a limit.
@@ -39,6 +40,8 @@ public final class OrderRateLimit {
         this.perSecond = perSecond;
         this.perAccountPerSecond = perAccountPerSecond;
         this.all = bucket(perSecond);
+// Full buckets can be evicted, because a new bucket also starts full.
+this.accounts = new ActiveAccounts<>(bucket -> bucket.getAvailableTokens() >= perAccountPerSecond);
     }
 
     /** A limit of the same size that counts separately. */
@@ -115,11 +118,7 @@ public final class OrderRateLimit {
     }
 
     private Bucket own(final long account) {
-        if (accounts.size() > MAX_ACCOUNTS) {
-            // Full buckets can be evicted, because a new bucket also starts full.
-            accounts.values().removeIf(bucket -> bucket.getAvailableTokens() >= perAccountPerSecond);
-        }
-        return accounts.computeIfAbsent(firmOf.applyAsLong(account), id -> bucket(perAccountPerSecond));
+        return accounts.update(firmOf.applyAsLong(account), known -> known == null ? bucket(perAccountPerSecond) : known);
     }
 
     private static void take(final Bucket bucket, final int orders, final int limit, final String message) {

@@ -49,8 +49,6 @@ public final class ConnectionDirectory {
 
     public void replace(final ExchangeView view) {
         known.clear();
-        for (final AccountView account : view.accounts()) {
-            account.connections().forEach(this::put);
-        }
+        view.forEachAccount(account -> account.connections().forEach(this::put));
     }
 }

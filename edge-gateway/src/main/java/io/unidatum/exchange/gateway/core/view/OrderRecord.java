@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.core.view;
 
+import io.unidatum.exchange.client.view.ExchangeView;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.view.FillView;
@@ -170,10 +171,7 @@ public record OrderRecord(
 
     /** Returns the order's list, synthesising one for a plain OCO pair. The id is 0 if the order is not in a list. */
     public OrderListing list() {
-        final SpecialTerms terms = terms();
-        return terms.list().id() != 0 || terms.linkedOrderId() == 0
-                ? terms.list()
-                : new OrderListing(Math.min(terms.linkedOrderId(), orderId), ListType.OCO, 2, "");
+        return terms().listOf(orderId);
     }
 
     /** Whether the order is open and waiting for its list's entry to fill. */
@@ -201,6 +199,16 @@ public record OrderRecord(
             sum += fill.quantity();
         }
         return sum == filledQuantity;
+    }
+
+    /** Whether fills are missing for another reason than the length limit of the list, such as eviction. */
+    public boolean lacksFills() {
+        return fills.size() < ExchangeView.MAX_FILLS_PER_ORDER && !hasAllFills();
+    }
+
+    /** Returns a copy that has been cancelled without further fills. */
+    public OrderRecord cancelled(final CancelReason reason, final long atSequence, final long timeNs) {
+        return at(new OrderState(details, price, quantity, 0, filledQuantity, filledNotional, fee, OrderStatus.CANCELLED, reason, atSequence, timeNs));
     }
 
     /** Returns a copy with the given fills (oldest first), omitting those after the order's sequence. */

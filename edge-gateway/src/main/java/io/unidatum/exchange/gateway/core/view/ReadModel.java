@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.core.view;
 
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -29,10 +30,11 @@ public final class ReadModel {
     private static final String LATE = "this gateway is behind the journal: recent changes arrive late";
 
     private final ReadModelAgent agent;
-    private final ConcurrentHashMap<Long, Long> expected = new ConcurrentHashMap<>();
+    private final ActiveAccounts<Long> expected;
 
     public ReadModel(final ReadModelAgent agent) {
         this.agent = agent;
+this.expected = new ActiveAccounts<>(promised -> promised <= agent.sequence());
     }
 
     /**
@@ -87,12 +89,12 @@ public final class ReadModel {
 
     /** Makes an account's later reads wait for a sequence that was acknowledged to it. */
     public void expect(final long account, final long sequence) {
-        expected.merge(account, sequence, Math::max);
+        expected.update(account, promised -> promised == null ? sequence : Math.max(promised, sequence));
     }
 
     /** Returns the acknowledged sequence that an account's reads must reflect, or 0 for none. */
     public long promised(final long account) {
-        return expected.getOrDefault(account, 0L);
+        return Objects.requireNonNullElse(expected.get(account), 0L);
     }
 
     /**
@@ -107,7 +109,7 @@ public final class ReadModel {
             final long account, final long minSequence, final Duration wait, final Function<ExchangeView, T> query) {
         final Long promised = expected.get(account);
         if (promised != null && agent.sequence() >= promised) {
-            expected.remove(account, promised);
+            expected.update(account, latest -> promised.equals(latest) ? null : latest);
         }
         return agent.query(Math.max(minSequence, promised == null ? 0 : promised), wait, query);
     }
@@ -118,13 +120,23 @@ public final class ReadModel {
         return query(account, minSequence, wait, view -> record(view, view.order(orderId), account));
     }
 
-    /** Rereads orders at a later sequence, omitting those that have been evicted. */
-    public CompletableFuture<List<OrderRecord>> later(
-            final long account, final List<OrderRecord> orders, final long minSequence, final Duration wait) {
-        return query(account, minSequence, wait, view -> orders.stream()
-                .map(order -> record(view, view.order(order.orderId()), account))
-                .filter(Objects::nonNull)
-                .toList());
+    /**
+     * Makes room for a list of orders that a query is about to copy. Must be called on the read model's thread.
+     *
+     * @throws ApiException 503 if too many long lists are already on their way to clients.
+     */
+    public void admitList(final int orders) {
+        agent.admitList(orders);
+    }
+
+    /** Returns all open orders that match a filter, for protocols without paging. Fails if they exceed its limit. */
+    public CompletableFuture<List<OrderRecord>> allOpen(final OrderFilter filter, final long minSequence, final Duration wait) {
+        return orders(filter, minSequence, wait).thenApply(page -> {
+            if (page.orders().size() > filter.limit()) {
+                throw ApiError.unsupported("more than " + filter.limit() + " orders are open: request one symbol at a time, or page through GET /api/v1/orders");
+            }
+            return page.orders();
+        });
     }
 
     /** Finds at most one order, by its id or, if that is 0, by its client order id. */
@@ -200,11 +212,8 @@ public final class ReadModel {
     public CompletableFuture<Orders> orders(final OrderFilter filter, final long minSequence, final Duration wait) {
         return query(filter.account(), minSequence, wait, view -> {
             final AccountView account = requireAccount(view, filter.account());
-            final List<OrderView> found = new ArrayList<>();
-            select(account.openOrders(), filter, found);
-            select(account.closedOrders(), filter, found);
-            final Comparator<OrderView> oldestFirst = Comparator.comparingLong(OrderView::orderId);
-            found.sort(filter.span().oldestFirst() ? oldestFirst : oldestFirst.reversed());
+            final List<OrderView> found = OrderSelection.page(view, account, filter);
+admitList(found.size());
             // The result is complete if all evicted ids are below the requested range, or below a full newest-first
             // page.
             final boolean isComplete = !filter.wantsClosed()
@@ -214,7 +223,7 @@ public final class ReadModel {
                             && found.get(filter.limit() - 1).orderId() > account.maxMissingOrderId();
             return new Orders(
                     found.stream()
-                            .limit(filter.limit() + 1L)
+                            
                             .map(order -> record(view, order, filter.account()))
                             .toList(),
                     isComplete ? 0 : account.maxMissingSequence(),
@@ -265,7 +274,8 @@ public final class ReadModel {
         return found;
     }
 
-    static OrderRecord record(final ExchangeView view, final OrderView order, final long account) {
+    /** Takes a snapshot of an order. Returns null if the order is null or belongs to another account. */
+    public static OrderRecord record(final ExchangeView view, final OrderView order, final long account) {
         if (order == null || order.account() != account) {
             return null;
         }
@@ -273,15 +283,4 @@ public final class ReadModel {
         return OrderRecord.of(order, instrument.symbol());
     }
 
-    private static void select(
-            final Collection<OrderView> orders, final OrderFilter filter, final List<OrderView> found) {
-        for (final OrderView order : orders) {
-            if (filter.span().contains(order.orderId(), order.acceptedTime())
-                    && filter.statuses().contains(order.status())
-                    && (filter.instrumentId() == 0 || filter.instrumentId() == order.instrumentId())
-                    && (filter.clientOrderId() == null || filter.clientOrderId().equals(order.clientOrderId()))) {
-                found.add(order);
-            }
-        }
-    }
 }

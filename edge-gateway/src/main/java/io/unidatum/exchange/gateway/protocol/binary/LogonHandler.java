@@ -136,8 +136,8 @@ final class LogonHandler {
                 .whenComplete((nothing, failure) -> {
                     if (failure != null) {
                         server.onLoop(() -> session.end(
-                                LogoutReason.EVENTS_UNAVAILABLE, "this gateway is still starting: try another one"));
-                    }
-                });
-    }
+                                LogoutReason.EVENTS_UNAVAILABLE, "this gateway is starting or busy: try another one"));
+}
+});
+}
 }

@@ -29,6 +29,8 @@ import org.agrona.collections.LongHashSet;
 final class PrivateEvents implements AccountFeed.Recorder {
     private static final long MARK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final Duration VIEW_WAIT = Duration.ofSeconds(3);
+/** After a reload, all snapshots are built at once. Sessions beyond this budget must log on again. */
+private static final int MAX_RELOADED_ORDERS = 100_000;
 
     private final MessageEncoder encoder = new MessageEncoder();
     private final ReplayWindow window;
@@ -67,7 +69,7 @@ final class PrivateEvents implements AccountFeed.Recorder {
         return readModel.isBeyondJournal(after).thenCompose(isBeyond -> {
             final long known = isBeyond ? 0 : after;
             return readModel.query(account, known, VIEW_WAIT, current -> {
-                first.accept(beginning(current, account, known));
+                first.accept(beginning(readModel, current, account, known));
                 return null;
             });
         });
@@ -91,17 +93,24 @@ final class PrivateEvents implements AccountFeed.Recorder {
         synchronized (followed) {
             accounts = List.copyOf(followed);
         }
-        for (final long account : accounts) {
-            if (loaded.account(account) != null) {
+        int room = MAX_RELOADED_ORDERS;
+for (final long account : accounts) {
+final AccountView found = loaded.account(account);
+if (found != null && found.openOrders().size() > room) {
+framesOf(account).areEventsMissing = true;
+} else if (found != null) {
+room -= found.openOrders().size();
                 final byte[] snapshot = snapshot(loaded, account);
                 framesOf(account).add(snapshot, snapshot.length);
             }
         }
     }
 
-    private byte[] beginning(final ExchangeView current, final long account, final long after) {
+    private byte[] beginning(final ReadModel readModel, final ExchangeView current, final long account, final long after) {
         if (after == 0 || after < window.floor() || after > current.sequence()) {
-            return snapshot(current, account);
+            final AccountView found = current.account(account);
+readModel.admitList(found == null ? 0 : found.openOrders().size());
+return snapshot(current, account);
         }
         final ByteArrayOutputStream out = new ByteArrayOutputStream(4096);
         out.write(encoder.frame(), 0, encoder.start(StreamKind.RESUMED, after));

@@ -44,7 +44,7 @@ record AccountOrders(Core core, ClientIdAliases newNames) {
     CompletableFuture<JsonNode> open(final Request request) {
         final int instrumentId = core.instruments().idOrAll(request.parameters().text("symbol"));
         request.parameters().rejectUnknown();
-        return open(request.account(), instrumentId).thenApply(orders -> Json.array(orders, OrderJson::found));
+        return open(request.account(), instrumentId).thenApply(orders -> Json.array(orders, order -> LazyJson.of(() -> OrderJson.found(order))));
     }
 
     CompletableFuture<JsonNode> all(final Request request) {
@@ -102,7 +102,7 @@ record AccountOrders(Core core, ClientIdAliases newNames) {
     /** An account's open orders, oldest first; instrument 0 stands for all instruments. */
     CompletableFuture<List<OrderRecord>> open(final long account, final int instrumentId) {
         final OrderFilter open = OrderFilter.open(account, instrumentId, MAX_OPEN);
-        return core.readModel().orders(open, 0, core.readWait()).thenApply(known -> oldestFirst(known.orders()));
+        return core.readModel().allOpen(open, 0, core.readWait()).thenApply(AccountOrders::oldestFirst);
     }
 
     /** An account's orders of any status, oldest first; instrument 0 stands for all instruments. */

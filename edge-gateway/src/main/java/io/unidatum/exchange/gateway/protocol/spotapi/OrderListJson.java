@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.spotapi;
 
+import io.unidatum.exchange.protocol.OrderListing;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
@@ -76,11 +77,12 @@ public record OrderListJson(ClientIdAliases names) {
         return order.list().type() == ListType.OCO ? "OCO" : "OTO";
     }
 
-    /** Sorts a list as the spot API expects: the entry first, then the stop, then the other leg. */
-    public static List<OrderRecord> stopFirst(final List<OrderRecord> list) {
-        return list.stream()
-                .sorted(Comparator.comparing((OrderRecord order) -> order.list().isExit(order.orderId()))
-                        .thenComparingLong(order -> -order.orderId()))
-                .toList();
+    /** Orders the ids of a list as the spot API expects: the entry first, then the stop, then the other leg. */
+    public static Comparator<Long> stopFirst(final OrderListing list) {
+        return Comparator.<Long, Boolean>comparing(list::isExit).thenComparing(Comparator.reverseOrder());
+    }
+
+    static List<OrderRecord> stopFirst(final List<OrderRecord> list) {
+        return list.stream().sorted(Comparator.comparing(OrderRecord::orderId, stopFirst(list.get(0).list()))).toList();
     }
 }

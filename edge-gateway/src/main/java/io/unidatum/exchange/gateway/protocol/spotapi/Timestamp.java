@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.spotapi;
 
+import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
@@ -52,7 +53,9 @@ public final class Timestamp extends LongNode {
             for (int i = 0; i < array.size(); i++) {
                 array.set(i, inMicroseconds(array.get(i)));
             }
-        }
+        } else if (json instanceof POJONode node && node.getPojo() instanceof LazyJson lazy) {
+return LazyJson.of(() -> inMicroseconds(lazy.value().get()));
+}
         return json instanceof Timestamp time ? LongNode.valueOf(time.epochNs / 1_000) : json;
     }
 }

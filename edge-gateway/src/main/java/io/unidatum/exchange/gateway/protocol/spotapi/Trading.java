@@ -50,8 +50,14 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
                 .thenCompose(earlier -> earlier != null
                         ? CompletableFuture.completedFuture(earlier)
                         : once.place(request, key, once.placement(wanted.order())))
-                .thenCompose(IdempotentOrders.Outcome::orders)
-                .thenApply(orders -> OrderJson.placed(orders.get(0), wanted.responseType()));
+                .thenCompose(outcome -> placed(outcome, wanted))
+                .thenApply(order -> OrderJson.placed(order, wanted.responseType()));
+    }
+
+    /** This API cannot flag missing fills, so a repeated full response needs those that have been evicted. */
+    private CompletableFuture<OrderRecord> placed(final IdempotentOrders.Outcome outcome, final ParsedOrder wanted) {
+        final CompletableFuture<OrderRecord> order = outcome.orders().thenApply(orders -> orders.get(0));
+        return outcome.isRepeated() && wanted.responseType() == ResponseType.FULL ? order.thenCompose(once.earlier()::withFills) : order;
     }
 
     /** Both orders of a replacement. */
@@ -77,10 +83,10 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
             final Request request, final Cancellation old, final ParsedOrder wanted) {
         return once.replace(request, keyOf(old, wanted), old, wanted.order())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(cancelFailure(failure)))
-                .thenCompose(IdempotentOrders.Outcome::orders)
+                .thenCompose(outcome -> placed(outcome, wanted))
                 .thenCompose(placed -> once.earlier()
-                        .replacedBy(placed.get(0), old.order())
-                        .thenApply(cancelled -> new Replaced(cancelled, placed.get(0))));
+                        .replacedBy(placed, old.order())
+                        .thenApply(cancelled -> new Replaced(cancelled, placed)));
     }
 
     private String keyOf(final Cancellation old, final ParsedOrder wanted) {
@@ -153,8 +159,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
             }
             return core.commands()
                     .massCancel(request.origin(), instrument.instrumentId(), Side.NULL_VAL, false)
-                    .thenCompose(receipt -> core.readModel()
-                            .later(request.account(), before.orders(), receipt.sequence(), core.readWait())
+                    .thenCompose(receipt -> core.finder().afterMassCancel(request.account(), before, receipt.sequence(), receipt.timeNs())
                             .thenApply(this::cancelled));
         });
     }

@@ -76,7 +76,9 @@ final class AccountQueue {
         if (!connection.isOpen()) {
             return;
         }
-        if (sequence == UNKNOWN) {
+        if (message.texts().isEmpty()) {
+connection.close(Connection.TRY_AGAIN_LATER, "EVENTS_MISSING");
+} else if (sequence == UNKNOWN) {
             early.add(message);
             size += message.size();
         } else if (message.sequence() > sequence) {

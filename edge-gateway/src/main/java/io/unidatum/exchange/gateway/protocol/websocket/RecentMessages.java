@@ -1,5 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.websocket;
 
+import java.util.LinkedList;
+import java.util.PriorityQueue;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -14,6 +16,9 @@ import java.util.Map;
 final class RecentMessages {
     static final int MAX_MESSAGES = 1_000;
 
+/** Trimming looks at every account, so it frees this fraction of the budget at once. */
+private static final int TRIM_DIVISOR = 64;
+
     private final long maxSize;
     private final Map<Long, Kept> accounts = new HashMap<>();
     private long size;
@@ -27,7 +32,9 @@ final class RecentMessages {
 
     /** Messages of one account. */
     private static final class Kept {
-        private final Deque<Entry> messages = new ArrayDeque<>();
+        /** Linked, because an array would keep the size of the account's largest burst. */
+private final Deque<Entry> messages = new LinkedList<>();
+
         private long missingUpTo;
         private long lastSnapshot;
         private long size;
@@ -71,16 +78,20 @@ final class RecentMessages {
         if (kept.messages.size() > MAX_MESSAGES) {
             removeOldest(kept);
         }
-        while (size > maxSize) {
-            // Evict half of the largest account's messages, to amortise the search.
-            final Kept largest = accounts.values().stream()
-                    .max(Comparator.comparingLong(one -> one.size))
-                    .orElseThrow();
-            for (int i = Math.max(1, largest.messages.size() / 2); i > 0; i--) {
-                removeOldest(largest);
-            }
-        }
-    }
+        if (size > maxSize) {
+trim();
+}
+}
+
+private void trim() {
+final PriorityQueue<Kept> largestFirst = new PriorityQueue<>(accounts.size(), Comparator.comparingLong(one -> -one.size));
+largestFirst.addAll(accounts.values());
+while (size > maxSize - maxSize / TRIM_DIVISOR) {
+final Kept largest = largestFirst.remove();
+removeOldest(largest);
+largestFirst.add(largest);
+}
+}
 
     private void removeOldest(final Kept kept) {
         final AccountStreams.Message oldest = kept.messages.removeFirst().message();

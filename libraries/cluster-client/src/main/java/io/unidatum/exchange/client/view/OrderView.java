@@ -250,7 +250,8 @@ this.clientOrderId = clientOrderId.isEmpty() ? "" : clientOrderId;
 
     /** Returns the client order id of an evicted order of the same list; empty if it has none, or it is not known. */
     public String clientOrderIdOfEvictedLeg(final long legId) {
-        return extras.evictedLegIds == null ? "" : extras.evictedLegIds[(int) (legId - specialTerms().list().id())];
+        final int index = (int) (legId - list().id());
+return extras.evictedLegIds == null ? "" : extras.evictedLegIds[index];
     }
 
     /** The API key whose spending limit the order counts against; 0 if there is none, or that is not known. */
@@ -348,7 +349,7 @@ ownExtras().specialTerms = newTerms;
     }
 
     void onLegEvicted(final OrderView leg) {
-        final OrderListing list = specialTerms().list();
+        final OrderListing list = list();
         if (extras.evictedLegIds == null) {
             ownExtras().evictedLegIds = new String[list.size()];
             Arrays.fill(extras.evictedLegIds, "");
@@ -356,7 +357,11 @@ ownExtras().specialTerms = newTerms;
         extras.evictedLegIds[(int) (leg.orderId - list.id())] = leg.clientOrderId;
     }
 
-    boolean isPlain() {
+    OrderListing list() {
+return specialTerms().listOf(orderId);
+}
+
+boolean isPlain() {
         return extras == Extras.NONE;
     }
 

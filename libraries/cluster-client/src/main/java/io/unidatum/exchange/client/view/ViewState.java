@@ -215,10 +215,10 @@ count(Resource.ORDERS, 1);
         orders.remove(order.orderId());
         ordersByClientId.remove(order);
         accountOf(order.account()).forget(order);
-        final OrderListing list = order.specialTerms().list();
+        final OrderListing list = order.list();
         for (int i = 0; i < list.size(); i++) {
             final OrderView leg = orders.get(list.id() + i);
-            if (leg != null && leg.specialTerms().list().id() == list.id()) {
+            if (leg != null && leg.list().id() == list.id()) {
                 leg.onLegEvicted(order);
             }
         }

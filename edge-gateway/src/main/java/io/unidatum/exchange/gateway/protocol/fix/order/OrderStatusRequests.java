@@ -84,7 +84,6 @@ record OrderStatusRequests(Core core) {
                 session.client().caller().account(), core.instruments().idOrAll(symbol), MAX_ORDERS);
         return core.readModel()
                 .journalEnd()
-                .thenCompose(end -> core.finder().orders(filter, end))
-                .thenApply(page -> page.orders());
+                .thenCompose(end -> core.readModel().allOpen(filter, end, core.readWait()));
     }
 }

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.spotapi.wsapi;
 
+import java.util.Iterator;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.MarketNames;
@@ -18,7 +20,9 @@ import java.util.stream.LongStream;
 
 /** Builds listStatus events when an order list starts or ends. Confined to the read model's thread. */
 final class PairEvents {
-    private final Map<Long, OrderRecord> changed = new LinkedHashMap<>();
+    
+
+private final Map<Long, OrderRecord> changed = new LinkedHashMap<>();
     private final AccountFeed feed;
     private final Operations operations;
 
@@ -35,54 +39,68 @@ final class PairEvents {
     }
 
     void clear() {
-        changed.clear();
+changed.clear();
     }
 
-    /** Emits events for the lists that the finished command has started or ended. */
-    void flush(final BiConsumer<Long, ObjectNode> sink) {
-        changed.forEach((id, order) -> {
-            // An entry that filled long ago may have been evicted from the read model.
-            final List<OrderRecord> list = LongStream.range(
-                            id, id + order.list().size())
-                    .mapToObj(feed::order)
-                    .filter(Objects::nonNull)
-                    .toList();
-            if (list.isEmpty()) {
-                return;
-            }
+    /**
+     * Emits events for the lists that have started or ended. This happens after every frame, because a long command
+     * evicts its first orders before it finishes.
+     */
+    void flush(final BiConsumer<Long, ObjectNode> sink, final boolean lastOfCommand) {
+        for (final Iterator<OrderRecord> orders = changed.values().iterator(); orders.hasNext(); ) {
+            final OrderRecord order = orders.next();
             // Command timestamps are unique, so equal times mean that this command created the list.
-            if (order.createdNs() == feed.timeNs()) {
-                sink.accept(order.account(), status(list, "EXEC_STARTED", "EXECUTING"));
+            final boolean isNew = order.createdNs() == feed.timeNs();
+            // A new list may have further orders in the next frame.
+            if (lastOfCommand || !isNew) {
+                report(order, isNew, sink);
+                orders.remove();
             }
-            if (list.stream().noneMatch(OrderRecord::isOpen)) {
-                sink.accept(order.account(), status(list, "ALL_DONE", "ALL_DONE"));
-            }
-        });
-        changed.clear();
+        }
     }
 
-    private ObjectNode status(final List<OrderRecord> list, final String type, final String status) {
-        final OrderRecord first = list.get(0);
-        final OrderListing listing = first.list();
-        final String symbol = MarketNames.joined(first.symbol());
+    private void report(final OrderRecord order, final boolean isNew, final BiConsumer<Long, ObjectNode> sink) {
+        final List<OrderRecord> retained = idsOf(order.list()).map(feed::order).filter(Objects::nonNull).toList();
+        if (isNew) {
+            sink.accept(order.account(), status(order, retained, "EXEC_STARTED", "EXECUTING"));
+        }
+        if (retained.stream().noneMatch(OrderRecord::isOpen)) {
+            sink.accept(order.account(), status(order, retained, "ALL_DONE", "ALL_DONE"));
+        }
+    }
+
+    private ObjectNode status(final OrderRecord order, final List<OrderRecord> retained, final String type, final String status) {
+final OrderListing listing = order.list();
+        final String symbol = MarketNames.joined(order.symbol());
         final ObjectNode json = UserEvents.event("listStatus")
                 .put("s", symbol)
                 .put("g", listing.id())
-                .put("c", OrderListJson.contingency(first))
+                .put("c", OrderListJson.contingency(order))
                 .put("l", type)
                 .put("L", status)
                 .put("r", "NONE")
                 .put(
                         "C",
                         listing.clientId().isEmpty()
-                                ? operations.nameOfList(first.account(), listing.id(), first.clientOrderId())
+                                ? operations.nameOfList(order.account(), listing.id(), clientOrderId(listing.id(), order, retained))
                                 : listing.clientId())
                 .set("T", Timestamp.of(feed.timeNs()));
         final ArrayNode orders = json.putArray("O");
 
-        for (final OrderRecord order : OrderListJson.stopFirst(list)) {
-            orders.addObject().put("s", symbol).put("i", order.orderId()).put("c", order.clientOrderId());
-        }
+        idsOf(listing).sorted(OrderListJson.stopFirst(listing)).forEach(id -> orders.addObject().put("s", symbol).put("i", id).put("c", clientOrderId(id, order, retained)));
         return json;
+    }
+
+    /** An entry that filled long ago may have been evicted from the read model. */
+    private String clientOrderId(final long orderId, final OrderRecord changedOrder, final List<OrderRecord> retained) {
+        final OrderRecord order = orderId == changedOrder.orderId() ? changedOrder : feed.order(orderId);
+        if (order != null) {
+            return order.clientOrderId();
+        }
+        return retained.isEmpty() ? "" : feed.clientOrderIdOfEvictedLeg(retained.get(0).orderId(), orderId);
+    }
+
+    private static Stream<Long> idsOf(final OrderListing list) {
+        return LongStream.range(list.id(), list.id() + list.size()).boxed();
     }
 }

@@ -85,9 +85,7 @@ final class UserEvents implements AccountListener {
 
     @Override
     public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
-        if (lastOfCommand) {
-            pairs.flush(this::add);
-        }
+        pairs.flush(this::add, lastOfCommand);
         balances.forEach((account, changed) -> add(account, position(changed.values())));
         balances.clear();
         if (!events.isEmpty()) {
