@@ -131,7 +131,7 @@ public final class EdgeGateway implements AutoCloseable {
         final Metrics metrics = parts.keep(new Metrics("gateway"));
         final Tracing tracing = parts.keep(Tracing.launch("gateway", ctx.trace));
 
-        views = Views.of(ctx, driver, client, parts);
+        views = Views.of(ctx, driver, client, vertx, parts);
         final Trading trading = Trading.of(ctx, client, views, new RoundTrips(metrics, tracing));
         final MarketHub hub = new MarketHub();
         final ExchangeHistory history = new ExchangeHistory(

@@ -58,6 +58,9 @@ public final class GatewayContext extends ComponentContext {
             text = "Origins whose pages may call REST and WebSocket from a browser")
     public String corsOrigins = "none";
 
+    /** The heap for recent closed orders and fills of all accounts: a sixteenth of it, up to 256 MiB. */
+    public long historyCacheBytes = Math.min(Runtime.getRuntime().maxMemory() / 16, 256 << 20);
+
     /** The caller must load this file into {@link #key}; the gateway does not read it. */
     @Setting(name = "GATEWAY_KEY_FILE", text = "Ed25519 key with which the gateway authenticates to the cluster")
     public Path keyFile = Path.of("DATA_DIR/secrets/gateway.key");

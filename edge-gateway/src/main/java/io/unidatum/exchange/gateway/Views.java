@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway;
 
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClusterClient;
+import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.history.History;
 import io.unidatum.exchange.gateway.core.history.OrderBackfiller;
@@ -12,6 +13,11 @@ import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.core.view.ReadModelAgent;
 import io.unidatum.exchange.gateway.settings.Neighbours;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -36,7 +42,11 @@ record Views(
 
     /** Creates empty views, which are populated once the agent runs. */
     static Views of(
-            final GatewayContext ctx, final ClientDriver driver, final ClusterClient client, final StartedParts parts) {
+            final GatewayContext ctx,
+            final ClientDriver driver,
+            final ClusterClient client,
+            final Vertx vertx,
+            final StartedParts parts) {
         final InstrumentDirectory instruments = new InstrumentDirectory();
         final ApiKeyDirectory apiKeys = new ApiKeyDirectory();
         final ConnectionDirectory connections = new ConnectionDirectory();
@@ -48,7 +58,8 @@ record Views(
                 ctx.members,
                 driver.aeronDirectoryName(),
                 ctx.ownHost,
-                feed,
+                new ExchangeView(ctx.historyCacheBytes).listener(feed),
+                eventLoops(vertx),
                 loaded -> {
                     feed.onLoaded(loaded);
                     return pastOrders.get().onLoaded(loaded);
@@ -70,6 +81,12 @@ record Views(
                 history,
                 new OrderFinder(readModel, history, ctx.limits.readWait),
                 feed);
+    }
+
+    private static List<Executor> eventLoops(final Vertx vertx) {
+        final List<Executor> loops = new ArrayList<>();
+        ((VertxInternal) vertx).nettyEventLoopGroup().forEach(loops::add);
+        return loops;
     }
 
     private static History history(

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway;
 
 import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.client.ClusterClientContext;
+import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.gateway.core.account.AccountChange;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.account.Execution;
@@ -48,7 +49,8 @@ final class FollowedAccounts implements AutoCloseable {
                 cluster.members(),
                 cluster.clientAeronDirectoryName(),
                 "127.0.0.1",
-                feed,
+                new ExchangeView().listener(feed),
+                List.of(),
                 loaded -> {
                     feed.onLoaded(loaded);
                     return CompletableFuture.completedFuture(null);

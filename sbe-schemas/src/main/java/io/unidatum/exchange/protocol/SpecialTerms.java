@@ -1,6 +1,7 @@
 package io.unidatum.exchange.protocol;
 
 import io.unidatum.exchange.sbe.common.ListType;
+
 /**
  * An order's optional terms. Prices, quantities and amounts are in units of 10<sup>-8</sup>; 0 means not set.
  *
@@ -81,8 +82,13 @@ public record SpecialTerms(
         return trailingRate / PPM_PER_BIP;
     }
 
-    /** Returns the list of the order with these terms, synthesising one for a plain OCO pair. Its id is 0 if there is none. */
+    /**
+     * Returns the list of the order with these terms, synthesising one for a plain OCO pair. Its id is 0 if there is
+     * none.
+     */
     public OrderListing listOf(final long orderId) {
-        return list.id() != 0 || linkedOrderId == 0 ? list : new OrderListing(Math.min(linkedOrderId, orderId), ListType.OCO, 2, "");
+        return list.id() != 0 || linkedOrderId == 0
+                ? list
+                : new OrderListing(Math.min(linkedOrderId, orderId), ListType.OCO, 2, "");
     }
 }

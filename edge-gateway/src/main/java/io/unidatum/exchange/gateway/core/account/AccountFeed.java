@@ -134,8 +134,8 @@ public class AccountFeed implements ExchangeViewListener {
     /** Switches to a view loaded from a state image, and notifies all listeners. */
     public void onLoaded(final ExchangeView loaded) {
         final long deliveredUntil = acceptance != null ? acceptance.sequence() - 1 : dispatchedSequence;
-view = loaded;
-dispatchedSequence = loaded.sequence();
+        view = loaded;
+        dispatchedSequence = loaded.sequence();
         latest = null;
         accepted = null;
         acceptance = null;
@@ -313,7 +313,7 @@ dispatchedSequence = loaded.sequence();
     @Override
     public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
         dispatchedSequence = lastSequence;
-if (lastOfCommand) {
+        if (lastOfCommand) {
             dispatchAccepted();
         }
         if (!notified.isEmpty()) {

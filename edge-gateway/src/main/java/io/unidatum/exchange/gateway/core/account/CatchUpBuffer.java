@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.core.account;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+
 /**
  * Holds a follower's live changes while it replays stored ones. All followers share one budget. Each also has a little
  * room of its own, so that a stalled follower cannot keep the others from ever going live. Not thread safe.

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.gateway.core.account;
 
-import java.util.concurrent.Semaphore;
 import io.unidatum.exchange.gateway.core.history.History;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -37,10 +37,17 @@ public interface Executions {
             final InstrumentDirectory instruments,
             final Consumer<Runnable> viewThread) {
         final StoredChanges stored = new StoredChanges(history, instruments);
-final Semaphore bufferRoom = new Semaphore(CatchUpBuffer.SHARED_CHANGES);
+        final Semaphore bufferRoom = new Semaphore(CatchUpBuffer.SHARED_CHANGES);
         return (accounts, withSubAccounts, afterPosition, listener, hasRoom) -> {
-            final Follower follower =
-                    new Follower(feed, accounts, withSubAccounts, afterPosition, stored, new CatchUpBuffer(bufferRoom), listener, hasRoom);
+            final Follower follower = new Follower(
+                    feed,
+                    accounts,
+                    withSubAccounts,
+                    afterPosition,
+                    stored,
+                    new CatchUpBuffer(bufferRoom),
+                    listener,
+                    hasRoom);
             viewThread.accept(follower::begin);
             return () -> {
                 follower.close();

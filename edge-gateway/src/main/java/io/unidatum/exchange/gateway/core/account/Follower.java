@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * <p>The buffer and the live flag are guarded by {@code this}. Only one thread at a time calls the listener.
  */
 final class Follower implements AccountListener {
-    
+
     private static final long PAUSE_MS = 5;
 
     private final AccountFeed feed;
@@ -30,7 +30,7 @@ final class Follower implements AccountListener {
     private final BooleanSupplier hasRoom;
     private final StoredChanges stored;
     private final CatchUpBuffer waiting;
-private List<AccountChange> frame = new ArrayList<>();
+    private List<AccountChange> frame = new ArrayList<>();
     private boolean isLive = true;
     private boolean isReading;
     private long storedUntil;
@@ -43,7 +43,8 @@ private List<AccountChange> frame = new ArrayList<>();
             final Set<Long> accounts,
             final boolean withSubAccounts,
             final long afterPosition,
-            final StoredChanges stored, final CatchUpBuffer waiting,
+            final StoredChanges stored,
+            final CatchUpBuffer waiting,
             final Consumer<AccountChange> listener,
             final BooleanSupplier hasRoom) {
         this.feed = feed;
@@ -51,7 +52,7 @@ private List<AccountChange> frame = new ArrayList<>();
         this.withSubAccounts = withSubAccounts;
         this.deliveredPosition = afterPosition;
         this.stored = stored;
-this.waiting = waiting;
+        this.waiting = waiting;
         this.listener = listener;
         this.hasRoom = hasRoom;
     }
@@ -72,10 +73,10 @@ this.waiting = waiting;
     /** Unsubscribes. Runs on the read model's thread, so that it cannot overtake {@link #begin}. */
     void end() {
         accounts.forEach(account -> feed.leave(account, this));
-frame.clear();
-synchronized (this) {
-waiting.clear();
-}
+        frame.clear();
+        synchronized (this) {
+            waiting.clear();
+        }
     }
 
     @Override
@@ -143,7 +144,7 @@ waiting.clear();
                 if (!waiting.offer(changes)) {
                     waiting.clear();
                     storedUntil = changes.get(changes.size() - 1).sequence();
-                } 
+                }
                 return;
             }
         }

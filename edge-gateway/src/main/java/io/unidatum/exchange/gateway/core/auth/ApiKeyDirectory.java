@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.core.auth;
 
-import io.unidatum.exchange.client.view.ShardedMap;
 import io.unidatum.exchange.client.view.ApiKeyView;
+import io.unidatum.exchange.client.view.ShardedMap;
 import io.unidatum.exchange.runtime.IpNetworks;
 import java.util.Collection;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,10 +45,10 @@ public final class ApiKeyDirectory {
     /** Replaces all keys with those of a state image. */
     public void replace(final Collection<ApiKeyView> all) {
         final ShardedMap<ApiKeyView> loaded = new ShardedMap<>();
-all.forEach(key -> loaded.put(key.apiKeyId(), key));
-synchronized (this) {
-keys = loaded;
-}
+        all.forEach(key -> loaded.put(key.apiKeyId(), key));
+        synchronized (this) {
+            keys = loaded;
+        }
     }
 
     /**

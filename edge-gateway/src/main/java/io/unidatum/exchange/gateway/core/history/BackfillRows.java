@@ -12,8 +12,8 @@ import java.util.Map;
 
 /** Reads the fills and timestamps that a state image omits for open orders. Stateless. */
 final class BackfillRows {
-    private static final String ORDERS =
-            "SELECT order_id, last_sequence, updated_at, triggered_at, filled_quantity FROM orders WHERE order_id = ANY (?)";
+    private static final String ORDERS = "SELECT order_id, last_sequence, updated_at, triggered_at, filled_quantity"
+            + " FROM orders WHERE order_id = ANY (?)";
 
     /** The limit matches the number of fills per order that the read model retains. */
     private static final String FILLS = "SELECT o.order_id, t.* FROM unnest(?) AS o (order_id), LATERAL (SELECT "
@@ -33,9 +33,12 @@ final class BackfillRows {
                         rows.getLong("last_sequence"),
                         OrderRows.epochNs(rows, "updated_at"),
                         OrderRows.epochNs(rows, "triggered_at"),
-                        rows.getLong("filled_quantity") == 0 ? List.of() : fills.computeIfAbsent(rows.getLong("order_id"), id -> new ArrayList<>())));
+                        rows.getLong("filled_quantity") == 0
+                                ? List.of()
+                                : fills.computeIfAbsent(rows.getLong("order_id"), id -> new ArrayList<>())));
         if (!fills.isEmpty()) {
-            final Array traded = connection.createArrayOf("bigint", fills.keySet().toArray());
+            final Array traded =
+                    connection.createArrayOf("bigint", fills.keySet().toArray());
             new Query(connection, FILLS).with(traded).each(rows -> {
                 final long orderId = rows.getLong("order_id");
                 fills.get(orderId).add(FillRows.fill(rows, rows.getLong("maker_order_id") == orderId));

@@ -136,8 +136,8 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
 
     @Override
     public CompletableFuture<Page<OrderRecord>> orders(final OrderFilter filter, final long minSequence) {
-        return orders.orders(filter, minSequence)
-                .thenCompose(page -> orders.withEvictedFills(page.orders()).thenApply(rows -> Page.of(rows, filter.limit(), page.warning(), page.sequence())));
+        return orders.orders(filter, minSequence).thenCompose(page -> orders.withEvictedFills(page.orders())
+                .thenApply(rows -> Page.of(rows, filter.limit(), page.warning(), page.sequence())));
     }
 
     @Override

@@ -100,7 +100,12 @@ public final class History implements AutoCloseable {
     /** Returns those of the given orders that belong to an account. */
     CompletableFuture<List<OrderRecord>> orders(final long account, final List<Long> orderIds, final Need need) {
         final String sql = OrderRows.ORDERS + " WHERE order_id = ANY (?) AND account_id = ?";
-        return query(need, connection -> orderRows.read(connection, new Query(connection, sql).with(connection.createArrayOf("bigint", orderIds.toArray()), account)));
+        return query(
+                need,
+                connection -> orderRows.read(
+                        connection,
+                        new Query(connection, sql)
+                                .with(connection.createArrayOf("bigint", orderIds.toArray()), account)));
     }
 
     /**

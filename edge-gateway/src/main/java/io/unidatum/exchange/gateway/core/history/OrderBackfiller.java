@@ -1,11 +1,10 @@
 package io.unidatum.exchange.gateway.core.history;
 
-import java.util.Arrays;
-import io.unidatum.exchange.client.view.OrderBackfill;
 import io.unidatum.exchange.client.view.ExchangeView;
-import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.client.view.OrderBackfill;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -19,8 +18,8 @@ public final class OrderBackfiller {
 
     private final ReadModel readModel;
     private final History history;
-/** Completes with the current backfill. Confined to the read model's thread. */
-private CompletableFuture<Void> current = CompletableFuture.completedFuture(null);
+    /** Completes with the current backfill. Confined to the read model's thread. */
+    private CompletableFuture<Void> current = CompletableFuture.completedFuture(null);
 
     /** The history is null without PostgreSQL. */
     public OrderBackfiller(final ReadModel readModel, final History history) {
@@ -50,16 +49,21 @@ private CompletableFuture<Void> current = CompletableFuture.completedFuture(null
         }
         final int to = Math.min(from + BATCH_SIZE, backfill.orderIds().length);
         final List<Long> batch = Arrays.stream(backfill.orderIds(), from, to)
-                .filter(orderId -> backfill.view().order(orderId) != null).boxed().toList();
-        history.retryUntilSuccess(() -> read(backfill, batch)).thenAccept(pasts -> readModel.execute(() -> {
-            if (!backfill.done().isCancelled()) {
-                pasts.forEach(backfill.view()::restore);
-                proceed(backfill, to);
-            }
-        }));
+                .filter(orderId -> backfill.view().order(orderId) != null)
+                .boxed()
+                .toList();
+        history.retryUntilSuccess(() -> read(backfill, batch))
+                .thenAccept(pasts -> readModel.execute(() -> {
+                    if (!backfill.done().isCancelled()) {
+                        pasts.forEach(backfill.view()::restore);
+                        proceed(backfill, to);
+                    }
+                }));
     }
 
     private CompletableFuture<List<OrderBackfill>> read(final Backfill backfill, final List<Long> batch) {
-        return batch.isEmpty() || backfill.done().isCancelled() ? CompletableFuture.completedFuture(List.of()) : history.pasts(batch, backfill.need());
+        return batch.isEmpty() || backfill.done().isCancelled()
+                ? CompletableFuture.completedFuture(List.of())
+                : history.pasts(batch, backfill.need());
     }
 }

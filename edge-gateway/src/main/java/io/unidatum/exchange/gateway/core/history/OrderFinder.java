@@ -1,11 +1,7 @@
 package io.unidatum.exchange.gateway.core.history;
 
 import io.unidatum.exchange.client.view.AccountView;
-import java.util.ArrayList;
-import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.client.view.ExchangeView;
-import java.util.function.Function;
-import java.util.HashMap;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
@@ -14,14 +10,21 @@ import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.protocol.OrderListing;
+import io.unidatum.exchange.sbe.common.CancelReason;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Finds an account's orders in the read model or, if they have been evicted, in PostgreSQL. It reports an order as
@@ -81,16 +84,21 @@ public final class OrderFinder {
     }
 
     /**
-     * Like {@link #latest}, but may miss a closed order that was accepted before a cluster time. PostgreSQL is needed only
-     * if the read model lacks a younger order of the account.
+     * Like {@link #latest}, but may miss a closed order that was accepted before a cluster time. PostgreSQL is needed
+     * only if the read model lacks a younger order of the account.
      */
-    public CompletableFuture<OrderRecord> latestSince(final long account, final String clientOrderId, final long sinceNs) {
-        return readModel.journalEnd().thenCompose(end -> readModel.query(account, end, wait, view -> {
-            final OrderRecord known = ReadModel.record(view, view.order(account, clientOrderId), account);
-            final AccountView owner = view.account(account);
-            return known == null && owner != null && owner.maxMissingTime() > sinceNs
-                    ? find(account, 0, clientOrderId, end) : CompletableFuture.completedFuture(known);
-        })).thenCompose(Function.identity());
+    public CompletableFuture<OrderRecord> latestSince(
+            final long account, final String clientOrderId, final long sinceNs) {
+        return readModel
+                .journalEnd()
+                .thenCompose(end -> readModel.query(account, end, wait, view -> {
+                    final OrderRecord known = ReadModel.record(view, view.order(account, clientOrderId), account);
+                    final AccountView owner = view.account(account);
+                    return known == null && owner != null && owner.maxMissingTime() > sinceNs
+                            ? find(account, 0, clientOrderId, end)
+                            : CompletableFuture.completedFuture(known);
+                }))
+                .thenCompose(Function.identity());
     }
 
     /**
@@ -101,27 +109,33 @@ public final class OrderFinder {
      * @param sequence of the command's last event.
      * @param timeNs the command's cluster time.
      */
-    public CompletableFuture<List<OrderRecord>> afterMassCancel(final long account, final ReadModel.Orders before, final long sequence, final long timeNs) {
-        return readModel.query(account, sequence, wait, view -> {
-            final AccountView owner = ReadModel.requireAccount(view, account);
-            final boolean mayHaveTraded = ExchangeHistory.lastFill(owner) > before.sequence();
-            final List<OrderRecord> known = new ArrayList<>();
-            final List<Long> evicted = new ArrayList<>();
-            for (final OrderRecord order : before.orders()) {
-                final OrderRecord now = ReadModel.record(view, view.order(order.orderId()), account);
-                if (now != null) {
-                    known.add(now);
-                } else if (mayHaveTraded) {
-                    evicted.add(order.orderId());
-                } else {
-                    known.add(order.cancelled(CancelReason.MASS_CANCEL, sequence, timeNs));
-                }
-            }
-            return stored(account, evicted, owner.maxMissingSequence()).thenApply(older -> merge(Span.newest(before.orders().size()), known, older));
-        }).thenCompose(Function.identity());
+    public CompletableFuture<List<OrderRecord>> afterMassCancel(
+            final long account, final ReadModel.Orders before, final long sequence, final long timeNs) {
+        return readModel
+                .query(account, sequence, wait, view -> {
+                    final AccountView owner = ReadModel.requireAccount(view, account);
+                    final boolean mayHaveTraded = ExchangeHistory.lastFill(owner) > before.sequence();
+                    final List<OrderRecord> known = new ArrayList<>();
+                    final List<Long> evicted = new ArrayList<>();
+                    for (final OrderRecord order : before.orders()) {
+                        final OrderRecord now = ReadModel.record(view, view.order(order.orderId()), account);
+                        if (now != null) {
+                            known.add(now);
+                        } else if (mayHaveTraded) {
+                            evicted.add(order.orderId());
+                        } else {
+                            known.add(order.cancelled(CancelReason.MASS_CANCEL, sequence, timeNs));
+                        }
+                    }
+                    return stored(account, evicted, owner.maxMissingSequence())
+                            .thenApply(
+                                    older -> merge(Span.newest(before.orders().size()), known, older));
+                })
+                .thenCompose(Function.identity());
     }
 
-    private CompletableFuture<List<OrderRecord>> stored(final long account, final List<Long> orderIds, final long sequence) {
+    private CompletableFuture<List<OrderRecord>> stored(
+            final long account, final List<Long> orderIds, final long sequence) {
         if (orderIds.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
@@ -129,37 +143,84 @@ public final class OrderFinder {
     }
 
     /**
-     * Adds the evicted fills of orders, as far as PostgreSQL has them now. It neither waits for the ledger nor fails, so
-     * the caller must flag or refuse an order that still {@linkplain OrderRecord#lacksFills lacks fills}.
+     * Adds the evicted fills of orders, as far as PostgreSQL has them now. It neither waits for the ledger nor fails,
+     * so the caller must flag or refuse an order that still {@linkplain OrderRecord#lacksFills lacks fills}.
      */
     public CompletableFuture<List<OrderRecord>> withEvictedFills(final List<OrderRecord> orders) {
-        final List<Long> lacking = orders.stream().filter(OrderRecord::lacksFills).map(OrderRecord::orderId).toList();
+        final List<Long> lacking = orders.stream()
+                .filter(OrderRecord::lacksFills)
+                .map(OrderRecord::orderId)
+                .toList();
         if (lacking.isEmpty() || history == null) {
             return CompletableFuture.completedFuture(orders);
         }
-        return history.pasts(lacking, new History.Need(0, wait)).exceptionally(failure -> List.of()).thenApply(pasts -> {
-            final Map<Long, List<Fill>> written = new HashMap<>();
-            pasts.forEach(past -> written.put(past.orderId(), past.fills().stream().map(Fill::of).toList()));
-            return orders.stream().map(order -> written.containsKey(order.orderId())
-                    ? withFills(order, written.get(order.orderId()), ExchangeView.MAX_FILLS_PER_ORDER) : order).toList();
-        });
+        return history.pasts(lacking, new History.Need(0, wait))
+                .exceptionally(failure -> List.of())
+                .thenApply(pasts -> {
+                    final Map<Long, List<Fill>> written = new HashMap<>();
+                    pasts.forEach(past -> written.put(
+                            past.orderId(), past.fills().stream().map(Fill::of).toList()));
+                    return orders.stream()
+                            .map(order -> written.containsKey(order.orderId())
+                                    ? withFills(order, written.get(order.orderId()), ExchangeView.MAX_FILLS_PER_ORDER)
+                                    : order)
+                            .toList();
+                });
     }
 
     /** Given some orders of one list, returns all of them in the list's order. */
     public CompletableFuture<List<OrderRecord>> list(final List<OrderRecord> some) {
-        final OrderRecord one = some.get(0);
-        final List<CompletableFuture<OrderRecord>> legs = LongStream.range(
-                        one.list().id(), one.list().id() + one.list().size())
-                .mapToObj(id -> some.stream()
-                        .filter(order -> order.orderId() == id)
-                        .findFirst()
-                        .map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> order(one.account(), id, 0)))
+        return lists(List.of(some)).thenApply(whole -> whole.get(0));
+    }
+
+    /** Completes several lists of one account as {@link #list} does, with at most one query to PostgreSQL. */
+    public CompletableFuture<List<List<OrderRecord>>> lists(final Collection<List<OrderRecord>> parts) {
+        if (parts.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        final Map<Long, OrderRecord> byId = new HashMap<>();
+        parts.forEach(some -> some.forEach(order -> byId.put(order.orderId(), order)));
+        final List<Long> missing = parts.stream()
+                .flatMap(OrderFinder::idsOfList)
+                .filter(id -> !byId.containsKey(id))
                 .toList();
-        return CompletableFuture.allOf(legs.toArray(CompletableFuture[]::new)).thenApply(done -> legs.stream()
-                .map(CompletableFuture::join)
-                .filter(Objects::nonNull)
-                .toList());
+        return byIds(parts.iterator().next().get(0).account(), missing).thenApply(found -> {
+            found.forEach(order -> byId.put(order.orderId(), order));
+            return parts.stream()
+                    .map(some -> idsOfList(some)
+                            .map(byId::get)
+                            .filter(Objects::nonNull)
+                            .toList())
+                    .toList();
+        });
+    }
+
+    private static Stream<Long> idsOfList(final List<OrderRecord> some) {
+        final OrderListing list = some.get(0).list();
+        return LongStream.range(list.id(), list.id() + list.size()).boxed();
+    }
+
+    private CompletableFuture<List<OrderRecord>> byIds(final long account, final List<Long> orderIds) {
+        if (orderIds.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        return readModel
+                .query(account, 0, wait, view -> {
+                    final List<OrderRecord> known = orderIds.stream()
+                            .map(id -> ReadModel.record(view, view.order(id), account))
+                            .filter(Objects::nonNull)
+                            .toList();
+                    final List<Long> evicted = orderIds.stream()
+                            .filter(id -> view.order(id) == null)
+                            .toList();
+                    return stored(
+                                    account,
+                                    evicted,
+                                    ReadModel.requireAccount(view, account).maxMissingSequence())
+                            .thenApply(older -> Stream.concat(known.stream(), older.stream())
+                                    .toList());
+                })
+                .thenCompose(Function.identity());
     }
 
     /**
@@ -221,7 +282,8 @@ public final class OrderFinder {
         if (order == null || order.hasAllFills() || history == null) {
             return CompletableFuture.completedFuture(order);
         }
-        return history.fills(order.orderId()).handle((written, failure) -> failure == null ? withFills(order, written, Integer.MAX_VALUE) : order);
+        return history.fills(order.orderId())
+                .handle((written, failure) -> failure == null ? withFills(order, written, Integer.MAX_VALUE) : order);
     }
 
     private static OrderRecord withFills(final OrderRecord order, final List<Fill> written, final int maxFills) {

@@ -337,10 +337,10 @@ public final class IdempotentOrders {
 
     private CompletableFuture<Outcome> requireAcceptedInTime(final Request request, final Placement placement) {
         return earlier.recent(request.caller().account(), placement).handle((found, failure) -> {
-if (failure != null) {
-throw CommandSender.inDoubt(placement.clientOrderId());
-}
-if (!hasEffect(found)) {
+            if (failure != null) {
+                throw CommandSender.inDoubt(placement.clientOrderId());
+            }
+            if (!hasEffect(found)) {
                 throw ApiError.badRequest(
                         placement.isList() ? "INVALID_OCO" : "WOULD_TRIGGER",
                         "the last price has reached the stop price already");

@@ -352,16 +352,15 @@ public final class OrderEntry {
 
     /** Reads the committed order from the read model, falling back to {@code known} if that lags. */
     private CompletableFuture<PlacedOrder> committed(final Supplier<OrderRecord> known, final CommandResult result) {
-        return lookUp(result.orderId(), result)
-                .handle((found, failure) -> {
-                    if (failure != null) {
-                        // The command is committed regardless. This account's reads wait until the read model has
-                        // caught up.
-                        readModel.expect(result.account(), result.lastSequence());
-                    }
-                    final OrderRecord order = found == null ? known.get() : AcceptedOrders.asOf(found, result);
-                    return new PlacedOrder(order, result.replayed(), found != null);
-                });
+        return lookUp(result.orderId(), result).handle((found, failure) -> {
+            if (failure != null) {
+                // The command is committed regardless. This account's reads wait until the read model has
+                // caught up.
+                readModel.expect(result.account(), result.lastSequence());
+            }
+            final OrderRecord order = found == null ? known.get() : AcceptedOrders.asOf(found, result);
+            return new PlacedOrder(order, result.replayed(), found != null);
+        });
     }
 
     /** A replay shows every order as it is now: a remembered first order would make a closed list look open. */
@@ -383,7 +382,8 @@ public final class OrderEntry {
 
     /** Reads an order of an accepted command. By the time of a retry, the order or its fills may have been evicted. */
     private CompletableFuture<OrderRecord> lookUp(final long orderId, final CommandResult result) {
-        return readModel.order(result.account(), orderId, result.lastSequence(), VIEW_WAIT)
+        return readModel
+                .order(result.account(), orderId, result.lastSequence(), VIEW_WAIT)
                 .thenCompose(found -> found == null || result.replayed() && found.lacksFills()
                         ? orders.order(result.account(), orderId, result.lastSequence())
                         : CompletableFuture.completedFuture(found));

@@ -1,12 +1,11 @@
 package io.unidatum.exchange.gateway.core.orders;
 
-import io.unidatum.exchange.gateway.core.view.ActiveAccounts;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import io.github.bucket4j.TimeMeter;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.view.ActiveAccounts;
 import java.time.Duration;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
 import org.agrona.concurrent.NanoClock;
@@ -16,7 +15,7 @@ import org.agrona.concurrent.NanoClock;
  * Thread safe.
  */
 public final class OrderRateLimit {
-    
+
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final TimeMeter time;
@@ -40,8 +39,8 @@ public final class OrderRateLimit {
         this.perSecond = perSecond;
         this.perAccountPerSecond = perAccountPerSecond;
         this.all = bucket(perSecond);
-// Full buckets can be evicted, because a new bucket also starts full.
-this.accounts = new ActiveAccounts<>(bucket -> bucket.getAvailableTokens() >= perAccountPerSecond);
+        // Full buckets can be evicted, because a new bucket also starts full.
+        this.accounts = new ActiveAccounts<>(bucket -> bucket.getAvailableTokens() >= perAccountPerSecond);
     }
 
     /** A limit of the same size that counts separately. */
@@ -118,7 +117,8 @@ this.accounts = new ActiveAccounts<>(bucket -> bucket.getAvailableTokens() >= pe
     }
 
     private Bucket own(final long account) {
-        return accounts.update(firmOf.applyAsLong(account), known -> known == null ? bucket(perAccountPerSecond) : known);
+        return accounts.update(
+                firmOf.applyAsLong(account), known -> known == null ? bucket(perAccountPerSecond) : known);
     }
 
     private static void take(final Bucket bucket, final int orders, final int limit, final String message) {

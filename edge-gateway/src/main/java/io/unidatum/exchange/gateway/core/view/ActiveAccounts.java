@@ -3,9 +3,10 @@ package io.unidatum.exchange.gateway.core.view;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+
 /**
- * A short-lived value for each account that has been active recently. Obsolete values are swept out whenever the map has
- * doubled, so its size follows current activity and an update takes constant amortised time. Thread safe.
+ * A short-lived value for each account that has been active recently. Obsolete values are swept out whenever the map
+ * has doubled, so its size follows current activity and an update takes constant amortised time. Thread safe.
  */
 public final class ActiveAccounts<V> {
     static final int MIN_SWEEP_SIZE = 1_024;

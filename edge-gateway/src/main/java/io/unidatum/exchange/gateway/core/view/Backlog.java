@@ -1,10 +1,11 @@
 package io.unidatum.exchange.gateway.core.view;
 
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+
 /**
  * Counts the items that the read model has handed to the event loops and that they have not processed yet. Their task
  * queues are unbounded, and the read model can fill them much faster than they write to sockets.

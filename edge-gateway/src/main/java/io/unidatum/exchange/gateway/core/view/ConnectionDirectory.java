@@ -1,6 +1,5 @@
 package io.unidatum.exchange.gateway.core.view;
 
-import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ConnectionView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.sbe.common.ConnectionState;

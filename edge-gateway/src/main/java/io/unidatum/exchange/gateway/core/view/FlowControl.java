@@ -1,8 +1,9 @@
 package io.unidatum.exchange.gateway.core.view;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import java.util.concurrent.Executor;
 import java.util.List;
+import java.util.concurrent.Executor;
+
 /**
  * Bounds the memory of events and order lists on their way from the read model to the event loops. Confined to the read
  * model's thread.
@@ -38,7 +39,8 @@ final class FlowControl {
         } else if (longLists.size() == 0 || longLists.size() + orders <= MAX_ORDERS_IN_LONG_LISTS) {
             longLists.add(orders);
         } else {
-            throw ApiError.unavailable("OVERLOADED", "this gateway is sending other long lists of orders: try again in a moment");
+            throw ApiError.unavailable(
+                    "OVERLOADED", "this gateway is sending other long lists of orders: try again in a moment");
         }
     }
 }

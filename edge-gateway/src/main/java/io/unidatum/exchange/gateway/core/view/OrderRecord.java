@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.core.view;
 
-import io.unidatum.exchange.client.view.ExchangeView;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.FillView;
 import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.api.Amounts;
@@ -12,7 +12,6 @@ import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
-import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
@@ -208,7 +207,18 @@ public record OrderRecord(
 
     /** Returns a copy that has been cancelled without further fills. */
     public OrderRecord cancelled(final CancelReason reason, final long atSequence, final long timeNs) {
-        return at(new OrderState(details, price, quantity, 0, filledQuantity, filledNotional, fee, OrderStatus.CANCELLED, reason, atSequence, timeNs));
+        return at(new OrderState(
+                details,
+                price,
+                quantity,
+                0,
+                filledQuantity,
+                filledNotional,
+                fee,
+                OrderStatus.CANCELLED,
+                reason,
+                atSequence,
+                timeNs));
     }
 
     /** Returns a copy with the given fills (oldest first), omitting those after the order's sequence. */

@@ -1,13 +1,14 @@
 package io.unidatum.exchange.gateway.core.view;
 
 import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.OrderView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import io.unidatum.exchange.client.view.ExchangeView;
 import java.util.List;
-import io.unidatum.exchange.client.view.OrderView;
 import java.util.stream.Stream;
+
 /** Selects a page of an account's orders from the view, and stops reading once the page is full. Stateless. */
 final class OrderSelection {
     private static final Comparator<OrderView> OLDEST_FIRST = Comparator.comparingLong(OrderView::orderId);
@@ -18,24 +19,31 @@ final class OrderSelection {
     static List<OrderView> page(final ExchangeView view, final AccountView account, final OrderFilter filter) {
         final List<OrderView> found = new ArrayList<>();
         if (filter.clientOrderId() != null && !filter.clientOrderId().isEmpty()) {
-            view.orders(account.account(), filter.clientOrderId()).filter(order -> matches(filter, order)).forEach(found::add);
+            view.orders(account.account(), filter.clientOrderId())
+                    .filter(order -> matches(filter, order))
+                    .forEach(found::add);
         } else {
             open(view, account, filter).forEach(found::add);
             if (filter.wantsClosed()) {
-                account.closedOrders().stream().filter(order -> matches(filter, order)).forEach(found::add);
+                account.closedOrders().stream()
+                        .filter(order -> matches(filter, order))
+                        .forEach(found::add);
             }
         }
         found.sort(filter.span().oldestFirst() ? OLDEST_FIRST : OLDEST_FIRST.reversed());
         return found.size() > filter.limit() ? found.subList(0, filter.limit() + 1) : found;
     }
 
-    private static Stream<OrderView> open(final ExchangeView view, final AccountView account, final OrderFilter filter) {
+    private static Stream<OrderView> open(
+            final ExchangeView view, final AccountView account, final OrderFilter filter) {
         if (Collections.disjoint(filter.statuses(), OrderFilter.OPEN)) {
             return Stream.empty();
         }
         final Span span = filter.span();
         final OrderView endOfPreviousPage = view.order(span.oldestFirst() ? span.fromId() - 1 : span.beforeId());
-        return account.openOrders(endOfPreviousPage, span.oldestFirst()).filter(order -> matches(filter, order)).limit(filter.limit() + 1L);
+        return account.openOrders(endOfPreviousPage, span.oldestFirst())
+                .filter(order -> matches(filter, order))
+                .limit(filter.limit() + 1L);
     }
 
     private static boolean matches(final OrderFilter filter, final OrderView order) {

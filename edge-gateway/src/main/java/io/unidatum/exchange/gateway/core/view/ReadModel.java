@@ -1,21 +1,18 @@
 package io.unidatum.exchange.gateway.core.view;
 
-import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.sbe.common.Side;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -34,7 +31,7 @@ public final class ReadModel {
 
     public ReadModel(final ReadModelAgent agent) {
         this.agent = agent;
-this.expected = new ActiveAccounts<>(promised -> promised <= agent.sequence());
+        this.expected = new ActiveAccounts<>(promised -> promised <= agent.sequence());
     }
 
     /**
@@ -130,10 +127,12 @@ this.expected = new ActiveAccounts<>(promised -> promised <= agent.sequence());
     }
 
     /** Returns all open orders that match a filter, for protocols without paging. Fails if they exceed its limit. */
-    public CompletableFuture<List<OrderRecord>> allOpen(final OrderFilter filter, final long minSequence, final Duration wait) {
+    public CompletableFuture<List<OrderRecord>> allOpen(
+            final OrderFilter filter, final long minSequence, final Duration wait) {
         return orders(filter, minSequence, wait).thenApply(page -> {
             if (page.orders().size() > filter.limit()) {
-                throw ApiError.unsupported("more than " + filter.limit() + " orders are open: request one symbol at a time, or page through GET /api/v1/orders");
+                throw ApiError.unsupported("more than " + filter.limit()
+                        + " orders are open: request one symbol at a time, or page through GET /api/v1/orders");
             }
             return page.orders();
         });
@@ -213,7 +212,7 @@ this.expected = new ActiveAccounts<>(promised -> promised <= agent.sequence());
         return query(filter.account(), minSequence, wait, view -> {
             final AccountView account = requireAccount(view, filter.account());
             final List<OrderView> found = OrderSelection.page(view, account, filter);
-admitList(found.size());
+            admitList(found.size());
             // The result is complete if all evicted ids are below the requested range, or below a full newest-first
             // page.
             final boolean isComplete = !filter.wantsClosed()
@@ -223,7 +222,6 @@ admitList(found.size());
                             && found.get(filter.limit() - 1).orderId() > account.maxMissingOrderId();
             return new Orders(
                     found.stream()
-                            
                             .map(order -> record(view, order, filter.account()))
                             .toList(),
                     isComplete ? 0 : account.maxMissingSequence(),
@@ -282,5 +280,4 @@ admitList(found.size());
         final InstrumentView instrument = view.instrument(order.instrumentId());
         return OrderRecord.of(order, instrument.symbol());
     }
-
 }

@@ -10,7 +10,6 @@ import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
 import io.unidatum.exchange.client.journal.StateFollower;
 import io.unidatum.exchange.client.view.ExchangeView;
-import io.unidatum.exchange.client.view.ExchangeViewListener;
 import io.unidatum.exchange.client.view.PrincipalView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -43,7 +43,6 @@ import org.slf4j.LoggerFactory;
 public final class ReadModelAgent implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReadModelAgent.class);
     private static final String CATCHING_UP = "is catching up with the journal";
-    private static final int MAX_CLOSED_ORDERS = 1_000;
     private static final int MAX_QUERIES = 20_000;
     private static final int QUERIES_PER_STEP = 256;
     private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -51,7 +50,10 @@ public final class ReadModelAgent implements Agent {
     private static final int FEEDS = 2;
 
     private final StateFollower follower;
-    private final ExchangeViewListener listener;
+    /** Every image is loaded into this one view, so that nothing can keep an old copy of the state alive. */
+    private final ExchangeView view;
+
+    private final FlowControl flow;
     private final Function<ExchangeView, CompletableFuture<?>> onLoaded;
     private final Supplier<CompletableFuture<Long>> journalEnd;
     private final String publicKeyHex;
@@ -63,7 +65,7 @@ public final class ReadModelAgent implements Agent {
     private final PriorityQueue<Query<?>> waiting =
             new PriorityQueue<>(Comparator.comparingLong((Query<?> query) -> query.minSequence()));
 
-    private ExchangeView view;
+    private boolean isLoaded;
     private CompletableFuture<?> completion;
     private long loadedNs;
     private long nextCheckNs = System.nanoTime();
@@ -77,7 +79,8 @@ public final class ReadModelAgent implements Agent {
     /**
      * Creates the agent, which stays idle until its first duty cycle.
      *
-     * @param listener receives journal changes on the agent's thread.
+     * @param view an empty view, whose listener will be called on the agent's thread.
+     * @param eventLoops the threads that receive events and query results; the agent slows down to their pace.
      * @param onLoaded called on the agent's thread after an image is loaded; queries are held back for a bounded time
      *     until its future completes.
      * @param journalEnd queries the cluster for the journal's last sequence.
@@ -87,7 +90,8 @@ public final class ReadModelAgent implements Agent {
             final List<MemberEndpoints> members,
             final String aeronDirectoryName,
             final String replayHost,
-            final ExchangeViewListener listener,
+            final ExchangeView view,
+            final List<Executor> eventLoops,
             final Function<ExchangeView, CompletableFuture<?>> onLoaded,
             final Supplier<CompletableFuture<Long>> journalEnd,
             final String publicKeyHex) {
@@ -96,7 +100,8 @@ public final class ReadModelAgent implements Agent {
                 FEEDS,
                 FaultPolicy.RELOAD_IF_TRIMMED,
                 new FollowedView());
-        this.listener = listener;
+        this.view = view;
+        this.flow = new FlowControl(eventLoops);
         this.onLoaded = onLoaded;
         this.journalEnd = journalEnd;
         this.publicKeyHex = publicKeyHex;
@@ -111,7 +116,7 @@ public final class ReadModelAgent implements Agent {
 
     @Override
     public int doWork() {
-        final int work = follower.doWork();
+        final int work = flow.hasRoom() ? follow() : 0;
         final long nowNs = System.nanoTime();
         if (nowNs - nextCheckNs >= 0) {
             nextCheckNs = nowNs + CHECK_NS;
@@ -148,6 +153,10 @@ public final class ReadModelAgent implements Agent {
     void execute(final Runnable task) {
         tasks.offer(task);
         LockSupport.unpark(thread);
+    }
+
+    void admitList(final int orders) {
+        flow.admitList(orders);
     }
 
     boolean hasCaughtUp() {
@@ -194,6 +203,14 @@ public final class ReadModelAgent implements Agent {
         return result;
     }
 
+    private int follow() {
+        final long before = view.sequence();
+        final int work = follower.doWork();
+        // A reload or a gap makes the sequence jump, which costs one round trip through the event loops.
+        flow.onEvents(Math.max(0, view.sequence() - before));
+        return work;
+    }
+
     private void check(final long nowNs) {
         expire(nowNs);
         final JournalReaderStatus now = follower.status();
@@ -230,7 +247,9 @@ public final class ReadModelAgent implements Agent {
     private int runQueries() {
         int count = 0;
         Runnable task;
-        while ((task = tasks.poll()) != null) {
+        // A failed reload leaves part of an image in the view, which tasks must not see.
+        final boolean isReloading = !isLoaded && completion != null;
+        while (!isReloading && (task = tasks.poll()) != null) {
             task.run();
             count++;
         }
@@ -245,9 +264,13 @@ public final class ReadModelAgent implements Agent {
             count++;
             waiting.add(query);
         }
-        // The reader applies whole frames, but a large command spans several. Queries must not see it partially
-        // applied.
-        if (view == null || !view.isBetweenCommands()) {
+        if (!isLoaded) {
+            return count;
+        }
+        // A large command spans many frames, and queries must not see it partially applied.
+        if (!view.isBetweenCommands()) {
+            // Without this, a long command would look like a paused process, whose keys cannot be trusted.
+            age.step(System.nanoTime(), sequence);
             return count;
         }
         sequence = view.sequence();
@@ -261,7 +284,7 @@ public final class ReadModelAgent implements Agent {
         }
         caughtUp = true;
         isCutOff = state == ViewAge.State.CUT_OFF;
-        while (!waiting.isEmpty() && waiting.peek().minSequence() <= sequence) {
+        while (!waiting.isEmpty() && waiting.peek().minSequence() <= sequence && flow.hasRoom()) {
             waiting.poll().run(view);
             count++;
         }
@@ -303,7 +326,6 @@ public final class ReadModelAgent implements Agent {
 
     /** Exposes a view to queries only once its image is complete. */
     private final class FollowedView implements FollowedState {
-        private ExchangeView loading;
 
         @Override
         public SnapshotMessageHandler reset() {
@@ -311,16 +333,16 @@ public final class ReadModelAgent implements Agent {
             caughtUp = false;
             age.forget(System.nanoTime());
             failAll(catchingUp());
-            view = null;
-            loading = new ExchangeView(MAX_CLOSED_ORDERS, MAX_CLOSED_ORDERS, 200);
-            return loading;
+            isLoaded = false;
+            view.clear();
+            return view;
         }
 
         @Override
         public JournalPoint onLoaded(final JournalPoint snapshot) {
             LOGGER.info("event=read_model_loaded image={} sequence={}", snapshot.sequence() > 0, snapshot.sequence());
-            completion = onLoaded.apply(loading.listener(listener));
-            view = loading;
+            completion = onLoaded.apply(view);
+            isLoaded = true;
             loadedNs = System.nanoTime();
             nextCheckNs = loadedNs;
             sequence = view.sequence();

@@ -10,7 +10,7 @@ record EventBatch(Collection<AccountFrames> accounts, long sequence) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
         final long account;
         int events;
-boolean areEventsMissing;
+        boolean areEventsMissing;
 
         AccountFrames(final long account) {
             this.account = account;

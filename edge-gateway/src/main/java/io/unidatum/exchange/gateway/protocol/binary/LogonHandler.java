@@ -137,7 +137,7 @@ final class LogonHandler {
                     if (failure != null) {
                         server.onLoop(() -> session.end(
                                 LogoutReason.EVENTS_UNAVAILABLE, "this gateway is starting or busy: try another one"));
-}
-});
-}
+                    }
+                });
+    }
 }

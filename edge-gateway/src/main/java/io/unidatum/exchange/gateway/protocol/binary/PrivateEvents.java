@@ -29,8 +29,8 @@ import org.agrona.collections.LongHashSet;
 final class PrivateEvents implements AccountFeed.Recorder {
     private static final long MARK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final Duration VIEW_WAIT = Duration.ofSeconds(3);
-/** After a reload, all snapshots are built at once. Sessions beyond this budget must log on again. */
-private static final int MAX_RELOADED_ORDERS = 100_000;
+    /** After a reload, all snapshots are built at once. Sessions beyond this budget must log on again. */
+    private static final int MAX_RELOADED_ORDERS = 100_000;
 
     private final MessageEncoder encoder = new MessageEncoder();
     private final ReplayWindow window;
@@ -94,23 +94,24 @@ private static final int MAX_RELOADED_ORDERS = 100_000;
             accounts = List.copyOf(followed);
         }
         int room = MAX_RELOADED_ORDERS;
-for (final long account : accounts) {
-final AccountView found = loaded.account(account);
-if (found != null && found.openOrders().size() > room) {
-framesOf(account).areEventsMissing = true;
-} else if (found != null) {
-room -= found.openOrders().size();
+        for (final long account : accounts) {
+            final AccountView found = loaded.account(account);
+            if (found != null && found.openOrders().size() > room) {
+                framesOf(account).areEventsMissing = true;
+            } else if (found != null) {
+                room -= found.openOrders().size();
                 final byte[] snapshot = snapshot(loaded, account);
                 framesOf(account).add(snapshot, snapshot.length);
             }
         }
     }
 
-    private byte[] beginning(final ReadModel readModel, final ExchangeView current, final long account, final long after) {
+    private byte[] beginning(
+            final ReadModel readModel, final ExchangeView current, final long account, final long after) {
         if (after == 0 || after < window.floor() || after > current.sequence()) {
             final AccountView found = current.account(account);
-readModel.admitList(found == null ? 0 : found.openOrders().size());
-return snapshot(current, account);
+            readModel.admitList(found == null ? 0 : found.openOrders().size());
+            return snapshot(current, account);
         }
         final ByteArrayOutputStream out = new ByteArrayOutputStream(4096);
         out.write(encoder.frame(), 0, encoder.start(StreamKind.RESUMED, after));

@@ -44,7 +44,8 @@ record AccountOrders(Core core, ClientIdAliases newNames) {
     CompletableFuture<JsonNode> open(final Request request) {
         final int instrumentId = core.instruments().idOrAll(request.parameters().text("symbol"));
         request.parameters().rejectUnknown();
-        return open(request.account(), instrumentId).thenApply(orders -> Json.array(orders, order -> LazyJson.of(() -> OrderJson.found(order))));
+        return open(request.account(), instrumentId)
+                .thenApply(orders -> Json.array(orders, order -> LazyJson.of(() -> OrderJson.found(order))));
     }
 
     CompletableFuture<JsonNode> all(final Request request) {

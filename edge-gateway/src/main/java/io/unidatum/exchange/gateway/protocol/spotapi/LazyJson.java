@@ -1,13 +1,14 @@
 package io.unidatum.exchange.gateway.protocol.spotapi;
 
-import java.io.IOException;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializable;
-import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.SerializerProvider;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import com.fasterxml.jackson.databind.node.POJONode;
+import java.io.IOException;
+import java.util.function.Supplier;
+
 /**
  * A JSON value that is built only while it is written. The tree of an order takes several times the memory of its text,
  * which is too much to hold for a list of 100,000.
@@ -23,7 +24,9 @@ record LazyJson(Supplier<JsonNode> value) implements JsonSerializable {
     }
 
     @Override
-    public void serializeWithType(final JsonGenerator generator, final SerializerProvider provider, final TypeSerializer types) throws IOException {
+    public void serializeWithType(
+            final JsonGenerator generator, final SerializerProvider provider, final TypeSerializer types)
+            throws IOException {
         value.get().serializeWithType(generator, provider, types);
     }
 }

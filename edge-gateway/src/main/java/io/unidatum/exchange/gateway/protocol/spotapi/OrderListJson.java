@@ -1,11 +1,11 @@
 package io.unidatum.exchange.gateway.protocol.spotapi;
 
-import io.unidatum.exchange.protocol.OrderListing;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.ListType;
 import java.util.Collection;
@@ -83,6 +83,9 @@ public record OrderListJson(ClientIdAliases names) {
     }
 
     static List<OrderRecord> stopFirst(final List<OrderRecord> list) {
-        return list.stream().sorted(Comparator.comparing(OrderRecord::orderId, stopFirst(list.get(0).list()))).toList();
+        return list.stream()
+                .sorted(Comparator.comparing(
+                        OrderRecord::orderId, stopFirst(list.get(0).list())))
+                .toList();
     }
 }

@@ -10,6 +10,7 @@ import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -137,22 +138,20 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
             return CompletableFuture.completedFuture(name);
         }
         final long known = json.names().find(account, name.clientOrderId());
-        return orders.open(account, 0).thenApply(open -> open.stream()
-                .filter(order -> order.list().clientId().equals(name.clientOrderId()))
-                .map(order -> OrderRef.of(order.orderId()))
-                .findFirst()
-                .orElse(known == 0 ? name : OrderRef.of(known)));
+        return core.readModel()
+                .query(
+                        account,
+                        0,
+                        core.readWait(),
+                        view -> ReadModel.requireAccount(view, account).openOrders().stream()
+                                .filter(order ->
+                                        order.specialTerms().list().clientId().equals(name.clientOrderId()))
+                                .map(order -> OrderRef.of(order.orderId()))
+                                .findFirst()
+                                .orElse(known == 0 ? name : OrderRef.of(known)));
     }
 
     private CompletableFuture<JsonNode> lists(final List<OrderRecord> found) {
-        return joined(OrderListJson.pairs(found).stream()
-                        .map(core.finder()::list)
-                        .toList())
-                .thenApply(lists -> Json.array(lists, json::of));
-    }
-
-    private static <T> CompletableFuture<List<T>> joined(final List<CompletableFuture<T>> parts) {
-        return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
-                .thenApply(done -> parts.stream().map(CompletableFuture::join).toList());
+        return core.finder().lists(OrderListJson.pairs(found)).thenApply(lists -> Json.array(lists, json::of));
     }
 }

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.gateway.protocol.spotapi;
 
-import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.POJONode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -54,8 +54,8 @@ public final class Timestamp extends LongNode {
                 array.set(i, inMicroseconds(array.get(i)));
             }
         } else if (json instanceof POJONode node && node.getPojo() instanceof LazyJson lazy) {
-return LazyJson.of(() -> inMicroseconds(lazy.value().get()));
-}
+            return LazyJson.of(() -> inMicroseconds(lazy.value().get()));
+        }
         return json instanceof Timestamp time ? LongNode.valueOf(time.epochNs / 1_000) : json;
     }
 }

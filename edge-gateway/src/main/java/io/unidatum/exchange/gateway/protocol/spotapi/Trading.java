@@ -57,7 +57,9 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
     /** This API cannot flag missing fills, so a repeated full response needs those that have been evicted. */
     private CompletableFuture<OrderRecord> placed(final IdempotentOrders.Outcome outcome, final ParsedOrder wanted) {
         final CompletableFuture<OrderRecord> order = outcome.orders().thenApply(orders -> orders.get(0));
-        return outcome.isRepeated() && wanted.responseType() == ResponseType.FULL ? order.thenCompose(once.earlier()::withFills) : order;
+        return outcome.isRepeated() && wanted.responseType() == ResponseType.FULL
+                ? order.thenCompose(once.earlier()::withFills)
+                : order;
     }
 
     /** Both orders of a replacement. */
@@ -159,7 +161,8 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
             }
             return core.commands()
                     .massCancel(request.origin(), instrument.instrumentId(), Side.NULL_VAL, false)
-                    .thenCompose(receipt -> core.finder().afterMassCancel(request.account(), before, receipt.sequence(), receipt.timeNs())
+                    .thenCompose(receipt -> core.finder()
+                            .afterMassCancel(request.account(), before, receipt.sequence(), receipt.timeNs())
                             .thenApply(this::cancelled));
         });
     }

@@ -77,8 +77,8 @@ final class AccountQueue {
             return;
         }
         if (message.texts().isEmpty()) {
-connection.close(Connection.TRY_AGAIN_LATER, "EVENTS_MISSING");
-} else if (sequence == UNKNOWN) {
+            connection.close(Connection.TRY_AGAIN_LATER, "EVENTS_MISSING");
+        } else if (sequence == UNKNOWN) {
             early.add(message);
             size += message.size();
         } else if (message.sequence() > sequence) {

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.gateway.protocol.websocket;
 
-import java.util.LinkedHashMap;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -20,8 +19,8 @@ import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -36,23 +35,29 @@ import java.util.function.Supplier;
 public final class AccountStreams implements AccountListener {
     private static final long KEPT_NS = TimeUnit.MINUTES.toNanos(2);
     private static final long KEPT_SIZE = 16 << 20;
-private static final int MAX_LEFT_ACCOUNTS = 20_000;
-/** After a reload, all snapshots are built at once. Clients beyond this budget must subscribe again. */
-private static final int MAX_RELOADED_ORDERS = 50_000;
+    private static final int MAX_LEFT_ACCOUNTS = 20_000;
+    /** After a reload, all snapshots are built at once. Clients beyond this budget must subscribe again. */
+    private static final int MAX_RELOADED_ORDERS = 50_000;
     /** Several client libraries reject messages above 1 MiB. */
     private static final int MAX_SNAPSHOT_LENGTH = 900_000;
 
-    /** Accounts that are still followed in case a client reconnects, with the time at which the last one left; oldest first. */
-private final Map<Long, Long> left = new LinkedHashMap<>();
+    /**
+     * Accounts that are still followed in case a client reconnects, with the time at which the last one left; oldest
+     * first.
+     */
+    private final Map<Long, Long> left = new LinkedHashMap<>();
 
     private final RecentMessages recent = new RecentMessages(KEPT_SIZE);
     private final AccountFeed feed;
     private final Supplier<AssetNetworks> networks;
     private List<Message> frame = new ArrayList<>();
     private final Consumer<List<Message>> sink;
-private int reloadedOrders;
+    private int reloadedOrders;
 
-    /** A message for all subscribers of an account. A large snapshot consists of several texts. A message without any means that events are missing. */
+    /**
+     * A message for all subscribers of an account. A large snapshot consists of several texts. A message without any
+     * means that events are missing.
+     */
     public record Message(long account, long sequence, List<AccountText> texts) {
         /** Returns the approximate memory footprint in bytes. */
         public int size() {
@@ -95,19 +100,15 @@ private int reloadedOrders;
                 throw cannotResume();
             }
             return AccountFacts.query(
-                    readModel,
-                    account,
-                    from,
-                    wait,
-                    current -> initialMessages(readModel, current.require(), from));
+                    readModel, account, from, wait, current -> initialMessages(readModel, current.require(), from));
         });
     }
 
     private InitialMessages initialMessages(final ReadModel readModel, final AccountFacts account, final long from) {
-forgetLeft(System.nanoTime());
-final String warning = readModel.warning();
-if (from == 0) {
-readModel.admitList(account.openOrderCount());
+        forgetLeft(System.nanoTime());
+        final String warning = readModel.warning();
+        if (from == 0) {
+            readModel.admitList(account.openOrderCount());
             final Message snapshot = snapshot(account, warning);
             recent.begin(snapshot);
             return new InitialMessages(snapshot.texts(), account.sequence(), warning);
@@ -144,12 +145,12 @@ readModel.admitList(account.openOrderCount());
         recent.forget(account);
         final AccountFacts loaded = feed.account(account);
         if (!loaded.exists()) {
-return;
-}
-if (reloadedOrders + loaded.openOrderCount() > MAX_RELOADED_ORDERS) {
-frame.add(new Message(account, loaded.sequence(), List.of()));
-} else {
-reloadedOrders += loaded.openOrderCount();
+            return;
+        }
+        if (reloadedOrders + loaded.openOrderCount() > MAX_RELOADED_ORDERS) {
+            frame.add(new Message(account, loaded.sequence(), List.of()));
+        } else {
+            reloadedOrders += loaded.openOrderCount();
             final Message snapshot = snapshot(loaded, null);
             recent.begin(snapshot);
             frame.add(snapshot);
@@ -217,7 +218,7 @@ reloadedOrders += loaded.openOrderCount();
     @Override
     public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
         reloadedOrders = 0;
-if (!frame.isEmpty()) {
+        if (!frame.isEmpty()) {
             sink.accept(frame);
             frame = new ArrayList<>();
             forgetLeft(System.nanoTime());
@@ -278,13 +279,13 @@ if (!frame.isEmpty()) {
 
     private synchronized void forgetLeft(final long nowNs) {
         while (!left.isEmpty()) {
-final long account = left.keySet().iterator().next();
-if (nowNs - left.get(account) <= KEPT_NS && left.size() <= MAX_LEFT_ACCOUNTS) {
-return;
-}
-left.remove(account);
-feed.leave(account, this);
-recent.forget(account);
-}
+            final long account = left.keySet().iterator().next();
+            if (nowNs - left.get(account) <= KEPT_NS && left.size() <= MAX_LEFT_ACCOUNTS) {
+                return;
+            }
+            left.remove(account);
+            feed.leave(account, this);
+            recent.forget(account);
+        }
     }
 }

@@ -1,13 +1,12 @@
 package io.unidatum.exchange.gateway.protocol.websocket;
 
-import java.util.LinkedList;
-import java.util.PriorityQueue;
-import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 
 /**
  * Retains recent account messages for clients that reconnect, bounded by count per account and by total size. The
@@ -16,8 +15,8 @@ import java.util.Map;
 final class RecentMessages {
     static final int MAX_MESSAGES = 1_000;
 
-/** Trimming looks at every account, so it frees this fraction of the budget at once. */
-private static final int TRIM_DIVISOR = 64;
+    /** Trimming looks at every account, so it frees this fraction of the budget at once. */
+    private static final int TRIM_DIVISOR = 64;
 
     private final long maxSize;
     private final Map<Long, Kept> accounts = new HashMap<>();
@@ -33,7 +32,7 @@ private static final int TRIM_DIVISOR = 64;
     /** Messages of one account. */
     private static final class Kept {
         /** Linked, because an array would keep the size of the account's largest burst. */
-private final Deque<Entry> messages = new LinkedList<>();
+        private final Deque<Entry> messages = new LinkedList<>();
 
         private long missingUpTo;
         private long lastSnapshot;
@@ -79,19 +78,20 @@ private final Deque<Entry> messages = new LinkedList<>();
             removeOldest(kept);
         }
         if (size > maxSize) {
-trim();
-}
-}
+            trim();
+        }
+    }
 
-private void trim() {
-final PriorityQueue<Kept> largestFirst = new PriorityQueue<>(accounts.size(), Comparator.comparingLong(one -> -one.size));
-largestFirst.addAll(accounts.values());
-while (size > maxSize - maxSize / TRIM_DIVISOR) {
-final Kept largest = largestFirst.remove();
-removeOldest(largest);
-largestFirst.add(largest);
-}
-}
+    private void trim() {
+        final PriorityQueue<Kept> largestFirst =
+                new PriorityQueue<>(accounts.size(), Comparator.comparingLong(one -> -one.size));
+        largestFirst.addAll(accounts.values());
+        while (size > maxSize - maxSize / TRIM_DIVISOR) {
+            final Kept largest = largestFirst.remove();
+            removeOldest(largest);
+            largestFirst.add(largest);
+        }
+    }
 
     private void removeOldest(final Kept kept) {
         final AccountStreams.Message oldest = kept.messages.removeFirst().message();

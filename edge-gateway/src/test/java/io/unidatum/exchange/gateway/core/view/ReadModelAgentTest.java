@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.client.ClusterClientContext;
-import io.unidatum.exchange.client.view.ExchangeViewListener;
+import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestOutcome;
 import io.unidatum.exchange.node.TestSession;
 import io.unidatum.exchange.sbe.common.Side;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,8 @@ class ReadModelAgentTest {
                         cluster.members(),
                         cluster.clientAeronDirectoryName(),
                         "127.0.0.1",
-                        new ExchangeViewListener() {},
+                        new ExchangeView(),
+                        List.of(),
                         loaded -> CompletableFuture.completedFuture(null),
                         () -> client.journalEnd(TimeUnit.SECONDS.toNanos(5)),
                         cluster.gatewayKey().publicKeyHex());

@@ -51,13 +51,14 @@ final class AccountEvents {
                 now.freezeNs(),
                 now.frozenUntil());
         changes.accountChanged(now.account(), now.accountSequence());
-changes.state.put(view);
+        changes.state.put(view);
         changes.listener.onProtection(view);
     }
 
     void onLimits(final AccountLimitsChangedDecoder limits) {
         final AccountView view = changes.accountChanged(limits.account(), limits.accountSequence());
-        changes.state.put(view, 
+        changes.state.put(
+                view,
                 (int) limits.instrumentId(),
                 new LimitsView(limits.maxOrderQuantity(), limits.maxOrderNotional(), limits.maxPosition()));
         changes.listener.onAccount(view);

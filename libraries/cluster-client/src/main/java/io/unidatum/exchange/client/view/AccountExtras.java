@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+
 /** The state that few accounts have. It is allocated on demand, and so is each of its collections. */
 final class AccountExtras {
     /** Shared by all accounts that have none of this state, and never modified. */
@@ -25,9 +26,18 @@ final class AccountExtras {
     boolean deadManCoversFirm;
 
     boolean isEmpty() {
-        return limits.isEmpty() && protections.isEmpty() && connections.isEmpty() && openWithdrawals.isEmpty()
-                && endedWithdrawals.isEmpty() && subAccounts.isEmpty() && master == null && status == AccountStatus.ACTIVE
-                && accountLimits.equals(LimitsView.NONE) && deadManTimeout == 0 && deadManDeadline == 0 && !deadManCoversFirm;
+        return limits.isEmpty()
+                && protections.isEmpty()
+                && connections.isEmpty()
+                && openWithdrawals.isEmpty()
+                && endedWithdrawals.isEmpty()
+                && subAccounts.isEmpty()
+                && master == null
+                && status == AccountStatus.ACTIVE
+                && accountLimits.equals(LimitsView.NONE)
+                && deadManTimeout == 0
+                && deadManDeadline == 0
+                && !deadManCoversFirm;
     }
 
     void addSubAccount(final AccountView subAccount) {

@@ -1,23 +1,19 @@
 package io.unidatum.exchange.client.view;
 
-import org.agrona.collections.ArrayUtil;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.function.Consumer;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.TradingVolume;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.agrona.collections.ArrayUtil;
 
 /**
  * An account with its balances, positions and orders. Mutable; read it only on the view's thread.
@@ -148,7 +144,7 @@ public final class AccountView {
     /** Returns the position in an instrument, or null if there is none. */
     public PositionView position(final int instrumentId) {
         final int index = Arrays.binarySearch(positions, new PositionView(instrumentId), BY_INSTRUMENT);
-return index < 0 ? null : positions[index];
+        return index < 0 ? null : positions[index];
     }
 
     /** The account's default risk limits, which apply to instruments without an override. */
@@ -209,7 +205,9 @@ return index < 0 ? null : positions[index];
 
     /** The closed orders that the view keeps, most recently closed first; unmodifiable. */
     public Collection<OrderView> closedOrders() {
-        return closedOrders == null ? List.of() : OrderChain.walk(closedOrders.last(), false).toList();
+        return closedOrders == null
+                ? List.of()
+                : OrderChain.walk(closedOrders.last(), false).toList();
     }
 
     /**
@@ -237,7 +235,8 @@ return index < 0 ? null : positions[index];
 
     /**
      * The global sequence of the last deposit, withdrawal or end of a withdrawal, or transfer within a master's firm;
-     * after a state image, the image's sequence, which may be later. It also covers the last change of any evicted zero balance.
+     * after a state image, the image's sequence, which may be later. It also covers the last change of any evicted zero
+     * balance.
      */
     public long fundsSequence() {
         return fundsSequence;
@@ -253,7 +252,6 @@ return index < 0 ? null : positions[index];
         final WithdrawalView open = extras.openWithdrawals.get(withdrawalId);
         return open != null ? open : extras.endedWithdrawals.get(withdrawalId);
     }
-
 
     void subAccountOf(final AccountView owner, final String newName) {
         if (master() != owner) {
@@ -336,7 +334,9 @@ return index < 0 ? null : positions[index];
     /** Whether the account has a position, risk limits or maker protection in an instrument. */
     boolean hasStateIn(final int instrumentId) {
         final PositionView held = position(instrumentId);
-        return held != null && !held.position().isBlank() || extras.limits.containsKey(instrumentId) || extras.protections.containsKey(instrumentId);
+        return held != null && !held.position().isBlank()
+                || extras.limits.containsKey(instrumentId)
+                || extras.protections.containsKey(instrumentId);
     }
 
     void limits(final int instrumentId, final LimitsView newLimits) {

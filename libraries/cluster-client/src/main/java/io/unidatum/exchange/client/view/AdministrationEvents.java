@@ -1,11 +1,11 @@
 package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.protocol.Capacity;
-import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
+import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
 import io.unidatum.exchange.sbe.event.FeeTierChangedDecoder;
 import io.unidatum.exchange.sbe.event.GenesisAppliedDecoder;

@@ -1,8 +1,9 @@
 package io.unidatum.exchange.client.view;
 
 import java.util.Objects;
-import java.util.stream.Stream;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+
 /**
  * Finds orders by account and client order id. Orders with the same hash form a chain, newest first. Customers choose
  * the ids, so the hash has a random seed that keeps them from provoking collisions.
@@ -15,8 +16,10 @@ final class ClientIdIndex {
 
     /** Returns the account's orders with this client order id, newest first. */
     Stream<OrderView> find(final long account, final String clientOrderId) {
-        return Stream.iterate(chains.get(hash(account, clientOrderId)), Objects::nonNull, order -> order.nextWithSameHash)
-                .filter(order -> order.account() == account && order.clientOrderId().equals(clientOrderId));
+        return Stream.iterate(
+                        chains.get(hash(account, clientOrderId)), Objects::nonNull, order -> order.nextWithSameHash)
+                .filter(order ->
+                        order.account() == account && order.clientOrderId().equals(clientOrderId));
     }
 
     void add(final OrderView order) {

@@ -1,17 +1,17 @@
 package io.unidatum.exchange.client.view;
 
-import java.util.Arrays;
-import io.unidatum.exchange.protocol.Capacity;
-import java.util.Comparator;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
+import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.FeeSchedule;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 
 /**
@@ -76,8 +76,8 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
             final int blockLength,
             final int version) {
         image.onMessage(templateId, buffer, offset, blockLength, version);
-state.history.trim();
-betweenCommands = true;
+        state.history.trim();
+        betweenCommands = true;
     }
 
     @Override
@@ -104,8 +104,8 @@ betweenCommands = true;
         state.sequence = lastSequence;
         betweenCommands = lastOfCommand;
         events.listener().onFrameEnd(lastSequence, lastOfCommand);
-// Trim last, so that listeners can look up what this frame has closed.
-state.history.trim();
+        // Trim last, so that listeners can look up what this frame has closed.
+        state.history.trim();
     }
 
     /** The global sequence of the last event in the view; 0 if there is none. */
@@ -211,7 +211,10 @@ state.history.trim();
 
     /** Copies all accounts and sorts them by id, which is too slow to do for each request. */
     public Collection<AccountView> accounts() {
-        return state.accounts.values().sorted(Comparator.comparing(AccountView::account, Long::compareUnsigned)).toList();
+        return state.accounts
+                .values()
+                .sorted(Comparator.comparing(AccountView::account, Long::compareUnsigned))
+                .toList();
     }
 
     /** Visits all accounts in no particular order. */
@@ -226,7 +229,10 @@ state.history.trim();
 
     /** Copies all API keys and sorts them by id, which is too slow to do for each request. */
     public Collection<ApiKeyView> apiKeys() {
-        return state.apiKeys.values().sorted(Comparator.comparing(ApiKeyView::apiKeyId, Long::compareUnsigned)).toList();
+        return state.apiKeys
+                .values()
+                .sorted(Comparator.comparing(ApiKeyView::apiKeyId, Long::compareUnsigned))
+                .toList();
     }
 
     /** A key's spending limits, in order of asset id; empty if it may spend without limit. */
@@ -281,13 +287,13 @@ state.history.trim();
     public void restore(final OrderBackfill past) {
         final OrderView order = state.orders.get(past.orderId());
         if (order == null) {
-return;
-}
-order.restoreTimes(past, state.imageSequence);
-if (!past.fills().isEmpty()) {
-state.restoreFills(order, past.fills());
-state.history.trim();
-}
+            return;
+        }
+        order.restoreTimes(past, state.imageSequence);
+        if (!past.fills().isEmpty()) {
+            state.restoreFills(order, past.fills());
+            state.history.trim();
+        }
     }
 
     /** Returns the account's newest retained order with this client order id, open or closed; null if there is none. */
@@ -302,7 +308,11 @@ state.history.trim();
 
     /** Returns the ids of all open orders, in ascending order. */
     public long[] openOrderIds() {
-        final long[] ids = state.orders.values().filter(OrderView::isOpen).mapToLong(OrderView::orderId).toArray();
+        final long[] ids = state.orders
+                .values()
+                .filter(OrderView::isOpen)
+                .mapToLong(OrderView::orderId)
+                .toArray();
         Arrays.sort(ids);
         return ids;
     }

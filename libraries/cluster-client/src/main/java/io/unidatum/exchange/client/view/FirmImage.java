@@ -51,12 +51,12 @@ final class FirmImage {
             case MakerProtectionStateDecoder.TEMPLATE_ID -> {
                 protection.wrap(buffer, offset, blockLength, version);
                 state.put(new ProtectionView(
-                                protection.account(),
-                                (int) protection.instrumentId(),
-                                protection.quantity(),
-                                protection.windowNs(),
-                                protection.freezeNs(),
-                                protection.frozenUntil()));
+                        protection.account(),
+                        (int) protection.instrumentId(),
+                        protection.quantity(),
+                        protection.windowNs(),
+                        protection.freezeNs(),
+                        protection.frozenUntil()));
             }
             case FirmTimerStateDecoder.TEMPLATE_ID ->
                 state.accountOf(new FirmTimerStateDecoder()

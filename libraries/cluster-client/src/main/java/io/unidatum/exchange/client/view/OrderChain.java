@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+
 /**
  * An account's open or closed orders, linked through the orders themselves. Unlike a table, it gives its memory back
  * when the orders are gone. It cannot be modified through the collection interface.
@@ -29,7 +30,8 @@ final class OrderChain extends AbstractCollection<OrderView> {
 
     /** Returns an order and all that follow or precede it in its chain; empty for null. */
     static Stream<OrderView> walk(final OrderView start, final boolean forwards) {
-        return Stream.iterate(start, Objects::nonNull, order -> forwards ? order.nextInAccount : order.previousInAccount);
+        return Stream.iterate(
+                start, Objects::nonNull, order -> forwards ? order.nextInAccount : order.previousInAccount);
     }
 
     OrderView first() {

@@ -3,6 +3,7 @@ package io.unidatum.exchange.client.view;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+
 /** An order's entry in the history cache. It stands for the fills of an open order, or for all of a closed one. */
 final class OrderHistory extends HistoryCache.Entry {
     private static final int ENTRY_BYTES = 112;
@@ -35,7 +36,9 @@ final class OrderHistory extends HistoryCache.Entry {
         if (fills.isEmpty() || fills.get(0).sequence() > state.imageSequence) {
             final List<FillView> later = List.copyOf(fills);
             fills.clear();
-            stored.stream().filter(fill -> fill.sequence() <= state.imageSequence).forEach(this::add);
+            stored.stream()
+                    .filter(fill -> fill.sequence() <= state.imageSequence)
+                    .forEach(this::add);
             later.forEach(this::add);
         }
     }

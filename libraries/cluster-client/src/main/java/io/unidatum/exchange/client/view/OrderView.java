@@ -1,8 +1,7 @@
 package io.unidatum.exchange.client.view;
 
-import java.util.Arrays;
-import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.ExitOptions;
+import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -12,8 +11,7 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -85,7 +83,7 @@ public final class OrderView {
         this.orderType = (byte) orderType.value();
         this.timeInForce = (byte) timeInForce.value();
         // A decoder creates a new string even for an absent id.
-this.clientOrderId = clientOrderId.isEmpty() ? "" : clientOrderId;
+        this.clientOrderId = clientOrderId.isEmpty() ? "" : clientOrderId;
         this.acceptedTime = acceptedTime;
         this.updatedTime = acceptedTime;
         this.lastSequence = acceptedSequence;
@@ -251,7 +249,7 @@ this.clientOrderId = clientOrderId.isEmpty() ? "" : clientOrderId;
     /** Returns the client order id of an evicted order of the same list; empty if it has none, or it is not known. */
     public String clientOrderIdOfEvictedLeg(final long legId) {
         final int index = (int) (legId - list().id());
-return extras.evictedLegIds == null ? "" : extras.evictedLegIds[index];
+        return extras.evictedLegIds == null ? "" : extras.evictedLegIds[index];
     }
 
     /** The API key whose spending limit the order counts against; 0 if there is none, or that is not known. */
@@ -272,8 +270,8 @@ return extras.evictedLegIds == null ? "" : extras.evictedLegIds[index];
 
     void chargedKey(final long key) {
         if (key != chargedKey()) {
-ownExtras().chargedKey = key;
-}
+            ownExtras().chargedKey = key;
+        }
     }
 
     void displayed(final long newDisplayed) {
@@ -281,7 +279,8 @@ ownExtras().chargedKey = key;
     }
 
     void flags(final SelfTradePrevention prevention, final OrderFlagsDecoder newFlags) {
-        final SelfTradePrevention effective = prevention == SelfTradePrevention.NULL_VAL ? SelfTradePrevention.CANCEL_NEWEST : prevention;
+        final SelfTradePrevention effective =
+                prevention == SelfTradePrevention.NULL_VAL ? SelfTradePrevention.CANCEL_NEWEST : prevention;
         this.selfTradePrevention = (byte) effective.value();
         this.flags = (short) newFlags.getRaw();
         this.pending = newFlags.pending();
@@ -294,8 +293,8 @@ ownExtras().chargedKey = key;
 
     void specialTerms(final SpecialTerms newTerms) {
         if (!newTerms.equals(specialTerms())) {
-ownExtras().specialTerms = newTerms;
-}
+            ownExtras().specialTerms = newTerms;
+        }
     }
 
     void stopPrice(final long newStopPrice) {
@@ -358,10 +357,10 @@ ownExtras().specialTerms = newTerms;
     }
 
     OrderListing list() {
-return specialTerms().listOf(orderId);
-}
+        return specialTerms().listOf(orderId);
+    }
 
-boolean isPlain() {
+    boolean isPlain() {
         return extras == Extras.NONE;
     }
 

@@ -1,9 +1,12 @@
 package io.unidatum.exchange.client.view;
 
 import java.util.Arrays;
-import java.util.stream.IntStream;
 import java.util.List;
-/** Stores an account's balances in one array, sorted by asset id. A method that changes it returns the array to keep. */
+import java.util.stream.IntStream;
+
+/**
+ * Stores an account's balances in one array, sorted by asset id. A method that changes it returns the array to keep.
+ */
 final class PackedBalances {
     static final long[] NONE = {};
 
@@ -22,7 +25,9 @@ final class PackedBalances {
     }
 
     static List<BalanceView> all(final long[] packed, final long account) {
-        return IntStream.range(0, packed.length / FIELDS).mapToObj(index -> read(packed, index * FIELDS, account)).toList();
+        return IntStream.range(0, packed.length / FIELDS)
+                .mapToObj(index -> read(packed, index * FIELDS, account))
+                .toList();
     }
 
     static long[] put(final long[] packed, final BalanceView balance) {
@@ -48,7 +53,12 @@ final class PackedBalances {
     }
 
     private static BalanceView read(final long[] packed, final int offset, final long account) {
-        return new BalanceView(account, (int) packed[offset + ASSET], packed[offset + AVAILABLE], packed[offset + HELD], packed[offset + SEQUENCE]);
+        return new BalanceView(
+                account,
+                (int) packed[offset + ASSET],
+                packed[offset + AVAILABLE],
+                packed[offset + HELD],
+                packed[offset + SEQUENCE]);
     }
 
     private static boolean isAt(final long[] packed, final int offset, final int assetId) {

@@ -2,7 +2,6 @@ package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;

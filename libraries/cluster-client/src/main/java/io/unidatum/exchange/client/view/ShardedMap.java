@@ -2,11 +2,12 @@ package io.unidatum.exchange.client.view;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import org.agrona.collections.Hashing;
 import java.util.List;
-import org.agrona.collections.Long2ObjectHashMap;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.Long2ObjectHashMap;
+
 /**
  * A hash map for millions of {@code long} keys. It grows one shard at a time, so that no insertion rehashes all entries
  * or allocates a huge array. Not thread safe.

@@ -60,8 +60,8 @@ final class TradeEvents {
             if (fees != 0) {
                 final BalanceView earned =
                         state.accountOf(ReservedAccounts.FEES).balance(quote);
-final long available = earned == null ? 0 : earned.available();
-changes.setBalance(ReservedAccounts.FEES, quote, available + fees, earned == null ? 0 : earned.held());
+                final long available = earned == null ? 0 : earned.available();
+                changes.setBalance(ReservedAccounts.FEES, quote, available + fees, earned == null ? 0 : earned.held());
             }
         }
     }
@@ -92,12 +92,15 @@ changes.setBalance(ReservedAccounts.FEES, quote, available + fees, earned == nul
         final AccountView account = state.accountOf(accountId);
         account.fillSequence(changes.sequence);
         if (state.countsPositions()) {
-            state.changePosition(account, instrumentId, position -> position.fill(side == Side.BUY, fill.quantity(), fill.notional()));
+            state.changePosition(
+                    account,
+                    instrumentId,
+                    position -> position.fill(side == Side.BUY, fill.quantity(), fill.notional()));
         }
         final OrderView order = state.orders.get(orderId);
         if (order != null) {
             order.fill(fill, leaves);
-state.addFill(order, fill);
+            state.addFill(order, fill);
             state.restingOrders(order).traded(order, trade.quantity());
             order.touched(changes.time, changes.sequence);
             if (leaves == 0) {

@@ -42,7 +42,7 @@ final class ViewChanges {
 
     void setBalance(final long accountId, final int assetId, final long available, final long held) {
         final BalanceView view = new BalanceView(accountId, assetId, available, held, sequence);
-state.put(view);
+        state.put(view);
         listener.onBalance(view);
     }
 }

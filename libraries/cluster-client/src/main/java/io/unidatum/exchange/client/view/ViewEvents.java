@@ -1,6 +1,5 @@
 package io.unidatum.exchange.client.view;
 
-import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.protocol.EventListener;
 import io.unidatum.exchange.protocol.EventReader;
 import io.unidatum.exchange.sbe.event.AccountChangedDecoder;
@@ -9,6 +8,7 @@ import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedDecoder;
+import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.protocol.Capacity;
-import io.unidatum.exchange.sbe.snapshot.CapacityStateDecoder;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -12,6 +11,7 @@ import io.unidatum.exchange.sbe.snapshot.AccountStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ApiKeyStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.AssetStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.CapacityStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FeeTierStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.InstrumentStateDecoder;
@@ -37,7 +37,7 @@ final class ViewImage {
     private int snapshotVersion;
     private long lastOrderId;
     private final CapacityStateDecoder capacity = new CapacityStateDecoder();
-private final FeeTierStateDecoder feeTier = new FeeTierStateDecoder();
+    private final FeeTierStateDecoder feeTier = new FeeTierStateDecoder();
     private final AssetStateDecoder asset = new AssetStateDecoder();
     private final InstrumentStateDecoder instrument = new InstrumentStateDecoder();
     private final PrincipalStateDecoder principal = new PrincipalStateDecoder();
@@ -72,11 +72,11 @@ private final FeeTierStateDecoder feeTier = new FeeTierStateDecoder();
         final int version = snapshotVersion < 2 ? 0 : schemaVersion;
         switch (templateId) {
             case CapacityStateDecoder.TEMPLATE_ID -> {
-capacity.wrap(buffer, offset, blockLength, version);
-state.capacity = Capacity.decode(capacity.limits());
-state.reportedUsage = Capacity.decode(capacity.usage());
-}
-case FeeTierStateDecoder.TEMPLATE_ID -> {
+                capacity.wrap(buffer, offset, blockLength, version);
+                state.capacity = Capacity.decode(capacity.limits());
+                state.reportedUsage = Capacity.decode(capacity.usage());
+            }
+            case FeeTierStateDecoder.TEMPLATE_ID -> {
                 feeTier.wrap(buffer, offset, blockLength, version);
                 state.put(new FeeTierView(feeTier.feeTier(), feeTier.makerRate(), feeTier.takerRate()));
             }
@@ -104,7 +104,8 @@ case FeeTierStateDecoder.TEMPLATE_ID -> {
             }
             case BalanceStateDecoder.TEMPLATE_ID -> {
                 balance.wrap(buffer, offset, blockLength, version);
-                state.put(new BalanceView(balance.account(), balance.assetId(), balance.available(), balance.held(), state.sequence));
+                state.put(new BalanceView(
+                        balance.account(), balance.assetId(), balance.available(), balance.held(), state.sequence));
             }
             case OrderStateDecoder.TEMPLATE_ID -> {
                 order.wrap(buffer, offset, blockLength, version);
@@ -183,8 +184,8 @@ case FeeTierStateDecoder.TEMPLATE_ID -> {
         view.accountSequence(account.accountSequence());
         view.fundsSequence(state.sequence);
         if (lastOrderId != 0) {
-view.forgotten(lastOrderId, state.sequence, state.time);
-}
+            view.forgotten(lastOrderId, state.sequence, state.time);
+        }
         view.terms(account.status(), account.feeTier(), account.maxOpenOrders(), account.maxOrdersPerSecond());
         view.limits(
                 0,
@@ -265,38 +266,41 @@ view.forgotten(lastOrderId, state.sequence, state.time);
     private void onPosition() {
         final AccountView view = state.accountOf(position.account());
         final int instrumentId = (int) position.instrumentId();
-        state.changePosition(view, instrumentId, held -> held.set(position.quantity(), position.cost(), position.realised()));
+        state.changePosition(
+                view, instrumentId, held -> held.set(position.quantity(), position.cost(), position.realised()));
         if (position.hasLimits() == BooleanType.TRUE) {
-            state.put(view, instrumentId,
+            state.put(
+                    view,
+                    instrumentId,
                     new LimitsView(position.maxOrderQuantity(), position.maxOrderNotional(), position.maxPosition()));
         }
     }
 
     private void onConnection() {
         state.put(new ConnectionView(
-                        connection.account(),
-                        connection.connectionId(),
-                        connection.sessionId(),
-                        connection.gracePeriodNs(),
-                        connection.deadline(),
-                        connection.deadline() == 0 ? ConnectionState.OPEN : ConnectionState.LOST,
-                        state.sequence));
+                connection.account(),
+                connection.connectionId(),
+                connection.sessionId(),
+                connection.gracePeriodNs(),
+                connection.deadline(),
+                connection.deadline() == 0 ? ConnectionState.OPEN : ConnectionState.LOST,
+                state.sequence));
     }
 
     private void onWithdrawal() {
         state.put(new WithdrawalView(
-                        withdrawal.withdrawalId(),
-                        withdrawal.account(),
-                        withdrawal.assetId(),
-                        withdrawal.amount(),
-                        withdrawal.fee(),
-                        withdrawal.address(),
-                        WithdrawalState.HELD,
-                        "",
-                        "",
-                        withdrawal.time(),
-                        0,
-                        state.sequence));
+                withdrawal.withdrawalId(),
+                withdrawal.account(),
+                withdrawal.assetId(),
+                withdrawal.amount(),
+                withdrawal.fee(),
+                withdrawal.address(),
+                WithdrawalState.HELD,
+                "",
+                "",
+                withdrawal.time(),
+                0,
+                state.sequence));
     }
 
     /** Returns 0 for a field that reads as null because messages of version 0 do not have it. */

@@ -1,17 +1,17 @@
 package io.unidatum.exchange.client.view;
 
-import java.util.Arrays;
 import io.unidatum.exchange.protocol.Capacity;
-import java.util.function.Consumer;
-import java.util.List;
+import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.Position;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
-import io.unidatum.exchange.protocol.FeeSchedule;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** The view's data. Changed by {@link ViewImage} and {@link ViewEvents}, read through {@link ExchangeView}. */
@@ -67,11 +67,11 @@ final class ViewState {
         spending.clear();
         orders.clear();
         ordersByClientId.clear();
-accounts.clear();
-history.clear();
-Arrays.fill(counts, 0);
-capacity = Capacity.MAXIMUM;
-reportedUsage = Capacity.NONE;
+        accounts.clear();
+        history.clear();
+        Arrays.fill(counts, 0);
+        capacity = Capacity.MAXIMUM;
+        reportedUsage = Capacity.NONE;
         isInitialised = false;
         encodingVersion = 1;
         clusterName = "";
@@ -173,8 +173,8 @@ reportedUsage = Capacity.NONE;
     void open(final OrderView order) {
         orders.put(order.orderId(), order);
         ordersByClientId.add(order);
-accountOf(order.account()).open(order);
-count(Resource.ORDERS, 1);
+        accountOf(order.account()).open(order);
+        count(Resource.ORDERS, 1);
     }
 
     RestingOrders restingOrders(final OrderView order) {

@@ -66,7 +66,8 @@ class ExchangeViewTest {
         assertThat(taker.fills().get(0).maker()).isFalse();
         assertThat(view.account(BOB).openOrders()).isEmpty();
         assertThat(view.account(BOB).closedOrders()).containsExactly(taker);
-        assertThat(view.account(BOB).fillSequence()).isEqualTo(taker.fills().get(0).sequence());
+        assertThat(view.account(BOB).fillSequence())
+                .isEqualTo(taker.fills().get(0).sequence());
         assertThat(view.order(resting).fills()).singleElement().satisfies(fill -> assertThat(fill.maker())
                 .isTrue());
         assertThat(view.instrument("DEC/USD").lastPrice()).isEqualTo(100 * ONE);

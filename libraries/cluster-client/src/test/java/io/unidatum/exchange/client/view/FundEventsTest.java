@@ -21,7 +21,7 @@ class FundEventsTest {
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
     private final List<Object> told = new ArrayList<>();
-    private final ExchangeView view = new ExchangeView();
+    private final ExchangeView view = new ExchangeView(0);
 
     @BeforeEach
     void listen() {
@@ -73,6 +73,17 @@ class FundEventsTest {
         assertThat(view.account(1001).openWithdrawals()).isEmpty();
         assertThat(view.account(1001).balance(DEC).held()).isZero();
         assertThat(view.account(2).balance(DEC).available()).isEqualTo(6);
+    }
+
+    @Test
+    void shouldEvictAWithdrawalOnlyOnceItHasEnded() {
+        request(8);
+        view.onFrameEnd(8, 0, 0, true);
+        assertThat(view.account(1001).withdrawal(3)).isNotNull();
+
+        end(9, WithdrawalState.COMPLETED);
+        view.onFrameEnd(9, 0, 0, true);
+        assertThat(view.account(1001).withdrawal(3)).isNull();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.unidatum.exchange.benchmarks.model.ModelProgram;
 import io.unidatum.exchange.benchmarks.path.HistoryProgram;
 import io.unidatum.exchange.benchmarks.path.PathProgram;
 import io.unidatum.exchange.benchmarks.settlement.SettlementProgram;
+import io.unidatum.exchange.benchmarks.view.ViewProgram;
 import io.unidatum.exchange.runtime.task.Task;
 import io.unidatum.exchange.runtime.task.TaskCatalogue;
 import java.util.List;
@@ -69,6 +70,18 @@ public final class Benchmarks implements TaskCatalogue {
                         "-Xms4g -Xmx4g -XX:+Use" + settings.word("GC", "Parallel")
                                 + "GC -XX:+UseTransparentHugePages -Dagrona.disable.bounds.checks="
                                 + (settings.number("CHECKS", 0, 0) == 0)),
+                forked(
+                        "view",
+                        "The heap that a gateway's read model needs for each account, key and order",
+                        """
+                        ACCOUNTS   accounts, each with three balances, a key and a position; default: 1000000
+                        ORDERS     open orders in 500 markets; default: 4194304
+                        LEVELS     price levels per market; default: 1000
+                        CACHE_MIB  size of the history cache; default: 256
+                        """,
+                        ViewProgram.class,
+                        // References take 8 bytes, as under ZGC, but this collector reports the live heap exactly.
+                        "-Xms3g -Xmx3g -Xmn256m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:-UseCompressedOops"),
                 forked(
                         "cluster",
                         "Orders through real node processes, beside a service that only answers and records",

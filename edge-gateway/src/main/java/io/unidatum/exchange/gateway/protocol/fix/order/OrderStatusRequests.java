@@ -82,8 +82,6 @@ record OrderStatusRequests(Core core) {
     private CompletableFuture<List<OrderRecord>> openOrders(final OrderSession session, final String symbol) {
         final OrderFilter filter = OrderFilter.open(
                 session.client().caller().account(), core.instruments().idOrAll(symbol), MAX_ORDERS);
-        return core.readModel()
-                .journalEnd()
-                .thenCompose(end -> core.readModel().allOpen(filter, end, core.readWait()));
+        return core.readModel().journalEnd().thenCompose(end -> core.readModel().allOpen(filter, end, core.readWait()));
     }
 }

@@ -1,7 +1,5 @@
 package io.unidatum.exchange.gateway.protocol.spotapi.wsapi;
 
-import java.util.Iterator;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.MarketNames;
@@ -11,18 +9,19 @@ import io.unidatum.exchange.gateway.protocol.spotapi.Operations;
 import io.unidatum.exchange.gateway.protocol.spotapi.OrderListJson;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import io.unidatum.exchange.protocol.OrderListing;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Builds listStatus events when an order list starts or ends. Confined to the read model's thread. */
 final class PairEvents {
-    
 
-private final Map<Long, OrderRecord> changed = new LinkedHashMap<>();
+    private final Map<Long, OrderRecord> changed = new LinkedHashMap<>();
     private final AccountFeed feed;
     private final Operations operations;
 
@@ -39,7 +38,7 @@ private final Map<Long, OrderRecord> changed = new LinkedHashMap<>();
     }
 
     void clear() {
-changed.clear();
+        changed.clear();
     }
 
     /**
@@ -60,7 +59,8 @@ changed.clear();
     }
 
     private void report(final OrderRecord order, final boolean isNew, final BiConsumer<Long, ObjectNode> sink) {
-        final List<OrderRecord> retained = idsOf(order.list()).map(feed::order).filter(Objects::nonNull).toList();
+        final List<OrderRecord> retained =
+                idsOf(order.list()).map(feed::order).filter(Objects::nonNull).toList();
         if (isNew) {
             sink.accept(order.account(), status(order, retained, "EXEC_STARTED", "EXECUTING"));
         }
@@ -69,8 +69,9 @@ changed.clear();
         }
     }
 
-    private ObjectNode status(final OrderRecord order, final List<OrderRecord> retained, final String type, final String status) {
-final OrderListing listing = order.list();
+    private ObjectNode status(
+            final OrderRecord order, final List<OrderRecord> retained, final String type, final String status) {
+        final OrderListing listing = order.list();
         final String symbol = MarketNames.joined(order.symbol());
         final ObjectNode json = UserEvents.event("listStatus")
                 .put("s", symbol)
@@ -82,12 +83,16 @@ final OrderListing listing = order.list();
                 .put(
                         "C",
                         listing.clientId().isEmpty()
-                                ? operations.nameOfList(order.account(), listing.id(), clientOrderId(listing.id(), order, retained))
+                                ? operations.nameOfList(
+                                        order.account(), listing.id(), clientOrderId(listing.id(), order, retained))
                                 : listing.clientId())
                 .set("T", Timestamp.of(feed.timeNs()));
         final ArrayNode orders = json.putArray("O");
 
-        idsOf(listing).sorted(OrderListJson.stopFirst(listing)).forEach(id -> orders.addObject().put("s", symbol).put("i", id).put("c", clientOrderId(id, order, retained)));
+        idsOf(listing)
+                .sorted(OrderListJson.stopFirst(listing))
+                .forEach(id ->
+                        orders.addObject().put("s", symbol).put("i", id).put("c", clientOrderId(id, order, retained)));
         return json;
     }
 
@@ -97,7 +102,9 @@ final OrderListing listing = order.list();
         if (order != null) {
             return order.clientOrderId();
         }
-        return retained.isEmpty() ? "" : feed.clientOrderIdOfEvictedLeg(retained.get(0).orderId(), orderId);
+        return retained.isEmpty()
+                ? ""
+                : feed.clientOrderIdOfEvictedLeg(retained.get(0).orderId(), orderId);
     }
 
     private static Stream<Long> idsOf(final OrderListing list) {
