@@ -56,6 +56,9 @@ final class Account extends Balances implements Timed {
     /** The most recently used position, or null. Cached because most accounts trade few instruments. */
     AccountPosition recentPosition;
 
+    /** The head of the unordered list of all its positions. */
+    AccountPosition firstPosition;
+
     /** Whether this account or its master has any risk limits, so that open quantities must be tracked. */
     boolean limited;
 

@@ -32,6 +32,11 @@ final class AccountPosition {
     /** Whether it is queued to be dropped if it is still unused by then. */
     boolean isQueued;
 
+    /** Neighbours in the list that starts at {@link Account#firstPosition}. */
+    AccountPosition previous;
+
+    AccountPosition next;
+
     AccountPosition(final Account account, final Instrument instrument) {
         this.account = account;
         this.instrument = instrument;

@@ -47,6 +47,7 @@ final class AccountPositions {
         if (found == null) {
             found = new AccountPosition(account, instrument);
             byKey.put(key(account, instrument), found);
+            link(found);
         }
         return found;
     }
@@ -89,6 +90,7 @@ final class AccountPositions {
             position.isQueued = false;
             if (isUnused(position)) {
                 byKey.remove(key(position.account, position.instrument));
+                unlink(position);
                 position.account.recentPosition = null;
             }
         }
@@ -113,6 +115,25 @@ final class AccountPositions {
         sorted.sort(Comparator.<AccountPosition>comparingLong(position -> position.account.id)
                 .thenComparingLong(position -> position.instrument.id));
         return sorted;
+    }
+
+    private static void link(final AccountPosition position) {
+        position.next = position.account.firstPosition;
+        if (position.next != null) {
+            position.next.previous = position;
+        }
+        position.account.firstPosition = position;
+    }
+
+    private static void unlink(final AccountPosition position) {
+        if (position.previous == null) {
+            position.account.firstPosition = position.next;
+        } else {
+            position.previous.next = position.next;
+        }
+        if (position.next != null) {
+            position.next.previous = position.previous;
+        }
     }
 
     private static boolean isUnused(final AccountPosition position) {

@@ -22,18 +22,24 @@ final class AccountRegistry {
     private final Account[][] pages = new Account[PAGES][];
     private final Long2ObjectHashMap<Account> others = new Long2ObjectHashMap<>();
     private final List<Account> all = new ArrayList<>();
+    private final List<Account> bySlot = new ArrayList<>();
     private final MutableLong balanceCount = new MutableLong();
+    private final SnapshotBarrier barrier;
     private boolean isSorted = true;
 
     /** All sub-account ids below this one are in use. A search hint that is not part of the replicated state. */
     private long searchedId = ReservedAccounts.FIRST_SUB_ACCOUNT;
 
+    AccountRegistry(final SnapshotBarrier barrier) {
+        this.barrier = barrier;
+    }
+
     Account get(final long id) {
         if (id < 0 || id >= PAGED_IDS) {
-            return others.get(id);
+            return barrier.preserve(others.get(id));
         }
         final Account[] page = pages[(int) (id >>> PAGE_BITS)];
-        return page == null ? null : page[(int) id & PAGE_SIZE - 1];
+        return page == null ? null : barrier.preserve(page[(int) id & PAGE_SIZE - 1]);
     }
 
     /** Finds a customer's account; null if the id is reserved or unknown. */
@@ -63,6 +69,7 @@ final class AccountRegistry {
         }
         isSorted &= all.isEmpty() || all.get(all.size() - 1).id < id;
         all.add(account);
+        bySlot.add(account);
         return account;
     }
 
@@ -82,6 +89,10 @@ final class AccountRegistry {
 
     int size() {
         return all.size();
+    }
+
+    Account inSlot(final int slot) {
+        return bySlot.get(slot);
     }
 
     /** Returns the account at an index in id order, as of the last {@link #firstFrom}. */

@@ -71,8 +71,8 @@ final class AccountSnapshotReader {
             AccountOrders.sort(each);
             // Recount now that the OCO legs are linked, because a pair counts only once.
             state.openQuantities.recountAll(each);
-            for (final Asset asset : state.assets.sorted()) {
-                held[asset.slot] += each.held(asset);
+            for (int place = each.firstBalance(); place != Balances.END; place = each.nextBalance(place)) {
+                held[each.assetSlotAt(place)] += each.heldAt(place);
             }
         }
         for (final Withdrawal each : state.withdrawals.sorted()) {

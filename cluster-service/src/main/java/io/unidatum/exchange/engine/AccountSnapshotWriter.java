@@ -44,18 +44,20 @@ final class AccountSnapshotWriter {
 
     void balances(final Account account, final AssetRegistry assets) {
         for (final Asset asset : assets.sorted()) {
-            final long available = account.available(asset);
-            final long held = account.held(asset);
-            if (available != 0 || held != 0) {
-                balanceState
-                        .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                        .account(account.id)
-                        .assetId(asset.id)
-                        .available(available)
-                        .held(held);
-                output.emit(BalanceStateEncoder.BLOCK_LENGTH);
+            if (account.holds(asset)) {
+                balance(account, asset);
             }
         }
+    }
+
+    void balance(final Account account, final Asset asset) {
+        balanceState
+                .wrapAndApplyHeader(output.buffer(), 0, output.header())
+                .account(account.id)
+                .assetId(asset.id)
+                .available(account.available(asset))
+                .held(account.held(asset));
+        output.emit(BalanceStateEncoder.BLOCK_LENGTH);
     }
 
     void firmTimer(final Account account) {

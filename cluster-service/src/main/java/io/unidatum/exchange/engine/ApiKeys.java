@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import java.util.Collection;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** API keys by id. Gateways use them for authentication; their spending limits are in {@link Budgets}. */
@@ -24,6 +25,11 @@ final class ApiKeys {
     }
 
     private final TreeMap<Long, ApiKey> keys = new TreeMap<>();
+    private final SnapshotBarrier barrier;
+
+    ApiKeys(final SnapshotBarrier barrier) {
+        this.barrier = barrier;
+    }
 
     int size() {
         return keys.size();
@@ -34,9 +40,15 @@ final class ApiKeys {
     }
 
     void set(final Account owner, final ApiKey key) {
+        barrier.preserveApiKey(key.id());
         if (keys.put(key.id(), key) == null) {
             owner.apiKeyCount++;
         }
+    }
+
+    /** The live map, which callers must not change. */
+    NavigableMap<Long, ApiKey> byId() {
+        return keys;
     }
 
     /** All keys by ascending id. */

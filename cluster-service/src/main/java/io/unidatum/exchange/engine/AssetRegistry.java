@@ -42,6 +42,10 @@ final class AssetRegistry {
         return ordered.size();
     }
 
+    Asset inSlot(final int slot) {
+        return bySlot.get(slot);
+    }
+
     /** Returns the asset at an index in id order. */
     Asset at(final int index) {
         return ordered.get(index);

@@ -9,6 +9,9 @@ import org.agrona.collections.MutableLong;
  * whenever the table is resized, so its size follows what the account holds and not what it once held.
  */
 abstract class Balances {
+    /** The index that follows the last balance. */
+    static final int END = -1;
+
     private static final int WORDS = 3;
     private static final int AVAILABLE = 1;
     private static final int HELD = 2;
@@ -63,6 +66,24 @@ abstract class Balances {
 
     final long heldAt(final int place) {
         return table[place + HELD];
+    }
+
+    final int assetSlotAt(final int place) {
+        return (int) table[place] - 1;
+    }
+
+    /** Begins an iteration over the indexes of the non-zero balances, in no particular order. */
+    final int firstBalance() {
+        return nextBalance(-WORDS);
+    }
+
+    final int nextBalance(final int place) {
+        for (int next = place + WORDS; next < table.length; next += WORDS) {
+            if (!isZero(table, next)) {
+                return next;
+            }
+        }
+        return END;
     }
 
     /** Adjusts the available balance. The caller must ensure that it does not become negative. */

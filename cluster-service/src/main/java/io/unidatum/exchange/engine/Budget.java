@@ -29,6 +29,9 @@ final class Budget {
     /** Whether this budget is in the list of those modified by the current command. */
     boolean isTouched;
 
+    /** The last snapshot that has copied this budget or began before it existed; see {@link SnapshotBarrier#number}. */
+    int snapshotNumber;
+
     private final Budgets budgets;
 
     Budget(final Budgets budgets, final long apiKeyId, final Account account, final Asset asset) {
@@ -49,11 +52,13 @@ final class Budget {
     }
 
     void reserve(final long more) {
+        budgets.barrier.preserve(this);
         reserved += more;
         budgets.touch(this);
     }
 
     void spend(final long more, final long now) {
+        budgets.barrier.preserve(this);
         spent = Money.addSaturating(spentAt(now), more);
         resetTime = SpendingLimit.periodEnd(period, now);
         announcedReserved = -1;
@@ -62,6 +67,7 @@ final class Budget {
 
     /** Changes the limit. The amount spent in the current period carries over to the new period. */
     void set(final long newAmount, final SpendingPeriod newPeriod, final long now) {
+        budgets.barrier.preserve(this);
         amount = newAmount;
         period = newPeriod;
         spend(0, now);

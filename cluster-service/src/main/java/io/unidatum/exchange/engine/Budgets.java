@@ -15,11 +15,16 @@ final class Budgets {
 
     private final Long2ObjectHashMap<Budget[]> byKey = new Long2ObjectHashMap<>();
     private final List<Budget> touched = new ArrayList<>();
+    final SnapshotBarrier barrier;
 
     /** A zero budget for assets in which a limited key has no limit. Nothing is ever charged to it. */
     private final Budget empty = new Budget(this, 0, null, null);
 
     private int size;
+
+    Budgets(final SnapshotBarrier barrier) {
+        this.barrier = barrier;
+    }
 
     /** Returns the budget that a key's spending of an asset is charged to, or null if the key is unlimited. */
     Budget of(final Account account, final long apiKeyId, final Asset asset) {
@@ -56,6 +61,7 @@ final class Budgets {
     Budget create(final Account account, final long apiKeyId, final Asset asset) {
         final Budget[] before = ofKey(apiKeyId);
         final Budget budget = new Budget(this, apiKeyId, account, asset);
+        budget.snapshotNumber = barrier.number;
         byKey.put(apiKeyId, ArrayUtil.add(before, budget));
         account.spendingLimitCount++;
         size++;
@@ -68,10 +74,14 @@ final class Budgets {
         if (own == null) {
             return;
         }
+        for (final Budget budget : own) {
+            barrier.preserve(budget);
+        }
         account.spendingLimitCount -= own.length;
         size -= own.length;
         for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
             if (order.budget != null && order.budget.apiKeyId == apiKeyId) {
+                barrier.preserve(order);
                 order.budget = null;
             }
         }
@@ -109,7 +119,7 @@ final class Budgets {
                 .toList();
     }
 
-    private Budget[] ofKey(final long apiKeyId) {
+    Budget[] ofKey(final long apiKeyId) {
         final Budget[] own = byKey.get(apiKeyId);
         return own == null ? NONE : own;
     }

@@ -25,12 +25,15 @@ final class CapacitySnapshot {
 
     static void writeDeposits(final SnapshotOutput output, final DepositRegistry.Image deposits) {
         final boolean hasSequences = output.version() >= SnapshotWriter.WITH_CAPACITY;
+        (hasSequences ? deposits.inOrder() : deposits.byId()).forEachOrdered(record -> writeDeposit(output, record));
+    }
+
+    static void writeDeposit(final SnapshotOutput output, final long[] record) {
+        final boolean hasSequences = output.version() >= SnapshotWriter.WITH_CAPACITY;
         final DepositStateEncoder encoder = new DepositStateEncoder();
-        (hasSequences ? deposits.inOrder() : deposits.byId()).forEachOrdered(record -> {
-            encoder.wrapAndApplyHeader(output.buffer(), 0, output.header()).sequence(record[DepositRegistry.SEQUENCE]);
-            encoder.depositId().w0(record[0]).w1(record[1]).w2(record[2]).w3(record[3]);
-            output.emit(hasSequences ? DepositStateEncoder.BLOCK_LENGTH : DepositStateEncoder.sequenceEncodingOffset());
-        });
+        encoder.wrapAndApplyHeader(output.buffer(), 0, output.header()).sequence(record[DepositRegistry.SEQUENCE]);
+        encoder.depositId().w0(record[0]).w1(record[1]).w2(record[2]).w3(record[3]);
+        output.emit(hasSequences ? DepositStateEncoder.BLOCK_LENGTH : DepositStateEncoder.sequenceEncodingOffset());
     }
 
     /** The usage is not restored, because loading the rest of the snapshot counts it again. */

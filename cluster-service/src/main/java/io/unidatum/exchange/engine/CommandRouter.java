@@ -90,7 +90,7 @@ final class CommandRouter {
         final OrderFactory orders = new OrderFactory(state);
         final OrderAcceptance acceptance = new OrderAcceptance(state, orderEvents, specialEvents);
         final MassCancellation cancellation = new MassCancellation(state, execution);
-        final RecordStateHashHandler stateHash = new RecordStateHashHandler(snapshotWriter, admin);
+        final RecordStateHashHandler stateHash = new RecordStateHashHandler(state, snapshotWriter, admin);
         final MarketStatus market =
                 new MarketStatus(state, markets, new CallAuction(markets, settlement, state, execution), execution);
         execution.market(market);
@@ -99,6 +99,7 @@ final class CommandRouter {
         deadManTimer = new SetDeadManTimerHandler(state, protection, cancellation);
         dueWork = new DueWork(
                 state.deadlines,
+                state.barrier,
                 (order, now) -> execution.cancel(order, CancelReason.EXPIRED, null),
                 deadManTimer::onDue,
                 connectionWatch::onDue,

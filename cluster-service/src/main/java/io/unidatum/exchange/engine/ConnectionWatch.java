@@ -40,6 +40,7 @@ final class ConnectionWatch {
     }
 
     private void lose(final Connection connection, final long periodNs, final long now) {
+        state.barrier.preserve(connection.account);
         if (periodNs == 0) {
             close(connection);
         } else {
@@ -53,6 +54,7 @@ final class ConnectionWatch {
     void prolong(final long gapNs) {
         for (final Timed timed : state.deadlines.connections.byId()) {
             final Connection connection = (Connection) timed;
+            state.barrier.preserve(connection.account);
             connection.deadline = Money.addSaturating(connection.deadline, gapNs);
             state.deadlines.connections.set(connection, connection.deadline);
             events.connectionChanged(connection, ConnectionState.LOST);

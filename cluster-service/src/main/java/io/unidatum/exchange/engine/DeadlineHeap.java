@@ -33,6 +33,11 @@ final class DeadlineHeap<T extends Timed> {
         return item.heapIndex() == Timed.NOT_TIMED ? Deadlines.NEVER : times[item.heapIndex()];
     }
 
+    /** The item that is due first; null if there is none. */
+    Timed first() {
+        return items[0];
+    }
+
     /** Schedules or reschedules an item. */
     void set(final T item, final long time) {
         final long before = firstTime();

@@ -13,6 +13,7 @@ final class DueWork {
     }
 
     private final Deadlines deadlines;
+    private final SnapshotBarrier barrier;
     private final Action<EngineOrder> orderExpiry;
     private final Action<Account> deadManTimer;
     private final Action<Connection> connectionGrace;
@@ -21,12 +22,14 @@ final class DueWork {
 
     DueWork(
             final Deadlines deadlines,
+            final SnapshotBarrier barrier,
             final Action<EngineOrder> orderExpiry,
             final Action<Account> deadManTimer,
             final Action<Connection> connectionGrace,
             final Action<Instrument> instrumentStatus,
             final Action<FirmVolume> tierReview) {
         this.deadlines = deadlines;
+        this.barrier = barrier;
         this.orderExpiry = orderExpiry;
         this.deadManTimer = deadManTimer;
         this.connectionGrace = connectionGrace;
@@ -44,11 +47,10 @@ final class DueWork {
         }
     }
 
-    private static <T extends Timed> void apply(final DeadlineHeap<T> heap, final Action<T> action, final long now) {
-        T item = heap.takeDue(now);
-        while (item != null) {
-            action.onDue(item, now);
-            item = heap.takeDue(now);
+    private <T extends Timed> void apply(final DeadlineHeap<T> heap, final Action<T> action, final long now) {
+        while (heap.size() != 0 && heap.firstTime() <= now) {
+            barrier.preserveTimed(heap.first());
+            action.onDue(heap.takeDue(now), now);
         }
     }
 }

@@ -51,6 +51,9 @@ final class EngineLimits {
     /** The maximum number of accounts scanned for one BalancesQuery. */
     static final int MAX_ACCOUNTS_SCANNED = 4096;
 
+    /** The number of orders, accounts and other items up to which a logged state hash covers the whole state. */
+    static final int MAX_HASHED_ITEMS = 20_000;
+
     static final int MAX_ASSETS = 1024;
     static final int MAX_INSTRUMENTS = 1 << 16;
     static final int MAX_PRINCIPALS = 10_000;

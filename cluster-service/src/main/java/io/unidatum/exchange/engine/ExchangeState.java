@@ -6,15 +6,16 @@ import io.unidatum.exchange.protocol.ReservedAccounts;
 
 /** The entire replicated state except the journal's counters. Shared by the handlers and the snapshot code. */
 final class ExchangeState {
+    final SnapshotBarrier barrier = new SnapshotBarrier();
     final AssetRegistry assets = new AssetRegistry();
     final InstrumentRegistry instruments = new InstrumentRegistry();
     final FeeSchedule fees = new FeeSchedule();
     final Principals principals = new Principals();
-    final AccountRegistry accounts = new AccountRegistry();
-    final ApiKeys apiKeys = new ApiKeys();
-    final Budgets budgets = new Budgets();
+    final AccountRegistry accounts = new AccountRegistry(barrier);
+    final ApiKeys apiKeys = new ApiKeys(barrier);
+    final Budgets budgets = new Budgets(barrier);
     final DepositRegistry deposits = new DepositRegistry();
-    final Withdrawals withdrawals = new Withdrawals();
+    final Withdrawals withdrawals = new Withdrawals(barrier);
     final AccountPositions positions = new AccountPositions();
     final OpenQuantities openQuantities = new OpenQuantities(positions);
     final Connections connections = new Connections();
@@ -41,8 +42,8 @@ final class ExchangeState {
 
     ExchangeState(final int maxRememberedRequests, final long hashKey) {
         hashing = new KeyedHash(hashKey);
-        openOrders = new OpenOrders(orderPool, hashing, positions, openQuantities);
-        requests = new RequestStore(maxRememberedRequests, hashing);
+        openOrders = new OpenOrders(orderPool, hashing, positions, openQuantities, barrier);
+        requests = new RequestStore(maxRememberedRequests, hashing, barrier);
     }
 
     /** Whether the commands, order types, times in force, flags and fields of schema version 1 are enabled. */
@@ -95,6 +96,6 @@ final class ExchangeState {
         if (feeAccount == null) {
             feeAccount = accounts.get(ReservedAccounts.FEES);
         }
-        return feeAccount;
+        return barrier.preserve(feeAccount);
     }
 }

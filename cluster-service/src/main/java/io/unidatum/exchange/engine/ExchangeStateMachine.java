@@ -79,7 +79,7 @@ public final class ExchangeStateMachine {
         cascade = execution.cascade();
         spendingEvents = new SpendingEvents(framer, origin);
         snapshotWriter = new SnapshotWriter(state, framer);
-        stateHashRecorder = new RecordStateHashHandler(snapshotWriter, new AdminEvents(framer, origin));
+        stateHashRecorder = new RecordStateHashHandler(state, snapshotWriter, new AdminEvents(framer, origin));
         snapshotReader = new SnapshotReader(state, framer, settlement);
         router = new CommandRouter(
                 state, framer, origin, orderEvents, specialEvents, execution, settlement, snapshotWriter);
@@ -338,6 +338,38 @@ public final class ExchangeStateMachine {
     /** Writes the whole state as the messages of the snapshot schema, SnapshotHeader first and SnapshotEnd last. */
     public void takeSnapshot(final SnapshotSink sink) {
         snapshotWriter.writeWithEnd(sink);
+    }
+
+    /**
+     * Begins a snapshot of the current state without writing it at once. Commands may be executed until
+     * {@link #continueSnapshot} has completed it, and do not affect it.
+     *
+     * @throws IllegalStateException if another snapshot is in progress.
+     */
+    public void beginSnapshot(final KeyedSnapshotSink sink) {
+        if (state.barrier.capture != null) {
+            throw new IllegalStateException("a snapshot is already in progress");
+        }
+        state.barrier.number++;
+        state.barrier.capture = new SnapshotCapture(state, snapshotWriter, sink);
+    }
+
+    /**
+     * Writes about the given number of messages of the snapshot in progress. Call this only between commands.
+     *
+     * @return whether the sink now has all messages, which ends the snapshot.
+     * @throws IllegalStateException if the snapshot is inconsistent and must be abandoned. The state is not affected.
+     */
+    public boolean continueSnapshot(final int messages) {
+        if (state.barrier.capture.advance(messages)) {
+            state.barrier.capture = null;
+        }
+        return state.barrier.capture == null;
+    }
+
+    /** Ends the snapshot in progress, if any, without completing it. */
+    public void abandonSnapshot() {
+        state.barrier.capture = null;
     }
 
     /**

@@ -158,7 +158,7 @@ final class Exits {
         events.amended(order, order.price(), oldLeaves, oldLeaves, false);
         if (order.waitingPlace == null) {
             // The order was just resting at this price, so it cannot match.
-            order.instrument.book.rest(order);
+            order.instrument.rest(order);
             events.rested(order);
         } else if (order.waitingPlace == OrderPlace.WAITING) {
             execution.cascade().electIfReached(order);

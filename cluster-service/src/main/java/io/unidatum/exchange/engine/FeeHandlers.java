@@ -59,7 +59,10 @@ final class FeeHandlers {
                     .anyMatch(other -> other != volume.feeTier() && state.fees.minVolume(other) != 0)) {
                 return RejectReason.INVALID_LIMIT;
             }
-            FirmVolumes.all(state).forEach(FirmVolume::clear);
+            for (final FirmVolume firm : FirmVolumes.all(state)) {
+                state.barrier.preserve(firm.master);
+                firm.clear();
+            }
         }
 
         state.fees.setMinVolume(volume.feeTier(), volume.assetId(), volume.minVolume());

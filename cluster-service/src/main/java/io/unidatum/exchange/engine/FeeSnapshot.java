@@ -14,6 +14,8 @@ import java.util.List;
 
 /** Writes and restores fee tier thresholds, per-market rates and the firms' trading volumes. */
 final class FeeSnapshot {
+    private final FirmVolumeStateEncoder firmEncoder = new FirmVolumeStateEncoder();
+    private final VolumeDayStateEncoder dayEncoder = new VolumeDayStateEncoder();
     private final ExchangeState state;
 
     FeeSnapshot(final ExchangeState state) {
@@ -21,6 +23,13 @@ final class FeeSnapshot {
     }
 
     void write(final SnapshotOutput output) {
+        writeSchedule(output);
+        final List<FirmVolume> volumes = FirmVolumes.all(state);
+        volumes.forEach(volume -> writeFirm(output, volume));
+        volumes.forEach(volume -> writeDays(output, volume, state.time));
+    }
+
+    void writeSchedule(final SnapshotOutput output) {
         for (short tier = 0; tier < FeeSchedule.NONE; tier++) {
             if (state.fees.volumeAsset() != 0 && state.fees.exists(tier)) {
                 new VolumeTierStateEncoder()
@@ -32,16 +41,15 @@ final class FeeSnapshot {
             }
         }
         state.instruments.sorted().forEach(instrument -> writeRates(output, instrument.id));
-        final List<FirmVolume> volumes = FirmVolumes.all(state);
-        for (final FirmVolume volume : volumes) {
-            new FirmVolumeStateEncoder()
-                    .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                    .account(volume.master.id)
-                    .reviewTime(state.deadlines.reviews.time(volume))
-                    .earnedTier((short) volume.master.earnedTier);
-            output.emit(FirmVolumeStateEncoder.BLOCK_LENGTH);
-        }
-        volumes.forEach(volume -> writeDays(output, volume));
+    }
+
+    void writeFirm(final SnapshotOutput output, final FirmVolume volume) {
+        firmEncoder
+                .wrapAndApplyHeader(output.buffer(), 0, output.header())
+                .account(volume.master.id)
+                .reviewTime(state.deadlines.reviews.time(volume))
+                .earnedTier((short) volume.master.earnedTier);
+        output.emit(FirmVolumeStateEncoder.BLOCK_LENGTH);
     }
 
     void read(final VolumeTierStateDecoder tier) {
@@ -83,13 +91,13 @@ final class FeeSnapshot {
         }
     }
 
-    private void writeDays(final SnapshotOutput output, final FirmVolume volume) {
-        final VolumeDayStateEncoder encoder = new VolumeDayStateEncoder();
-        final long today = TradingVolume.day(state.time);
+    void writeDays(final SnapshotOutput output, final FirmVolume volume, final long time) {
+        final long today = TradingVolume.day(time);
         for (long day = today - TradingVolume.DAYS; day <= today; day++) {
             final long traded = volume.sum(day, day);
             if (traded != 0) {
-                encoder.wrapAndApplyHeader(output.buffer(), 0, output.header())
+                dayEncoder
+                        .wrapAndApplyHeader(output.buffer(), 0, output.header())
                         .account(volume.master.id)
                         .day(day)
                         .volume(traded);

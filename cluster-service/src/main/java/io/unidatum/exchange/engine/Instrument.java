@@ -60,6 +60,7 @@ final class Instrument implements Timed {
 
     Instrument nextInCascade;
 
+    private long nextPriority;
     private int heapIndex = NOT_TIMED;
 
     Instrument(
@@ -114,6 +115,17 @@ final class Instrument implements Timed {
         haltDurationNs = newHaltDurationNs;
         auctionDurationNs = newAuctionDurationNs;
         isRestricted = status != InstrumentStatus.OPEN || collar != 0;
+    }
+
+    /** Puts an order at the back of its price level. */
+    void rest(final EngineOrder order) {
+        book.rest(order);
+        onQueued(order);
+    }
+
+    /** Notes that an order has moved to the back of its price level. */
+    void onQueued(final EngineOrder order) {
+        order.priority = nextPriority++;
     }
 
     /** Records a trade price, given in ticks. */

@@ -9,6 +9,8 @@ import java.util.Objects;
 
 /** Writes and restores market-maker protection, including the fills in the current window. */
 final class MakerSnapshot {
+    private final MakerProtectionStateEncoder termsEncoder = new MakerProtectionStateEncoder();
+    private final MakerFillStateEncoder fillEncoder = new MakerFillStateEncoder();
     private final ExchangeState state;
 
     MakerSnapshot(final ExchangeState state) {
@@ -20,18 +22,20 @@ final class MakerSnapshot {
                 .map(position -> position.protection)
                 .filter(Objects::nonNull)
                 .toList();
-        for (final MakerProtection protection : protections) {
-            new MakerProtectionStateEncoder()
-                    .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                    .account(protection.account.id)
-                    .quantity(protection.quantity)
-                    .windowNs(protection.windowNs)
-                    .freezeNs(protection.freezeNs)
-                    .frozenUntil(protection.frozenUntil)
-                    .instrumentId(protection.instrument.id);
-            output.emit(MakerProtectionStateEncoder.BLOCK_LENGTH);
-        }
-        protections.forEach(protection -> writeFills(output, protection));
+        protections.forEach(protection -> writeTerms(output, protection));
+        protections.forEach(protection -> writeFills(output, protection, state.time));
+    }
+
+    void writeTerms(final SnapshotOutput output, final MakerProtection protection) {
+        termsEncoder
+                .wrapAndApplyHeader(output.buffer(), 0, output.header())
+                .account(protection.account.id)
+                .quantity(protection.quantity)
+                .windowNs(protection.windowNs)
+                .freezeNs(protection.freezeNs)
+                .frozenUntil(protection.frozenUntil)
+                .instrumentId(protection.instrument.id);
+        output.emit(MakerProtectionStateEncoder.BLOCK_LENGTH);
     }
 
     void read(final MakerProtectionStateDecoder terms) {
@@ -49,12 +53,12 @@ final class MakerSnapshot {
         protection.add(fill.slot(), fill.quantity());
     }
 
-    private void writeFills(final SnapshotOutput output, final MakerProtection protection) {
-        final long present = protection.slot(state.time);
+    void writeFills(final SnapshotOutput output, final MakerProtection protection, final long time) {
+        final long present = protection.slot(time);
         for (long slot = present - MakerProtection.SLOTS; slot <= present; slot++) {
             final long filled = protection.sum(slot, slot);
             if (filled != 0) {
-                new MakerFillStateEncoder()
+                fillEncoder
                         .wrapAndApplyHeader(output.buffer(), 0, output.header())
                         .account(protection.account.id)
                         .slot(slot)

@@ -88,6 +88,9 @@ final class MassQuoteHandler implements CommandHandler {
             position.quotes = new Quotes();
             state.positions.recount(position);
         }
+        for (int i = 0; i < position.quotes.size(); i++) {
+            state.barrier.preserve(position.quotes.get(i));
+        }
         levels.match(position.quotes);
         if (hasLevels) {
             RejectReason reason = rules.check(position);

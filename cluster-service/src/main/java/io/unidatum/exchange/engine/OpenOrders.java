@@ -9,12 +9,15 @@ final class OpenOrders {
     private final ClientOrderIndex byClientId;
     private final AccountPositions positions;
     private final OpenQuantities quantities;
+    private final SnapshotBarrier barrier;
 
     OpenOrders(
             final OrderPool orders,
             final KeyedHash hashing,
             final AccountPositions positions,
-            final OpenQuantities quantities) {
+            final OpenQuantities quantities,
+            final SnapshotBarrier barrier) {
+        this.barrier = barrier;
         this.orders = orders;
         byId = new OrderIndex(orders);
         byClientId = new ClientOrderIndex(orders, hashing);
@@ -28,17 +31,17 @@ final class OpenOrders {
 
     /** The account's open order; null if the id is unknown or another account's. */
     EngineOrder get(final Account account, final long orderId) {
-        final EngineOrder order = byId.find(orderId);
+        final EngineOrder order = get(orderId);
         return order == null || order.account != account ? null : order;
     }
 
     /** An open order of any account; null if the id is unknown. */
     EngineOrder get(final long orderId) {
-        return byId.find(orderId);
+        return barrier.preserve(byId.find(orderId));
     }
 
     EngineOrder get(final Account account, final ClientOrderId clientOrderId) {
-        return clientOrderId.isEmpty() ? null : byClientId.find(account, clientOrderId);
+        return clientOrderId.isEmpty() ? null : barrier.preserve(byClientId.find(account, clientOrderId));
     }
 
     /** The index by order id, exposed for {@link Lookahead}. */

@@ -176,6 +176,7 @@ final class OrderExecution implements MarketResumption {
      * @param outcome receives the order's final state; null if the command is not about this order.
      */
     void cancel(final EngineOrder order, final CancelReason reason, final Outcome outcome) {
+        state.barrier.preserve(order);
         final boolean wasResting = order.isResting();
         if (wasResting) {
             order.instrument.book.remove(order);
@@ -311,7 +312,7 @@ final class OrderExecution implements MarketResumption {
     }
 
     private void rest(final EngineOrder order, final Outcome outcome) {
-        order.instrument.book.rest(order);
+        order.instrument.rest(order);
         if (!order.registered) {
             register(order);
         } else {

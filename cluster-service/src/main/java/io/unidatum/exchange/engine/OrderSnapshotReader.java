@@ -116,7 +116,7 @@ final class OrderSnapshotReader {
         final boolean trails = order.type == OrderType.TRAILING_STOP;
         switch (place) {
             case BOOK -> {
-                instrument.book.rest(order);
+                instrument.rest(order);
                 check(
                         !OrderRules.acceptsTriggeredOrders(instrument) || !instrument.book.isCrossed(),
                         "a book is crossed");

@@ -41,7 +41,7 @@ final class OrderSnapshotWriter {
         }
     }
 
-    private void order(final EngineOrder order) {
+    void order(final EngineOrder order) {
         final Instrument instrument = order.instrument;
         encoder.wrapAndApplyHeader(output.buffer(), 0, output.header())
                 .orderId(order.id)

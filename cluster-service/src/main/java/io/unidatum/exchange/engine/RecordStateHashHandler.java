@@ -1,22 +1,44 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.protocol.StateHashes;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Handles RecordStateHash, which journals the hash of the state as it was before this command's event. */
+/**
+ * Handles RecordStateHash, which journals the hash of the state as it was before this command's event. Hashing a large
+ * state would stop trading for seconds, so from encoding version 10 on only its summary is hashed. The checksum of a
+ * snapshot still covers all of it.
+ */
 final class RecordStateHashHandler implements CommandHandler {
-    private static final int ALGORITHM = 1;
+    private static final SnapshotSink DISCARD = (buffer, offset, length) -> {};
 
+    private final ExchangeState state;
     private final SnapshotWriter snapshotWriter;
     private final AdminEvents events;
 
-    RecordStateHashHandler(final SnapshotWriter snapshotWriter, final AdminEvents events) {
+    RecordStateHashHandler(final ExchangeState state, final SnapshotWriter snapshotWriter, final AdminEvents events) {
+        this.state = state;
         this.snapshotWriter = snapshotWriter;
         this.events = events;
     }
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
-        events.stateHashRecorded(snapshotWriter.write((buffer, offset, length) -> {}), ALGORITHM);
+        if (state.knowsVersion10() && itemCount() > EngineLimits.MAX_HASHED_ITEMS) {
+            final SnapshotOutput output = new SnapshotOutput(DISCARD, snapshotWriter.version());
+            snapshotWriter.writeSummary(output);
+            events.stateHashRecorded(output.hash(), StateHashes.SUMMARY);
+        } else {
+            events.stateHashRecorded(snapshotWriter.write(DISCARD), StateHashes.WHOLE_STATE);
+        }
         return RejectReason.NONE;
+    }
+
+    private long itemCount() {
+        long count = 0;
+        for (final Resource resource : Resource.values()) {
+            count += state.capacity.usage(resource);
+        }
+        return count;
     }
 }

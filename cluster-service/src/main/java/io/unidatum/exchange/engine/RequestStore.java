@@ -17,6 +17,7 @@ final class RequestStore {
     private final Long2LongCounterMap reserveByFirm = new Long2LongCounterMap(0);
     private final IntConsumer reserveReleaser = this::releaseReserve;
     private final KeyedHash hashing;
+    private final SnapshotBarrier barrier;
     private final int capacity;
     private long currentTick;
     /** The accumulated leaderless time, in whole ticks so that records group identically after a snapshot is loaded. */
@@ -25,7 +26,8 @@ final class RequestStore {
     private int size;
     private int reserveUsed;
 
-    RequestStore(final int capacity, final KeyedHash hashing) {
+    RequestStore(final int capacity, final KeyedHash hashing, final SnapshotBarrier barrier) {
+        this.barrier = barrier;
         this.capacity = capacity;
         this.hashing = hashing;
     }
@@ -39,6 +41,7 @@ final class RequestStore {
         final boolean wholeTurn = tick - currentTick >= RequestWheel.TICKS;
         final long end = wholeTurn ? currentTick + RequestWheel.TICKS : tick;
         for (long due = currentTick; due < end; due++) {
+            barrier.preserveRequests(RequestWheel.slot(due));
             if (reserveUsed != 0) {
                 wheel.forEach(RequestWheel.slot(due), reserveReleaser);
             }
@@ -86,6 +89,18 @@ final class RequestStore {
         return table;
     }
 
+    RequestWheel wheel() {
+        return wheel;
+    }
+
+    long currentTick() {
+        return currentTick;
+    }
+
+    long pausedNs() {
+        return pausedNs;
+    }
+
     long contentHash(final int record) {
         return table.get(record, RequestTable.CONTENT_HASH);
     }
@@ -102,6 +117,7 @@ final class RequestStore {
         if (validUntil > before) {
             final int slot = RequestWheel.slot(RequestWheel.tick(before));
             final int later = RequestWheel.slot(RequestWheel.tick(validUntil));
+            barrier.preserveRequests(slot);
             table.set(record, RequestTable.VALID_UNTIL, validUntil);
             if (later != slot) {
                 move(record, wheel.append(later));

@@ -33,6 +33,14 @@ final class RequestWheel {
         return (int) tick & TICKS - 1;
     }
 
+    int[] copyOfSizes() {
+        return sizes.clone();
+    }
+
+    int[] copyOfLastPages() {
+        return lastPages.clone();
+    }
+
     /** Allocates a record at the end of a list and returns its number. */
     int append(final int slot) {
         final int inPage = sizes[slot]++ % PAGE_RECORDS;

@@ -48,7 +48,7 @@ final class SetDeadManTimerHandler implements CommandHandler {
     /** Extends all timers by the time that the cluster had no leader. */
     void prolong(final long gapNs) {
         for (final Timed timed : state.deadlines.deadManTimers.byId()) {
-            final Account account = (Account) timed;
+            final Account account = state.barrier.preserve((Account) timed);
             final long deadline = Money.addSaturating(state.deadlines.deadManTimers.time(account), gapNs);
             state.deadlines.deadManTimers.set(account, deadline);
             events.deadManTimerSet(account, account.deadManTimeoutNs, deadline);

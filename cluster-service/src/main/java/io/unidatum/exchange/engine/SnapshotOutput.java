@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.snapshot.SnapshotEndEncoder;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -52,6 +53,15 @@ final class SnapshotOutput {
         hash = ChainHash.extend(hash, buffer, 0, length);
         count++;
         sink.onMessage(buffer, 0, length);
+    }
+
+    /** Emits SnapshotEnd. */
+    void end(final long messageCount, final long checksum) {
+        new SnapshotEndEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .messageCount(messageCount)
+                .checksum(checksum);
+        emit(SnapshotEndEncoder.BLOCK_LENGTH);
     }
 
     /** Hash of all messages so far. */

@@ -1,14 +1,16 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.common.BooleanType;
-import io.unidatum.exchange.sbe.snapshot.SnapshotEndEncoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderEncoder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Writes the whole state in its canonical order. Allocates: it runs for snapshots and state hashes only. */
+/**
+ * Writes the whole state at once, in its canonical order. It defines the state hash, and the bytes that a
+ * {@link SnapshotCapture} must reproduce. Allocates.
+ */
 final class SnapshotWriter {
     static final int FIRST_VERSION = 1;
 
@@ -38,15 +40,20 @@ final class SnapshotWriter {
 
     void writeWithEnd(final SnapshotSink sink) {
         final SnapshotOutput output = writeState(sink);
-        new SnapshotEndEncoder()
-                .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                .messageCount(output.count())
-                .checksum(output.hash());
-        output.emit(SnapshotEndEncoder.BLOCK_LENGTH);
+        output.end(output.count(), output.hash());
     }
 
-    private SnapshotOutput writeState(final SnapshotSink sink) {
-        final SnapshotOutput output = new SnapshotOutput(sink, version());
+    /** Writes the part of the state that customers cannot grow. */
+    void writeSummary(final SnapshotOutput output) {
+        writeRegistries(output);
+        if (output.version() >= 3) {
+            new WithdrawalSnapshotWriter(output).rulesAndCounter(state.withdrawals);
+            new RetentionSnapshotWriter(output).write(state.retention);
+        }
+        new FeeSnapshot(state).writeSchedule(output);
+    }
+
+    private void writeRegistries(final SnapshotOutput output) {
         writeHeader(output);
         CapacitySnapshot.write(output, state);
         final RegistrySnapshotWriter registries = new RegistrySnapshotWriter(output);
@@ -54,10 +61,15 @@ final class SnapshotWriter {
         state.assets.sorted().forEach(registries::asset);
         state.instruments.sorted().forEach(each -> registries.instrument(each, state.deadlines.instruments.time(each)));
         state.principals.sorted().forEach(registries::principal);
+    }
+
+    private SnapshotOutput writeState(final SnapshotSink sink) {
+        final SnapshotOutput output = new SnapshotOutput(sink, version());
+        writeRegistries(output);
         final AccountSnapshotWriter accounts = new AccountSnapshotWriter(output);
         final List<Account> allAccounts = state.accounts.sorted();
         allAccounts.forEach(each -> accounts.account(each, state.deadlines.deadManTimers.time(each)));
-        state.apiKeys.sorted().forEach(registries::apiKey);
+        state.apiKeys.sorted().forEach(new RegistrySnapshotWriter(output)::apiKey);
         allAccounts.forEach(account -> accounts.balances(account, state.assets));
         final OrderSnapshotWriter orders = new OrderSnapshotWriter(output);
         final List<EngineOrder> listed = state.knowsVersion7() ? ListSnapshot.orders(allAccounts) : List.of();
@@ -88,7 +100,7 @@ final class SnapshotWriter {
      * Returns the snapshot version, which follows the encoding version so that replaying an old log yields the same
      * state hashes. Snapshot versions 1 to 8 start at encoding versions 1, 2, 3, 5, 7, 8, 9 and 10 respectively.
      */
-    private int version() {
+    int version() {
         if (state.knowsVersion10()) {
             return WITH_CAPACITY;
         }

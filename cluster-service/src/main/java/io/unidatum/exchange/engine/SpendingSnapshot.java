@@ -11,6 +11,8 @@ import org.agrona.DirectBuffer;
 final class SpendingSnapshot {
     private final SpendingLimitStateDecoder limit = new SpendingLimitStateDecoder();
     private final ChargedOrderStateDecoder charged = new ChargedOrderStateDecoder();
+    private final SpendingLimitStateEncoder limits = new SpendingLimitStateEncoder();
+    private final ChargedOrderStateEncoder orders = new ChargedOrderStateEncoder();
     private final ExchangeState state;
 
     SpendingSnapshot(final ExchangeState state) {
@@ -18,33 +20,37 @@ final class SpendingSnapshot {
     }
 
     void write(final SnapshotOutput output, final List<Account> accounts) {
-        final SpendingLimitStateEncoder limits = new SpendingLimitStateEncoder();
-        for (final Budget budget : state.budgets.sorted()) {
-            limits.wrapAndApplyHeader(output.buffer(), 0, output.header())
-                    .apiKeyId(budget.apiKeyId)
-                    .amount(budget.amount)
-                    .spent(budget.spent)
-                    .reserved(budget.reserved)
-                    .resetTime(budget.resetTime)
-                    .assetId(budget.asset.id)
-                    .period(budget.period);
-            output.emit(SpendingLimitStateEncoder.BLOCK_LENGTH);
-        }
+        state.budgets.sorted().forEach(budget -> writeLimit(output, budget));
         accounts.stream()
                 .filter(account -> account.spendingLimitCount != 0)
                 .forEach(account -> writeOrders(output, account));
     }
 
-    private static void writeOrders(final SnapshotOutput output, final Account account) {
-        final ChargedOrderStateEncoder orders = new ChargedOrderStateEncoder();
+    void writeLimit(final SnapshotOutput output, final Budget budget) {
+        limits.wrapAndApplyHeader(output.buffer(), 0, output.header())
+                .apiKeyId(budget.apiKeyId)
+                .amount(budget.amount)
+                .spent(budget.spent)
+                .reserved(budget.reserved)
+                .resetTime(budget.resetTime)
+                .assetId(budget.asset.id)
+                .period(budget.period);
+        output.emit(SpendingLimitStateEncoder.BLOCK_LENGTH);
+    }
+
+    private void writeOrders(final SnapshotOutput output, final Account account) {
         for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
             if (order.budget != null) {
-                orders.wrapAndApplyHeader(output.buffer(), 0, output.header())
-                        .orderId(order.id)
-                        .apiKeyId(order.budget.apiKeyId);
-                output.emit(ChargedOrderStateEncoder.BLOCK_LENGTH);
+                writeOrder(output, order);
             }
         }
+    }
+
+    void writeOrder(final SnapshotOutput output, final EngineOrder order) {
+        orders.wrapAndApplyHeader(output.buffer(), 0, output.header())
+                .orderId(order.id)
+                .apiKeyId(order.budget.apiKeyId);
+        output.emit(ChargedOrderStateEncoder.BLOCK_LENGTH);
     }
 
     void readLimit(final DirectBuffer buffer, final int block, final int blockLength, final int version) {

@@ -31,6 +31,11 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
     }
 
     @Override
+    public void beforeMatch(final EngineOrder resting) {
+        state.barrier.preserve(resting);
+    }
+
+    @Override
     public void onMatch(final EngineOrder maker, final EngineOrder taker, final long ticks, final long lots) {
         trade(maker, taker, ticks, lots, false);
         restOrClose(maker);
@@ -131,6 +136,7 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
 
     @Override
     public void onRefill(final EngineOrder maker) {
+        maker.instrument.onQueued(maker);
         specialEvents.refilled(maker);
         if (endingLeg != null) {
             execution.cancel(endingLeg, CancelReason.OCO, null);

@@ -41,6 +41,9 @@ abstract class TradingOrder extends BookOrder {
     Budget budget;
 
     long acceptedTime;
+
+    /** Ascends along a price level or the queue of triggered orders. Not part of the replicated state. */
+    long priority;
     /** The logical connection whose end cancels this order; 0 if there is none. */
     long connectionId;
 

@@ -66,7 +66,7 @@ final class TrailingStops {
     }
 
     /** Moves the trigger of each order for which this price, in ticks, is a new peak. */
-    void follow(final long ticks) {
+    void follow(final long ticks, final SnapshotBarrier barrier) {
         if (size == 0 || !isBetter(ticks, worstPeak)) {
             return;
         }
@@ -74,6 +74,7 @@ final class TrailingStops {
         for (int i = 0; i < size; i++) {
             final EngineOrder order = orders[i];
             if (isBetter(ticks, order.trailingPeak)) {
+                barrier.preserve(order);
                 order.trailingPeak = ticks;
                 final long trigger = trigger(order, ticks);
                 if (trigger != order.stopTicks) {

@@ -103,6 +103,7 @@ final class TriggerBook {
     void addInterrupted(final EngineOrder order) {
         order.flags |= OrderFlag.INTERRUPTED;
         order.waitingPlace = OrderPlace.TRIGGERED;
+        order.priority = firstElected == null ? 0 : firstElected.priority - 1;
         order.nextTriggered = firstElected;
         if (firstElected == null) {
             lastElected = order;
@@ -140,26 +141,29 @@ final class TriggerBook {
     }
 
     /** Elects the orders triggered by an execution's price range, then updates the trailing stops. */
-    void elect(final long lowest, final long highest) {
+    void elect(final long lowest, final long highest, final SnapshotBarrier barrier) {
         EngineOrder order = rising.take(highest);
         while (order != null) {
+            barrier.preserve(order);
             stopTrailing(order);
             enqueue(order);
             order = rising.take(highest);
         }
         order = falling.take(lowest);
         while (order != null) {
+            barrier.preserve(order);
             stopTrailing(order);
             enqueue(order);
             order = falling.take(lowest);
         }
-        trailingSells.follow(highest);
-        trailingBuys.follow(lowest);
+        trailingSells.follow(highest, barrier);
+        trailingBuys.follow(lowest, barrier);
     }
 
     /** Appends an elected or restored order to the queue. */
     void enqueue(final EngineOrder order) {
         order.waitingPlace = OrderPlace.TRIGGERED;
+        order.priority = lastElected == null ? 0 : lastElected.priority + 1;
         order.previousTriggered = lastElected;
         if (lastElected == null) {
             firstElected = order;

@@ -49,7 +49,7 @@ final class TriggerCascade {
     /** Elects the orders triggered by the trades of the last execution. */
     void onTraded(final Instrument instrument) {
         if (instrument.triggers.isWaiting()) {
-            instrument.triggers.elect(instrument.lowestTraded, instrument.highestTraded);
+            instrument.triggers.elect(instrument.lowestTraded, instrument.highestTraded, state.barrier);
             resume(instrument);
         }
         instrument.lowestTraded = Long.MAX_VALUE;
@@ -95,6 +95,7 @@ final class TriggerCascade {
 
     /** Executes an order from the queue or from standby. */
     void fire(final EngineOrder order, final Outcome outcome) {
+        state.barrier.preserve(order);
         if (!order.isConditional() && order.isMarket() && state.knowsVersion9()) {
             measureBand(order);
         }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine;
 
-import java.util.Comparator;
-import java.util.Map;
+import java.util.Collections;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -9,13 +9,24 @@ import java.util.TreeMap;
  * excluded. The totals are reset lazily, on first use in a new day.
  */
 final class WithdrawalDays {
-    record Key(long account, int assetId) {}
+    record Key(long account, int assetId) implements Comparable<Key> {
+        @Override
+        public int compareTo(final Key other) {
+            return account != other.account
+                    ? Long.compare(account, other.account)
+                    : Integer.compare(assetId, other.assetId);
+        }
+    }
 
     private static final long DAY_NS = 86_400_000_000_000L;
 
-    private final Map<Key, Long> amounts =
-            new TreeMap<>(Comparator.comparingLong(Key::account).thenComparingInt(Key::assetId));
+    private final SnapshotBarrier barrier;
+    private NavigableMap<Key, Long> amounts = new TreeMap<>();
     private long day;
+
+    WithdrawalDays(final SnapshotBarrier barrier) {
+        this.barrier = barrier;
+    }
 
     /** Days from 1970-01-01 to a time. */
     static long dayOf(final long time) {
@@ -31,6 +42,7 @@ final class WithdrawalDays {
     /** Sets an account's total for the current day. */
     void set(final long account, final int assetId, final long amount, final long now) {
         goTo(now);
+        barrier.preserveDay(new Key(account, assetId));
         if (amount == 0) {
             amounts.remove(new Key(account, assetId));
         } else {
@@ -39,14 +51,15 @@ final class WithdrawalDays {
     }
 
     /** Returns the non-zero totals of the current day, sorted by account and asset. */
-    Map<Key, Long> amounts(final long now) {
-        return dayOf(now) == day ? amounts : Map.of();
+    NavigableMap<Key, Long> amounts(final long now) {
+        return dayOf(now) == day ? amounts : Collections.emptyNavigableMap();
     }
 
     private void goTo(final long now) {
         if (dayOf(now) != day) {
             day = dayOf(now);
-            amounts.clear();
+            // A snapshot in progress may still be reading the old map.
+            amounts = new TreeMap<>();
         }
     }
 }

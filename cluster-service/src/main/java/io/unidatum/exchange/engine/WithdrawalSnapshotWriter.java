@@ -19,18 +19,24 @@ final class WithdrawalSnapshotWriter {
     }
 
     void withdrawals(final Withdrawals withdrawals, final long time) {
+        rulesAndCounter(withdrawals);
+        withdrawals.sorted().forEach(this::open);
+        withdrawals.days.amounts(time).forEach((key, amount) -> day(key, amount, time));
+    }
+
+    void rulesAndCounter(final Withdrawals withdrawals) {
         withdrawals.rules().forEach(this::rules);
         counterState.wrapAndApplyHeader(output.buffer(), 0, output.header()).nextWithdrawalId(withdrawals.nextId);
         output.emit(WithdrawalCounterStateEncoder.BLOCK_LENGTH);
-        withdrawals.sorted().forEach(this::open);
-        withdrawals.days.amounts(time).forEach((key, amount) -> {
-            dayState.wrapAndApplyHeader(output.buffer(), 0, output.header())
-                    .account(key.account())
-                    .assetId(key.assetId())
-                    .day(WithdrawalDays.dayOf(time))
-                    .amount(amount);
-            output.emit(WithdrawalDayStateEncoder.BLOCK_LENGTH);
-        });
+    }
+
+    void day(final WithdrawalDays.Key key, final long amount, final long time) {
+        dayState.wrapAndApplyHeader(output.buffer(), 0, output.header())
+                .account(key.account())
+                .assetId(key.assetId())
+                .day(WithdrawalDays.dayOf(time))
+                .amount(amount);
+        output.emit(WithdrawalDayStateEncoder.BLOCK_LENGTH);
     }
 
     private void rules(final int assetId, final WithdrawalRules rules) {
@@ -44,7 +50,7 @@ final class WithdrawalSnapshotWriter {
         output.emit(WithdrawalRulesStateEncoder.BLOCK_LENGTH);
     }
 
-    private void open(final Withdrawal withdrawal) {
+    void open(final Withdrawal withdrawal) {
         openState
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
                 .withdrawalId(withdrawal.id())

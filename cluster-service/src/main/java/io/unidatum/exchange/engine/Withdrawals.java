@@ -9,12 +9,18 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /** The withdrawal rules of each asset and all open withdrawals. Finished withdrawals are not kept. */
 final class Withdrawals {
-    final WithdrawalDays days = new WithdrawalDays();
+    final WithdrawalDays days;
 
     private final Map<Integer, WithdrawalRules> rules = new TreeMap<>();
     private final Long2ObjectHashMap<Withdrawal> open = new Long2ObjectHashMap<>();
+    private final SnapshotBarrier barrier;
 
     long nextId = 1;
+
+    Withdrawals(final SnapshotBarrier barrier) {
+        this.barrier = barrier;
+        days = new WithdrawalDays(barrier);
+    }
 
     /** Returns an asset's rules, or {@link WithdrawalRules#NONE} if none have been set. */
     WithdrawalRules rules(final Asset asset) {
@@ -47,13 +53,19 @@ final class Withdrawals {
 
     /** Removes a withdrawal that has completed or failed. */
     void remove(final Withdrawal withdrawal) {
+        barrier.preserve(withdrawal.account());
         open.remove(withdrawal.id());
         withdrawal.account().openWithdrawals--;
     }
 
+    /** Returns a new list of the open withdrawals, in no particular order. */
+    List<Withdrawal> all() {
+        return new ArrayList<>(open.values());
+    }
+
     /** Returns a new list of the open withdrawals, sorted by id. */
     List<Withdrawal> sorted() {
-        final List<Withdrawal> all = new ArrayList<>(open.values());
+        final List<Withdrawal> all = all();
         all.sort(Comparator.comparingLong(Withdrawal::id));
         return all;
     }

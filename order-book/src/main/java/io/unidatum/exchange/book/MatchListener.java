@@ -21,6 +21,13 @@ public interface MatchListener<T extends BookOrder> {
     void onMatch(T maker, T taker, long price, long quantity);
 
     /**
+     * Called when matching reaches a resting order, before the book changes or removes it.
+     *
+     * @param resting the order.
+     */
+    default void beforeMatch(final T resting) {}
+
+    /**
      * Called when an iceberg maker has been refilled and moved to the back of its level's queue.
      *
      * @param maker that was refilled.

@@ -63,6 +63,7 @@ public final class MatchingBook<T extends BookOrder> {
         final PriceLadder<T> makers = opposite(taker.side);
         while (makers.reaches(worstPrice)) {
             final T maker = makers.first();
+            listener.beforeMatch(maker);
             if (maker.owner == taker.owner && taker.owner != 0) {
                 if (preventSelfTrade(makers, maker, taker)) {
                     return Placement.SELF_TRADE;
@@ -123,6 +124,8 @@ public final class MatchingBook<T extends BookOrder> {
         while (bids.reaches(price) && asks.reaches(price)) {
             final T bid = bids.first();
             final T ask = asks.first();
+            listener.beforeMatch(bid);
+            listener.beforeMatch(ask);
             if ((!bid.guarded || mayTrade(bids, bid)) && (!ask.guarded || mayTrade(asks, ask))) {
                 final long quantity = Math.min(bid.leaves, ask.leaves);
                 final boolean refillsBid = take(bids, bid, quantity);

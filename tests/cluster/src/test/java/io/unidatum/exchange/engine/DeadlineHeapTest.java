@@ -104,6 +104,7 @@ class DeadlineHeapTest {
         deadlines.reviews.set(new FirmVolume(account), 2);
         final DueWork work = new DueWork(
                 deadlines,
+                new SnapshotBarrier(),
                 (order, now) -> done.add("order " + order.id),
                 (each, now) -> {
                     done.add("account " + each.id);

@@ -41,7 +41,7 @@ class RequestStoreTest {
 
             plain.clear();
             ticks.clear();
-            RequestStore store = new RequestStore(CAPACITY, new KeyedHash(key));
+            RequestStore store = new RequestStore(CAPACITY, new KeyedHash(key), new SnapshotBarrier());
             long now = Exchange.START;
             long orderId = 0;
             for (final int step : steps) {
@@ -120,7 +120,7 @@ class RequestStoreTest {
     }
 
     private RequestStore restored(final RequestStore store, final long now) {
-        final RequestStore copy = new RequestStore(CAPACITY, new KeyedHash(now));
+        final RequestStore copy = new RequestStore(CAPACITY, new KeyedHash(now), new SnapshotBarrier());
         copy.expire(now);
         for (final int record : store.inOrder()) {
             store.recall(record, outcome);

@@ -120,9 +120,12 @@ final class ModelledExchange {
         final byte[] expected = applyToModel(input);
         final byte[] answer;
         try {
+            // Nothing has been scanned yet, so all that the input changes must pass the barrier.
+            final SlicedSnapshot snapshot = new SlicedSnapshot(engine.machine);
             final RejectReason verdict = test(input);
             answer = engine.apply(input);
             answers.add(answer);
+            snapshot.finish();
             if (verdict != null && !isSizedByAmount(input.message())) {
                 requirePredicted(verdict, answer);
             }

@@ -1,0 +1,100 @@
+package io.unidatum.exchange.engine;
+
+import java.util.BitSet;
+
+/** Copies each order that was open when a snapshot began, once, with a key that restores its place in the queue. */
+final class OrderCapture implements SnapshotCapture.Scan {
+    /** The groups of an instrument's orders, in the order of {@link OrderSnapshotWriter}. */
+    private enum Group {
+        BIDS,
+        ASKS,
+        WAITING,
+        TRIGGERED,
+        STANDBY,
+        PENDING
+    }
+
+    private final OrderPool pool;
+    private final SnapshotOutput output;
+    private final SnapshotKey key;
+    private final SnapshotTotals totals;
+    private final AccountCapture accounts;
+    private final OrderSnapshotWriter orders;
+    private final SpendingSnapshot spending;
+    private final BitSet copied;
+    private final int count;
+    private final long firstNewId;
+    private int nextNumber;
+
+    OrderCapture(
+            final ExchangeState state,
+            final SnapshotOutput output,
+            final SnapshotKey key,
+            final SnapshotTotals totals,
+            final AccountCapture accounts) {
+        this.output = output;
+        this.key = key;
+        this.totals = totals;
+        this.accounts = accounts;
+        pool = state.orderPool;
+        orders = new OrderSnapshotWriter(output);
+        spending = new SpendingSnapshot(state);
+        count = pool.count();
+        copied = new BitSet(count);
+        firstNewId = state.nextOrderId;
+    }
+
+    @Override
+    public boolean step() {
+        if (nextNumber == count) {
+            return false;
+        }
+        preserve(pool.get(nextNumber++));
+        return true;
+    }
+
+    /** Includes all that changes with an order: its account, and the at most two other orders of its pair or list. */
+    void preserve(final EngineOrder order) {
+        if (order == null || !order.registered || order.id >= firstNewId || copied.get(order.number)) {
+            return;
+        }
+        copied.set(order.number);
+        // Only a missing barrier could leave an order without a place. That must fail the totals, not the command.
+        if (order.place() != null) {
+            copy(order);
+        }
+        accounts.preserve(order.account);
+        preserve(order.linked);
+        if (order.list != null) {
+            preserve(order.list.entry);
+            preserve(order.list.exit);
+        }
+    }
+
+    private void copy(final EngineOrder order) {
+        switch (order.place()) {
+            case BOOK -> {
+                final long rank = order.isBuy() ? -order.price() : order.price();
+                setKey(order, order.isBuy() ? Group.BIDS : Group.ASKS, rank, order.priority);
+            }
+            case WAITING -> setKey(order, Group.WAITING, 0, order.id);
+            case TRIGGERED -> setKey(order, Group.TRIGGERED, 0, order.priority);
+            case STANDBY -> setKey(order, Group.STANDBY, 0, order.id);
+            default -> setKey(order, Group.PENDING, 0, order.id);
+        }
+        orders.order(order);
+        totals.onOrder(order);
+
+        key.set(order.account.id, order.id);
+        if (order.budget != null) {
+            spending.writeOrder(output, order);
+        }
+        if (order.list != null) {
+            ListSnapshot.write(output, order);
+        }
+    }
+
+    private void setKey(final EngineOrder order, final Group group, final long rank, final long place) {
+        key.set(order.instrument.id, group.ordinal(), rank, place);
+    }
+}

@@ -1,0 +1,68 @@
+package io.unidatum.exchange.engine;
+
+/**
+ * The write barrier of a snapshot in progress; see {@link SnapshotCapture}. Code must preserve an item before it
+ * changes anything that the item contributes to a snapshot. Preserving early or twice is harmless, so the look-ups of
+ * {@link AccountRegistry} and {@link OpenOrders} do it for their callers. Without a snapshot, each call is one test.
+ */
+final class SnapshotBarrier {
+    /** The snapshot in progress, or null. */
+    SnapshotCapture capture;
+
+    /** Counts the snapshots begun. Not part of the replicated state. */
+    int number;
+
+    /** Preserves an account, which may be null, and its master. Returns the account. */
+    Account preserve(final Account account) {
+        if (capture != null && account != null) {
+            capture.accounts.preserve(account);
+        }
+        return account;
+    }
+
+    /** Preserves an order, which may be null, its account and the orders tied to it. Returns the order. */
+    EngineOrder preserve(final EngineOrder order) {
+        if (capture != null && order != null) {
+            capture.orders.preserve(order);
+        }
+        return order;
+    }
+
+    void preserve(final Budget budget) {
+        if (capture != null) {
+            capture.preserve(budget);
+        }
+    }
+
+    /** Preserves the owner of a deadline. Instruments need no barrier, because a snapshot begins by copying them. */
+    void preserveTimed(final Timed item) {
+        if (item instanceof EngineOrder order) {
+            preserve(order);
+        } else if (item instanceof Account account) {
+            preserve(account);
+        } else if (item instanceof Connection connection) {
+            preserve(connection.account);
+        } else if (item instanceof FirmVolume volume) {
+            preserve(volume.master);
+        }
+    }
+
+    void preserveApiKey(final long id) {
+        if (capture != null) {
+            capture.apiKeys.preserve(id);
+        }
+    }
+
+    void preserveDay(final WithdrawalDays.Key key) {
+        if (capture != null) {
+            capture.withdrawalDays.preserve(key);
+        }
+    }
+
+    /** Preserves one list of the {@link RequestWheel}. Appending to a list needs no barrier. */
+    void preserveRequests(final int slot) {
+        if (capture != null) {
+            capture.requests.preserve(slot);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.unidatum.exchange.engine;
+
+import io.unidatum.exchange.protocol.SnapshotOrder;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.Queue;
+import java.util.function.Consumer;
+
+/**
+ * Copies the state of one moment while commands go on changing it. What customers cannot grow is copied at once. Every
+ * other item is copied exactly once: by a scan that runs in slices between commands, or through the
+ * {@link SnapshotBarrier} just before it first changes. Sorted, the messages are those of {@link SnapshotWriter}.
+ */
+final class SnapshotCapture {
+    /** A resumable pass over one kind of item. */
+    @FunctionalInterface
+    interface Scan {
+        /** Visits the next item, or returns false if there is none. */
+        boolean step();
+    }
+
+    final AccountCapture accounts;
+    final OrderCapture orders;
+    final RequestCapture requests;
+    final SortedMapCapture<Long, ApiKeys.ApiKey> apiKeys;
+    final SortedMapCapture<WithdrawalDays.Key, Long> withdrawalDays;
+
+    private final Queue<Scan> scans = new ArrayDeque<>();
+    private final SnapshotKey key = new SnapshotKey();
+    private final ExchangeState state;
+    private final SnapshotOutput output;
+    private final SnapshotTotals totals;
+    private final RegistrySnapshotWriter registries;
+    private final WithdrawalSnapshotWriter withdrawals;
+    private final SpendingSnapshot spending;
+    private final long time;
+
+    SnapshotCapture(final ExchangeState state, final SnapshotWriter writer, final KeyedSnapshotSink sink) {
+        this.state = state;
+        time = state.time;
+        output = new SnapshotOutput(keyed(sink), writer.version());
+        totals = new SnapshotTotals(state);
+        registries = new RegistrySnapshotWriter(output);
+        withdrawals = new WithdrawalSnapshotWriter(output);
+        spending = new SpendingSnapshot(state);
+        accounts = new AccountCapture(state, output, key, totals);
+        orders = new OrderCapture(state, output, key, totals, accounts);
+        requests = new RequestCapture(state.requests, output, key);
+        apiKeys = new SortedMapCapture<>(state.apiKeys.byId(), this::copyApiKey);
+        withdrawalDays = new SortedMapCapture<>(state.withdrawals.days.amounts(time), this::copyDay);
+        writer.writeSummary(output);
+
+        // Requests come first because they soon expire, and the maps next because their barriers need memory.
+        scans.add(requests);
+        scans.add(apiKeys);
+        scans.add(withdrawalDays);
+        if (state.budgets.size() != 0) {
+            scans.add(new SortedMapCapture<>(state.apiKeys.byId(), this::copyBudgets));
+        }
+        scans.add(accounts);
+        scans.add(orders);
+        scans.add(scanOf(state.withdrawals.all().iterator(), this::copyWithdrawal));
+        scans.add(scanOf(state.deposits.image().inOrder().iterator(), this::copyDeposit));
+    }
+
+    /** Scans until it has visited this many items or copied this many messages. Returns whether it is done. */
+    boolean advance(final int limit) {
+        final long maxCount = output.count() + limit;
+        for (int i = 0; i < limit && output.count() < maxCount && !scans.isEmpty(); i++) {
+            if (!scans.element().step()) {
+                scans.remove();
+            }
+        }
+        if (scans.isEmpty()) {
+            totals.verify();
+        }
+        return scans.isEmpty();
+    }
+
+    void preserve(final Budget budget) {
+        if (budget.snapshotNumber != state.barrier.number) {
+            budget.snapshotNumber = state.barrier.number;
+            key.set(budget.apiKeyId, budget.asset.id);
+            spending.writeLimit(output, budget);
+        }
+    }
+
+    private void copyApiKey(final long id, final ApiKeys.ApiKey apiKey) {
+        key.set(id, 0);
+        registries.apiKey(apiKey);
+    }
+
+    private void copyBudgets(final long id, final ApiKeys.ApiKey apiKey) {
+        for (final Budget budget : state.budgets.ofKey(id)) {
+            preserve(budget);
+        }
+    }
+
+    private void copyDay(final WithdrawalDays.Key day, final long amount) {
+        key.set(day.account(), day.assetId());
+        withdrawals.day(day, amount, time);
+    }
+
+    private void copyWithdrawal(final Withdrawal withdrawal) {
+        key.set(withdrawal.id(), 0);
+        withdrawals.open(withdrawal);
+        totals.onHold(withdrawal.asset(), withdrawal.hold());
+    }
+
+    private void copyDeposit(final long[] record) {
+        if (output.version() >= SnapshotWriter.WITH_CAPACITY) {
+            key.set(0, 0);
+        } else {
+            // Flipping the sign bits gives the unsigned order of the ids.
+            final long sign = Long.MIN_VALUE;
+            key.set(record[0] ^ sign, record[1] ^ sign, record[2] ^ sign, record[3] ^ sign);
+        }
+        CapacitySnapshot.writeDeposit(output, record);
+    }
+
+    private SnapshotSink keyed(final KeyedSnapshotSink sink) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        return (buffer, offset, length) -> {
+            key.section(SnapshotOrder.place(header.wrap(buffer, offset).templateId()));
+            sink.onMessage(key, buffer, offset, length);
+        };
+    }
+
+    /** Scans items that never change, and so need no barrier. */
+    private static <T> Scan scanOf(final Iterator<T> items, final Consumer<T> copier) {
+        return () -> {
+            if (!items.hasNext()) {
+                return false;
+            }
+            copier.accept(items.next());
+            return true;
+        };
+    }
+}

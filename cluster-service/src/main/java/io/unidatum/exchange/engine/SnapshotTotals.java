@@ -1,0 +1,42 @@
+package io.unidatum.exchange.engine;
+
+/**
+ * Checks that a {@link SnapshotCapture} adds up to the state at its beginning. If a change to money or orders ever
+ * bypassed the barrier, the snapshot fails now rather than when a node needs it.
+ */
+final class SnapshotTotals {
+    private final long[] missingSupply;
+    private final long[] missingHolds;
+    private long missingOrders;
+
+    SnapshotTotals(final ExchangeState state) {
+        missingSupply = new long[EngineLimits.MAX_ASSETS];
+        missingHolds = new long[EngineLimits.MAX_ASSETS];
+        missingOrders = state.openOrders.size();
+        for (final Asset asset : state.assets.sorted()) {
+            missingSupply[asset.slot] = asset.supply;
+        }
+    }
+
+    void onBalance(final Asset asset, final long available, final long held) {
+        missingSupply[asset.slot] -= available + held;
+        missingHolds[asset.slot] += held;
+    }
+
+    void onOrder(final EngineOrder order) {
+        missingOrders--;
+        onHold(order.heldAsset(), order.hold);
+    }
+
+    void onHold(final Asset asset, final long hold) {
+        missingHolds[asset.slot] -= hold;
+    }
+
+    void verify() {
+        SnapshotReader.check(missingOrders == 0, "orders are missing");
+        for (int slot = 0; slot < missingSupply.length; slot++) {
+            SnapshotReader.check(missingSupply[slot] == 0, "its balances do not add up to the supply");
+            SnapshotReader.check(missingHolds[slot] == 0, "its holds and orders differ");
+        }
+    }
+}
