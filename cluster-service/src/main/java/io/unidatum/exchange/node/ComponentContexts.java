@@ -19,7 +19,7 @@ import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.node.service.OperatorAuthorisation;
 import io.unidatum.exchange.node.service.OperatorKeys;
 import io.unidatum.exchange.node.service.SessionAuthenticator;
-import io.unidatum.exchange.node.service.SnapshotPause;
+import io.unidatum.exchange.node.snapshot.SnapshotTracker;
 import io.unidatum.exchange.node.threads.NodeErrors;
 import io.unidatum.exchange.node.threads.NodeThreads;
 import io.unidatum.exchange.protocol.MemberEndpoints;
@@ -97,7 +97,7 @@ final class ComponentContexts {
     }
 
     ConsensusModule.Context consensusModule(
-            final OperatorKeys operators, final SnapshotPause pause, final BooleanSupplier hasSnapshotRoom) {
+            final OperatorKeys operators, final SnapshotTracker snapshots, final BooleanSupplier hasSnapshotRoom) {
         final MemberEndpoints endpoints = ctx.endpoints();
         return new ConsensusModule.Context()
                 .epochClock(ProcessClock.INSTANCE)
@@ -120,7 +120,7 @@ final class ComponentContexts {
                 .fileSyncLevel(ctx.fileSyncLevel)
                 .authenticatorSupplier(SessionAuthenticator::new)
                 .authorisationServiceSupplier(() -> new OperatorAuthorisation(operators, hasSnapshotRoom))
-                .totalSnapshotDurationTracker(pause)
+                .totalSnapshotDurationTracker(snapshots)
                 .errorHandler(errors.of("consensus-module"));
     }
 

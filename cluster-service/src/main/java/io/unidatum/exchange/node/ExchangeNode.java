@@ -27,7 +27,8 @@ import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.node.service.OperatorKeys;
 import io.unidatum.exchange.node.service.ServiceContext;
 import io.unidatum.exchange.node.service.ServiceFacts;
-import io.unidatum.exchange.node.service.SnapshotPause;
+import io.unidatum.exchange.node.snapshot.SnapshotContext;
+import io.unidatum.exchange.node.snapshot.SnapshotTracker;
 import io.unidatum.exchange.node.threads.NodeErrors;
 import io.unidatum.exchange.node.threads.NodeThreads;
 import io.unidatum.exchange.runtime.JsonResponse;
@@ -282,9 +283,9 @@ public final class ExchangeNode implements AutoCloseable {
             AgentRunner.startOnThread(positionFlush);
         }
         final OperatorKeys operators = new OperatorKeys();
-        final SnapshotPause pause = new SnapshotPause();
+        final SnapshotTracker snapshots = new SnapshotTracker();
         final ConsensusModule.Context consensus = contexts.consensusModule(
-                        operators, pause, () -> health.housekeeping().snapshotRoom())
+                        operators, snapshots, () -> health.housekeeping().snapshotRoom())
                 .truncationGuard(positions::beforeTruncation)
                 .appendPositionListener(positions::onReported);
         if (restoreMark.isSet()) {
@@ -293,7 +294,12 @@ public final class ExchangeNode implements AutoCloseable {
         final ClusteredService service = ctx.service.apply(new ServiceContext(
                 operators,
                 this::onNewTerm,
-                pause,
+                new SnapshotContext(
+                        snapshots,
+                        ctx.dataDir.resolve("snapshot.tmp"),
+                        this::hurry,
+                        ctx.isSnapshotHeld,
+                        ctx.journalAwaitTimeoutNs),
                 facts -> onFacts(facts, consensus),
                 this::onFailure,
                 positions,

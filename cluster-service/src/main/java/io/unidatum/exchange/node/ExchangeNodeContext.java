@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.agrona.BitUtil;
@@ -94,6 +95,9 @@ public final class ExchangeNodeContext {
 
     /** The checksum that the archive adds to each recorded frame. Tests may replace it. */
     Checksum recordChecksum = new FrameChecksum();
+
+    /** While true, a snapshot waits before its last message. For tests. */
+    BooleanSupplier isSnapshotHeld = () -> false;
 
     /** Measures the free bytes on the disk of a folder, before a repair copies data to it. */
     ToLongFunction<Path> usableSpace =

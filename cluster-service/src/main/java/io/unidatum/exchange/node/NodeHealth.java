@@ -4,6 +4,7 @@ import io.unidatum.exchange.node.disk.HousekeepingFacts;
 import io.unidatum.exchange.node.election.ElectionTrace;
 import io.unidatum.exchange.node.service.RetentionFacts;
 import io.unidatum.exchange.node.service.ServiceFacts;
+import io.unidatum.exchange.node.snapshot.SnapshotFacts;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -102,15 +103,9 @@ public final class NodeHealth {
         response.put("journalBackPressured", facts.pressure().journalBackPressured());
         response.put("egressBackPressured", facts.pressure().egressBackPressured());
         response.put("clockSkewMs", facts.pressure().clockSkewMs());
-        response.put("snapshots", facts.snapshots());
-        response.put("snapshotPauseMs", millis(facts.snapshotPauseNs()));
-        response.put("longestSnapshotPauseMs", millis(facts.longestPauseNs()));
+        putSnapshots(response, facts.snapshots());
         response.put("encodingVersion", facts.encodingVersion());
         response.put("knownEncodingVersion", EncodingVersions.LAST);
-        if (facts.snapshotNanoTime() != 0) {
-            response.put(
-                    "snapshotAgeSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - facts.snapshotNanoTime()));
-        }
         putRetention(response, facts.retention(), housekeeping);
         final Path atStart = damagedAtStart;
         final Path damaged = atStart != null ? atStart : housekeeping.damagedFile();
@@ -124,6 +119,22 @@ public final class NodeHealth {
 
     private static double millis(final long ns) {
         return TimeUnit.NANOSECONDS.toMicros(ns) / 1_000.0;
+    }
+
+    private static void putSnapshots(final Map<String, Object> response, final SnapshotFacts snapshots) {
+        response.put("snapshots", snapshots.count());
+        response.put("snapshotPauseMs", millis(snapshots.pauseNs()));
+        response.put("longestSnapshotPauseMs", millis(snapshots.longestPauseNs()));
+        response.put("snapshotInProgress", snapshots.inProgress());
+        if (snapshots.nanoTime() != 0) {
+            response.put(
+                    "snapshotAgeSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - snapshots.nanoTime()));
+        }
+        if (snapshots.logPosition() != 0) {
+            response.put("snapshotPosition", snapshots.logPosition());
+            response.put("snapshotSequence", snapshots.sequence());
+            response.put("snapshotHash", String.format("%016x", snapshots.stateHash()));
+        }
     }
 
     private static void putRetention(

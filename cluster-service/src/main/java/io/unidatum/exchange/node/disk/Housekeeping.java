@@ -46,10 +46,10 @@ public final class Housekeeping implements Agent {
     private static final int RESERVED_SEGMENTS = 4;
     private static final SnapshotSchedule SCARCE_SCHEDULE = new SnapshotSchedule(TimeUnit.SECONDS.toNanos(10), 0);
     private static final long REQUEST_AGAIN_NS = TimeUnit.MINUTES.toNanos(1);
-    /**
-     * Free space required in addition to twice the size of the last snapshot. The state may have grown, and the log and
-     * journal keep growing.
-     */
+    /** A snapshot needs room for its recording, its temporary file and the growth of the state since the last one. */
+    private static final int SNAPSHOT_COPIES = 3;
+
+    /** Additional free space for a snapshot, because the log and journal keep growing. */
     private static final long SNAPSHOT_MARGIN_BYTES = 32L * 1024 * 1024;
 
     private static final long INACTIVE_REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
@@ -259,7 +259,7 @@ public final class Housekeeping implements Agent {
     }
 
     private void takeSnapshotIfDue(final SnapshotList snapshots, final ServiceFacts facts) {
-        if (facts.role() != Cluster.Role.LEADER) {
+        if (facts.role() != Cluster.Role.LEADER || facts.snapshots().inProgress()) {
             return;
         }
         // When space is low, take snapshots early: two newer snapshots allow the journal to be trimmed.
@@ -288,7 +288,7 @@ public final class Housekeeping implements Agent {
     }
 
     private boolean hasSnapshotRoom(final SnapshotList.Snapshot newest) {
-        return diskWatch.usableBytes() >= 2 * trimmer.bytes(newest) + SNAPSHOT_MARGIN_BYTES;
+        return diskWatch.usableBytes() >= SNAPSHOT_COPIES * trimmer.bytes(newest) + SNAPSHOT_MARGIN_BYTES;
     }
 
     private void reportSpace(final ServiceFacts facts) {

@@ -138,6 +138,11 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
         recording.await("the disk to flush the journal", () -> flush.hasReached(recording.extent(), position));
     }
 
+    /** Whether the journal is recorded and, above sync level 0, flushed up to a position. Starts a flush if needed. */
+    public boolean isDurable(final long upTo) {
+        return recordedPosition() >= upTo && flush.hasReached(recording.extent(), upTo);
+    }
+
     /**
      * Monitors the recording, and switches to publishing once the replay has reached its end.
      *

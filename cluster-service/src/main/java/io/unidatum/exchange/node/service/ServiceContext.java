@@ -2,6 +2,7 @@ package io.unidatum.exchange.node.service;
 
 import io.unidatum.exchange.node.archive.PositionFile;
 import io.unidatum.exchange.node.journal.JournalFlush;
+import io.unidatum.exchange.node.snapshot.SnapshotContext;
 import java.util.function.Consumer;
 
 /**
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 public record ServiceContext(
         OperatorKeys operators,
         TermListener terms,
-        SnapshotPause snapshotPause,
+        SnapshotContext snapshots,
         Consumer<ServiceFacts> onFacts,
         Consumer<Throwable> onFailure,
         PositionFile positions,

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.node.service;
 
 import io.aeron.cluster.service.Cluster;
+import io.unidatum.exchange.node.snapshot.SnapshotFacts;
 
 /**
  * A sample of the service's state, for the node's health response. Positions are in bytes. Immutable.
@@ -15,10 +16,6 @@ import io.aeron.cluster.service.Cluster;
  * @param journalLive whether frames are being published; false while they are compared with the recording.
  * @param clusterTime the time of the last command, in ns.
  * @param egressDropped the number of responses that could not be sent.
- * @param snapshots the number of snapshots taken since start-up.
- * @param snapshotNanoTime the monotonic time of the last snapshot, or of start-up if none has been taken since.
- * @param snapshotPauseNs the pause caused by the last snapshot; 0 if there was none.
- * @param longestPauseNs the longest such pause since start-up.
  * @param commandsAhead the number of commands seen in advance since start-up; see {@link LogLookahead}.
  */
 public record ServiceFacts(
@@ -36,10 +33,7 @@ public record ServiceFacts(
         long clusterTime,
         int sessions,
         long egressDropped,
-        long snapshots,
-        long snapshotNanoTime,
-        long snapshotPauseNs,
-        long longestPauseNs,
+        SnapshotFacts snapshots,
         int encodingVersion,
         long commandsAhead,
         RetentionFacts retention,
@@ -61,10 +55,7 @@ public record ServiceFacts(
             0,
             0,
             0,
-            0,
-            0,
-            0,
-            0,
+            SnapshotFacts.NONE,
             0,
             0,
             RetentionFacts.NONE,

@@ -72,11 +72,12 @@ class VersionGuardTest {
 
     @Test
     void shouldMeasureHowLongASnapshotHoldsCommandsUp() {
-        assertThat(cluster.node(0).facts().snapshotPauseNs()).isZero();
+        assertThat(cluster.node(0).facts().snapshots().pauseNs()).isZero();
 
         cluster.takeSnapshot();
 
-        ExchangeTestCluster.await("the pause", () -> cluster.node(0).facts().snapshotPauseNs() > 0);
+        ExchangeTestCluster.await(
+                "the pause", () -> cluster.node(0).facts().snapshots().pauseNs() > 0);
         assertThat((double) cluster.node(0).health().get("longestSnapshotPauseMs"))
                 .isPositive();
     }

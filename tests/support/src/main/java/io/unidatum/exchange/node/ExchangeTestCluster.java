@@ -21,6 +21,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
@@ -65,6 +67,10 @@ public final class ExchangeTestCluster implements AutoCloseable {
     private final AtomicIntegerArray heldDisks = new AtomicIntegerArray(16);
     private final AtomicLong writeDelayNs = new AtomicLong();
     private final AtomicLong clockOffsetNs = new AtomicLong();
+
+    /** The members whose snapshots are held, and whether each has reached that point. */
+    private final Map<Integer, Boolean> heldSnapshots = new ConcurrentHashMap<>();
+
     private final Path folder;
     private final List<MemberEndpoints> members;
     private final ExchangeNode[] nodes;
@@ -166,6 +172,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
         // Tests share their cores, so use a longer timeout to keep CPU contention from causing elections.
         ctx.election.leaderHeartbeatTimeoutNs = TimeUnit.SECONDS.toNanos(2);
         ctx.recordChecksum = disk(memberId);
+        ctx.isSnapshotHeld = () -> heldSnapshots.replace(memberId, true) != null;
         ctx.housekeeping.key = nodeKey;
         ctx.clock = new SlewedClock(
                 () -> HighResolutionClock.epochNanos() + clockOffsetNs.get(),
@@ -355,12 +362,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
         for (int i = 0; i < nodes.length; i++) {
             before[i] = newestSnapshot(i);
         }
-        try (TestSession operator = connect(operatorKey)) {
-            final Object answer = operator.requestSnapshot();
-            if (!"OK".equals(String.valueOf(answer))) {
-                throw new AssertionError("no snapshot: " + answer);
-            }
-        }
+        requestSnapshot();
         await("a snapshot on all members", () -> {
             for (int i = 0; i < nodes.length; i++) {
                 if (nodes[i] != null && newestSnapshot(i) <= before[i]) {
@@ -369,6 +371,27 @@ public final class ExchangeTestCluster implements AutoCloseable {
             }
             return true;
         });
+    }
+
+    /** Begins a snapshot, and waits until these members have written all but its last message. There they hold it. */
+    public void beginHeldSnapshot(final int... memberIds) {
+        IntStream.of(memberIds).forEach(memberId -> heldSnapshots.put(memberId, false));
+        requestSnapshot();
+        await("unfinished snapshots", () -> !heldSnapshots.containsValue(false));
+    }
+
+    /** Lets all held snapshots finish. */
+    public void releaseSnapshots() {
+        heldSnapshots.clear();
+    }
+
+    private void requestSnapshot() {
+        try (TestSession operator = connect(operatorKey)) {
+            final Object answer = operator.requestSnapshot();
+            if (!"OK".equals(String.valueOf(answer))) {
+                throw new AssertionError("no snapshot: " + answer);
+            }
+        }
     }
 
     /** Returns the position of the newest complete snapshot. A restart ignores one that has only the service's part. */

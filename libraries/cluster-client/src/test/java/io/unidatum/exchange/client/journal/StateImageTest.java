@@ -54,6 +54,18 @@ class StateImageTest {
     }
 
     @Test
+    void shouldPassOverASnapshotThatIsStillBeingRecorded() throws IOException {
+        final TestMember member = member(0);
+        record(member, OLD, "OLD");
+        final ExclusivePublication publication = member.startSnapshot();
+        for (final UnsafeBuffer message : new TestSnapshot(NEW, "NEW").messages()) {
+            member.offer(publication, message, 0, message.capacity());
+        }
+
+        assertThat(StateImage.load(context(), view)).contains(OLD);
+    }
+
+    @Test
     void shouldPassOverADamagedSnapshot() throws IOException {
         final TestMember member = member(0);
         record(member, OLD, "OLD");

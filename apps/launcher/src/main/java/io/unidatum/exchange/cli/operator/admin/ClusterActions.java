@@ -4,6 +4,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.StateHashes;
 import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -52,16 +53,12 @@ final class ClusterActions {
 
     @Command(
             name = "snapshot",
-            description = "Takes a snapshot on all nodes, so that they restart quickly. Trading pauses meanwhile.")
+            description = "Takes a snapshot on all nodes, so that they restart quickly. Trading goes on meanwhile.")
     static final class Snapshot extends AdminAction {
         @Override
         void run(final OperatorClient client) {
             final SnapshotPauses pauses = SnapshotPauses.before(cluster.members());
-            try {
-                client.requestSnapshot().join();
-            } catch (final CompletionException ex) {
-                throw new UserError("the snapshot was refused: " + ex.getCause().getMessage());
-            }
+            requestSnapshot(client);
             out().println("All nodes are taking a snapshot");
             out().flush();
             pauses.print(out());
@@ -70,8 +67,10 @@ final class ClusterActions {
 
     @Command(
             name = "state-hash",
-            description =
-                    "Records a hash of the whole state in the journal and prints it. It is the same on all nodes.")
+            description = {
+                "Records a hash of the state in the journal and prints it. It is the same on all nodes.",
+                "For a large state, it takes a snapshot and prints the hash of that."
+            })
     static final class StateHash extends AdminAction {
         @Override
         void run(final OperatorClient client) {
@@ -83,7 +82,14 @@ final class ClusterActions {
                     result.firstSequence() - 1,
                     result.lastSequence(),
                     new HashHandler(result.lastSequence(), hash));
-            out().printf("%016x (sequence %d)%n", hash.get(), result.lastSequence());
+            if (hash.get() != null) {
+                out().printf("%016x (sequence %d)%n", hash.get(), result.lastSequence());
+                return;
+            }
+            final SnapshotPauses snapshots = SnapshotPauses.before(cluster.members());
+            requestSnapshot(client);
+            out().println(SnapshotHashes.compare(
+                    snapshots.completed(), cluster.members().size()));
         }
     }
 
@@ -108,6 +114,15 @@ final class ClusterActions {
         }
     }
 
+    private static void requestSnapshot(final OperatorClient client) {
+        try {
+            client.requestSnapshot().join();
+        } catch (final CompletionException ex) {
+            throw new UserError("the snapshot was refused: " + ex.getCause().getMessage());
+        }
+    }
+
+    /** Finds the hash at a sequence, unless it covers only a summary of the state. */
     private record HashHandler(long at, AtomicReference<Long> hash) implements JournalHandler {
         @Override
         public void onEvent(
@@ -119,9 +134,9 @@ final class ClusterActions {
                 final int blockLength,
                 final int version) {
             if (sequence == at && templateId == StateHashRecordedDecoder.TEMPLATE_ID) {
-                hash.set(new StateHashRecordedDecoder()
-                        .wrap(buffer, offset, blockLength, version)
-                        .stateHash());
+                final StateHashRecordedDecoder event =
+                        new StateHashRecordedDecoder().wrap(buffer, offset, blockLength, version);
+                hash.set(event.algorithm() == StateHashes.WHOLE_STATE ? event.stateHash() : null);
             }
         }
 

@@ -1,16 +1,20 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /** Waits for a snapshot on all nodes and reports how long command processing paused on each. */
 final class SnapshotPauses {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long WRITING_DEADLINE_NS = TimeUnit.MINUTES.toNanos(20);
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -21,7 +25,8 @@ final class SnapshotPauses {
         this.members = members;
         before = new long[members.size()];
         for (int i = 0; i < before.length; i++) {
-            final Health.Answer health = Health.of(members.get(i).status());
+            // A snapshot that is already under way must not be taken for the one that is about to be requested.
+            final Health.Answer health = await(i, answer -> !isWriting(answer));
             if (!health.body().path("snapshotRoom").asBoolean(true)) {
                 throw new UserError("no snapshot can be taken: the disk of node "
                         + members.get(i).memberId() + " has no room for it. Make room there first");
@@ -37,18 +42,48 @@ final class SnapshotPauses {
 
     /** Waits for each node to complete a new snapshot, and prints one line per node. */
     void print(final PrintWriter out) {
-        final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         for (int i = 0; i < before.length; i++) {
-            Health.Answer health = Health.of(members.get(i).status());
-            final long silentUntilNs = System.nanoTime() + SILENCE_NS;
-            while (count(health) <= before[i]
-                    && System.nanoTime() - (health.code() == 0 ? silentUntilNs : deadlineNs) < 0) {
-                LockSupport.parkNanos(PARK_NS);
-                health = Health.of(members.get(i).status());
-            }
-            out.println("  node " + members.get(i).memberId() + ": " + text(health, before[i]));
+            out.println("  node " + members.get(i).memberId() + ": " + text(awaitSnapshot(i), before[i]));
             out.flush();
         }
+    }
+
+    /** Waits for each node to complete a new snapshot, and returns the health of those that have. */
+    List<JsonNode> completed() {
+        final List<JsonNode> nodes = new ArrayList<>();
+        for (int i = 0; i < before.length; i++) {
+            final Health.Answer health = awaitSnapshot(i);
+            if (count(health) > before[i]) {
+                nodes.add(health.body());
+            }
+        }
+        return nodes;
+    }
+
+    private Health.Answer awaitSnapshot(final int index) {
+        return await(index, health -> count(health) > before[index]);
+    }
+
+    /** Returns a node's health once it meets the condition, or its last response after a timeout. */
+    private Health.Answer await(final int index, final Predicate<Health.Answer> condition) {
+        final long beginNs = System.nanoTime();
+        long respondedNs = beginNs;
+        while (true) {
+            final Health.Answer health = Health.of(members.get(index).status());
+            final long nowNs = System.nanoTime();
+            respondedNs = health.code() == 0 ? respondedNs : nowNs;
+            final boolean isLate = health.code() == 0
+                    ? nowNs - respondedNs > SILENCE_NS
+                    : nowNs - beginNs > (isWriting(health) ? WRITING_DEADLINE_NS : DEADLINE_NS);
+            if (condition.test(health) || isLate) {
+                return health;
+            }
+            LockSupport.parkNanos(PARK_NS);
+        }
+    }
+
+    private static boolean isWriting(final Health.Answer health) {
+        return health.body().path("snapshotInProgress").asBoolean();
     }
 
     private static String text(final Health.Answer health, final long before) {

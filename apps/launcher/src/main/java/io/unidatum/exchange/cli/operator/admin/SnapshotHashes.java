@@ -1,0 +1,39 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.cli.base.UserError;
+import java.util.List;
+
+/** Compares whole states by the checksums of the nodes' newest snapshots. */
+final class SnapshotHashes {
+    private SnapshotHashes() {}
+
+    /**
+     * Describes the hash on which the nodes agree.
+     *
+     * @param nodes the health of each node that has completed a snapshot.
+     * @throws UserError if there is none, or if two snapshots of the same log position differ.
+     */
+    static String compare(final List<JsonNode> nodes, final int members) {
+        if (nodes.isEmpty()) {
+            throw new UserError("no node has completed the snapshot that the hash needs: check their logs");
+        }
+        final JsonNode first = nodes.get(0);
+        final List<JsonNode> compared = nodes.stream()
+                .filter(node -> node.path("snapshotPosition").equals(first.path("snapshotPosition")))
+                .toList();
+        if (compared.stream().anyMatch(node -> !hash(node).equals(hash(first)))) {
+            throw new UserError("the nodes' states differ: "
+                    + compared.stream()
+                            .map(node -> "node " + node.path("memberId") + " has " + hash(node))
+                            .toList() + ". Keep their data folders, and replace the node that is in the minority");
+        }
+        return String.format(
+                "%s (sequence %d)%n  from a snapshot, the same on %d of %d nodes",
+                hash(first), first.path("snapshotSequence").asLong(), compared.size(), members);
+    }
+
+    private static String hash(final JsonNode node) {
+        return node.path("snapshotHash").asText();
+    }
+}

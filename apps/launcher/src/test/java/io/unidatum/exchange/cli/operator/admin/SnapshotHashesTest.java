@@ -1,0 +1,38 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SnapshotHashesTest {
+    @Test
+    void shouldCompareOnlySnapshotsOfTheSamePosition() {
+        assertThat(SnapshotHashes.compare(List.of(node(0, 96, "aa"), node(1, 192, "bb"), node(2, 96, "aa")), 3))
+                .startsWith("aa (sequence 7)")
+                .endsWith("2 of 3 nodes");
+    }
+
+    @Test
+    void shouldNameTheNodesThatDiffer() {
+        assertThatThrownBy(() -> SnapshotHashes.compare(List.of(node(0, 96, "aa"), node(1, 96, "bb")), 3))
+                .hasMessageContaining("node 0 has aa, node 1 has bb");
+    }
+
+    @Test
+    void shouldFailWithoutASnapshot() {
+        assertThatThrownBy(() -> SnapshotHashes.compare(List.of(), 3)).hasMessageContaining("no node has completed");
+    }
+
+    private static JsonNode node(final int memberId, final long position, final String hash) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("memberId", memberId)
+                .put("snapshotPosition", position)
+                .put("snapshotSequence", 7)
+                .put("snapshotHash", hash);
+    }
+}

@@ -1,0 +1,97 @@
+package io.unidatum.exchange.node.snapshot;
+
+import io.unidatum.exchange.engine.KeyedSnapshotSink;
+import io.unidatum.exchange.engine.SnapshotKey;
+import java.nio.ByteBuffer;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+
+/** Passes messages from the service's thread to the snapshot's thread in a fixed number of chunks. */
+final class ChunkQueue implements KeyedSnapshotSink {
+    private static final int CHUNKS = 4;
+
+    /** The scan leaves these to commands, which cannot put off copying what they are about to change. */
+    private static final int RESERVED_CHUNKS = 2;
+
+    private final BlockingQueue<ByteBuffer> filled = new ArrayBlockingQueue<>(CHUNKS);
+    private final BlockingQueue<ByteBuffer> free = new ArrayBlockingQueue<>(CHUNKS);
+    private final CompletableFuture<?> snapshot;
+    private final int chunkLength;
+    private final long maxStallNs;
+    private ByteBuffer current;
+    private int unallocated = CHUNKS;
+    private volatile boolean isEnded;
+
+    /**
+     * Creates the queue of one snapshot.
+     *
+     * @param snapshot is failed if a command has to wait for longer than {@code maxStallNs}. Messages are dropped once
+     *     it has failed for any reason.
+     */
+    ChunkQueue(final CompletableFuture<?> snapshot, final int chunkLength, final long maxStallNs) {
+        this.snapshot = snapshot;
+        this.chunkLength = chunkLength;
+        this.maxStallNs = maxStallNs;
+        current = acquire();
+    }
+
+    @Override
+    public void onMessage(final SnapshotKey key, final DirectBuffer buffer, final int offset, final int length) {
+        if (current != null && current.remaining() < KeyedMessage.HEADER_LENGTH + length) {
+            filled.add(current.flip());
+            current = snapshot.isDone() ? null : acquire();
+        }
+        if (current != null) {
+            KeyedMessage.write(current, key, buffer, offset, length);
+        }
+    }
+
+    boolean hasRoomForScan() {
+        return unallocated + free.size() >= RESERVED_CHUNKS;
+    }
+
+    /** Passes on the last chunk. */
+    void end() {
+        if (current != null) {
+            filled.add(current.flip());
+            current = null;
+            isEnded = true;
+        }
+    }
+
+    /** Whether every message has been taken. Never true if any was dropped. */
+    boolean isDrained() {
+        return isEnded && filled.isEmpty();
+    }
+
+    /** Takes the next chunk, which must then be released; null if there is none yet. */
+    ByteBuffer poll() {
+        return filled.poll();
+    }
+
+    void release(final ByteBuffer chunk) {
+        free.add(chunk.clear());
+    }
+
+    private ByteBuffer acquire() {
+        if (free.isEmpty() && unallocated > 0) {
+            unallocated--;
+            return ByteBuffer.allocate(chunkLength);
+        }
+        try {
+            final ByteBuffer chunk = free.poll(maxStallNs, TimeUnit.NANOSECONDS);
+            if (chunk == null) {
+                snapshot.completeExceptionally(
+                        new IllegalStateException("its temporary file is written too slowly: check the disk"));
+            }
+            return chunk;
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+            snapshot.cancel(false);
+            return null;
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.unidatum.exchange.node.snapshot;
+
+/**
+ * A sample of the node's snapshots since start-up. The values of the last snapshot are 0 if there was none.
+ *
+ * @param count the number of snapshots entered in the recording log.
+ * @param nanoTime the monotonic time of the last snapshot, or of start-up, so that the age also reveals a node that
+ *     never takes one.
+ * @param pauseNs the time for which the last snapshot suspended the log.
+ * @param logPosition the position of the last snapshot.
+ * @param stateHash the hash of the whole state at that position.
+ */
+public record SnapshotFacts(
+        long count,
+        long nanoTime,
+        long pauseNs,
+        long longestPauseNs,
+        boolean inProgress,
+        long logPosition,
+        long sequence,
+        long stateHash) {
+    /** The value before the service has started. */
+    public static final SnapshotFacts NONE = new SnapshotFacts(0, 0, 0, 0, false, 0, 0, 0);
+}

@@ -1,0 +1,73 @@
+package io.unidatum.exchange.node.snapshot;
+
+import io.aeron.cluster.service.BackgroundSnapshotTracker;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.DirectBuffer;
+
+/** Joins the consensus module's part of a snapshot to the service's, and keeps the statistics. Thread safe. */
+public final class SnapshotTracker extends BackgroundSnapshotTracker {
+    private BackgroundSnapshot current;
+    private long beginNs;
+    private long pauseNs;
+    private long longestPauseNs;
+    private long recorded;
+    private long entered;
+    private long enteredNs = System.nanoTime();
+    private long logPosition;
+    private long sequence;
+    private long stateHash;
+
+    @Override
+    public synchronized void onSnapshotBegin(final long timeNs) {
+        beginNs = System.nanoTime();
+    }
+
+    @Override
+    public synchronized CompletableFuture<Recordings> onSnapshotCopied(
+            final long position, final List<DirectBuffer> moduleState) {
+        endPause();
+        return current != null && current.logPosition() == position
+                ? current.addModuleState(moduleState)
+                : CompletableFuture.failedFuture(new IllegalStateException("the snapshot has already failed"));
+    }
+
+    @Override
+    public synchronized void onSnapshotEntered() {
+        entered++;
+        enteredNs = System.nanoTime();
+    }
+
+    /** Called only for a service that writes its snapshots at once. */
+    @Override
+    public synchronized void onSnapshotEnd(final long timeNs) {
+        endPause();
+        onSnapshotEntered();
+    }
+
+    public synchronized SnapshotFacts facts() {
+        final boolean inProgress = current != null || recorded > entered;
+        return new SnapshotFacts(
+                entered, enteredNs, pauseNs, longestPauseNs, inProgress, logPosition, sequence, stateHash);
+    }
+
+    synchronized void onStarted(final BackgroundSnapshot snapshot) {
+        current = snapshot;
+    }
+
+    synchronized void onRecorded(final long position, final long lastSequence, final long hash) {
+        recorded++;
+        logPosition = position;
+        sequence = lastSequence;
+        stateHash = hash;
+    }
+
+    synchronized void onStopped() {
+        current = null;
+    }
+
+    private void endPause() {
+        pauseNs = System.nanoTime() - beginNs;
+        longestPauseNs = Math.max(longestPauseNs, pauseNs);
+    }
+}
