@@ -1,11 +1,14 @@
 package io.unidatum.exchange.node;
 
+import io.aeron.cluster.service.ClusteredService;
 import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.IdleStrategies;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.Collections;
 
@@ -14,7 +17,7 @@ import java.util.Collections;
  * standard input closes, so it never outlives the benchmark.
  */
 public final class BenchmarkNode {
-    /** The setting that selects the service: {@link #EXCHANGE} or {@link #ECHO}. */
+    /** The setting that selects the service: {@link #EXCHANGE}, {@link #BLOCKING} or {@link #ECHO}. */
     public static final String SERVICE = "BENCH_NODE_SERVICE";
 
     /** The setting for this node's member id. */
@@ -34,6 +37,9 @@ public final class BenchmarkNode {
 
     /** The exchange's own service. */
     public static final String EXCHANGE = "exchange";
+
+    /** The exchange's service with Aeron's blocking snapshots. */
+    public static final String BLOCKING = "blocking";
 
     /** A service that only responds to commands and records frames. */
     public static final String ECHO = "echo";
@@ -66,8 +72,17 @@ public final class BenchmarkNode {
         if (settings.word(SERVICE, EXCHANGE).equals(ECHO)) {
             final int frameLength = settings.count(FRAME_LENGTH, 256, Long.BYTES);
             ctx.service = service -> new EchoService(service, frameLength);
+        } else if (settings.word(SERVICE, EXCHANGE).equals(BLOCKING)) {
+            ctx.service = service -> asPlainService(new ExchangeService(service));
         }
         return ctx;
+    }
+
+    private static ClusteredService asPlainService(final ClusteredService service) {
+        return (ClusteredService) Proxy.newProxyInstance(
+                ClusteredService.class.getClassLoader(),
+                new Class<?>[] {ClusteredService.class},
+                (proxy, method, arguments) -> method.invoke(service, arguments));
     }
 
     private static void watch(final ExchangeNode node) {

@@ -5,6 +5,7 @@ import io.unidatum.exchange.benchmarks.book.BookProgram;
 import io.unidatum.exchange.benchmarks.book.FlowsProgram;
 import io.unidatum.exchange.benchmarks.chains.ChainsProgram;
 import io.unidatum.exchange.benchmarks.cluster.ClusterProgram;
+import io.unidatum.exchange.benchmarks.cluster.SnapshotProgram;
 import io.unidatum.exchange.benchmarks.engine.EngineProgram;
 import io.unidatum.exchange.benchmarks.ledger.LedgerProgram;
 import io.unidatum.exchange.benchmarks.model.ModelProgram;
@@ -101,6 +102,19 @@ public final class Benchmarks implements TaskCatalogue {
                         IDLE_STRATEGY, FILE_SYNC_LEVEL, JVM_PROFILE: as for the exchange
                         """,
                         ClusterProgram.class,
+                        "-Xms256m -Xmx256m -XX:+UseSerialGC -XX:MaxDirectMemorySize=2g"),
+                forked(
+                        "snapshot",
+                        "The longest wait of a trader during a snapshot, beside Aeron's blocking snapshots",
+                        """
+                        ORDERS    numbers of open orders, separated by commas; default: 100000,1000000
+                        MEMBERS   nodes in the cluster; default: 3
+                        TURNS     snapshots of each kind; default: 3
+                        WARMUP_S  seconds of trading before the measurements; default: 4
+                        FOLDER    folder for the nodes' data; default: a temporary one
+                        FILE_SYNC_LEVEL, JVM_PROFILE: as for the exchange; defaults: 0 and server
+                        """,
+                        SnapshotProgram.class,
                         "-Xms256m -Xmx256m -XX:+UseSerialGC -XX:MaxDirectMemorySize=2g"),
                 forked(
                         "path",

@@ -36,7 +36,7 @@ final class Session implements AutoCloseable {
     Session(final NodeCluster cluster, final ClientDriver driver) throws IOException {
         this.cluster = cluster;
         this.driver = driver;
-        client = connect(gatewayKey);
+        client = connect(cluster, driver, gatewayKey);
     }
 
     ClusterClient client() {
@@ -46,7 +46,7 @@ final class Session implements AutoCloseable {
     /** Sends the set-up commands that the cycle's orders depend on. */
     void open(final OrderCycle cycle) throws IOException {
         final Ed25519Key operatorKey = Ed25519Key.generate();
-        try (ClusterClient operator = connect(operatorKey)) {
+        try (ClusterClient operator = connect(cluster, driver, operatorKey)) {
             final Queue<CompletableFuture<CommandResult>> answers = new ArrayDeque<>();
             ClusterClient last = operator;
             for (final OrderCycle.OpeningCommand command :
@@ -56,7 +56,7 @@ final class Session implements AutoCloseable {
                     check(answers.remove().join());
                 }
                 last = sender;
-                answers.add(send(sender, command.bytes()));
+                answers.add(send(sender, new UnsafeBuffer(command.bytes()), OPENING_VALID_NS));
             }
             answers.forEach(answer -> check(answer.join()));
         }
@@ -67,7 +67,8 @@ final class Session implements AutoCloseable {
         client.close();
     }
 
-    private ClusterClient connect(final Ed25519Key key) throws IOException {
+    static ClusterClient connect(final NodeCluster cluster, final ClientDriver driver, final Ed25519Key key)
+            throws IOException {
         final ClusterClientContext ctx = new ClusterClientContext();
         ctx.members = cluster.members();
         ctx.key = key;
@@ -85,15 +86,15 @@ final class Session implements AutoCloseable {
         return connecting;
     }
 
-    private static CompletableFuture<CommandResult> send(final ClusterClient sender, final byte[] bytes) {
-        final UnsafeBuffer command = new UnsafeBuffer(bytes);
-        command.putLong(VALID_UNTIL, sender.clusterTimeNs() + OPENING_VALID_NS, ByteOrder.LITTLE_ENDIAN);
-        return sender.send(command, 0, bytes.length, Commands.TIMEOUT_NS);
+    static CompletableFuture<CommandResult> send(
+            final ClusterClient sender, final UnsafeBuffer command, final long validNs) {
+        command.putLong(VALID_UNTIL, sender.clusterTimeNs() + validNs, ByteOrder.LITTLE_ENDIAN);
+        return sender.send(command, 0, command.capacity(), validNs);
     }
 
-    private static void check(final CommandResult answer) {
+    static void check(final CommandResult answer) {
         if (answer.rejectReason() != RejectReason.NONE) {
-            throw new IllegalStateException("the exchange could not be opened: " + answer.rejectReason());
+            throw new IllegalStateException("a command was rejected: " + answer.rejectReason());
         }
     }
 }
