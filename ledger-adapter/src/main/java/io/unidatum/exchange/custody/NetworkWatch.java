@@ -58,7 +58,7 @@ final class NetworkWatch implements Agent {
     private DoubtRetries retries;
     private MempoolDeposits waiting;
     private NetworkCredits credits;
-    private Payouts payouts;
+    private NetworkPayouts payouts;
     private long nextMs = Long.MIN_VALUE;
     private long nextPayoutMs = Long.MIN_VALUE;
     private long nextAuditMs = Long.MIN_VALUE;
@@ -165,7 +165,7 @@ final class NetworkWatch implements Agent {
         retries = new DoubtRetries(session);
         waiting = new MempoolDeposits(session);
         credits = new NetworkCredits(session, commands(), balances);
-        payouts = vault == null ? null : new Payouts(session, vault, commands());
+        payouts = vault == null ? null : new NetworkPayouts(session, vault, commands());
     }
 
     private ClusterCommands commands() {

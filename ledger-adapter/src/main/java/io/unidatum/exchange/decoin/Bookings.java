@@ -37,10 +37,10 @@ record Bookings(List<Credit> credits, List<End> ends) {
     }
 
     /** Returns the resulting balance changes, in base units by wallet id. */
-    Map<Integer, Long> deltas(final Custody custody) {
+    Map<Integer, Long> deltas(final WalletLayout layout) {
         final Map<Integer, Long> deltas = new HashMap<>();
         for (final Credit credit : credits) {
-            deltas.merge(custody.custodianOf(credit.account()), credit.amount(), Math::addExact);
+            deltas.merge(layout.custodianOf(credit.account()), credit.amount(), Math::addExact);
         }
         for (final End end : ends) {
             deltas.merge(end.walletId(), -end.spend(), Math::addExact);

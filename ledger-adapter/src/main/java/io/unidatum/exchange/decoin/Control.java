@@ -57,8 +57,8 @@ record Control(
     }
 
     /** Returns the mapping of accounts to wallets. */
-    Custody custody() {
-        return new Custody(mode, custodyWallets);
+    WalletLayout layout() {
+        return new WalletLayout(mode, custodyWallets);
     }
 
     /** Checks that the settings match those with which the records were created. */

@@ -37,32 +37,32 @@ final class LedgerReader {
     }
 
     /** Sums all DEC balances by wallet. This reads every account's balance. */
-    static Amounts totals(final Connection connection, final Custody custody) throws SQLException {
+    static Amounts totals(final Connection connection, final WalletLayout layout) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(TOTALS)) {
             statement.setFetchSize(FETCH_SIZE);
-            return amounts(statement, custody);
+            return amounts(statement, layout);
         }
     }
 
     /** Sums the DEC balance changes by wallet, for sequences above {@code after} and up to {@code upTo} inclusive. */
-    static Amounts deltas(final Connection connection, final Custody custody, final long after, final long upTo)
+    static Amounts deltas(final Connection connection, final WalletLayout layout, final long after, final long upTo)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(DELTAS)) {
             statement.setLong(1, after);
             statement.setLong(2, upTo);
-            return amounts(statement, custody);
+            return amounts(statement, layout);
         }
     }
 
-    private static Amounts amounts(final PreparedStatement statement, final Custody custody) throws SQLException {
+    private static Amounts amounts(final PreparedStatement statement, final WalletLayout layout) throws SQLException {
         final Map<Integer, Long> byWallet = new HashMap<>();
         try (ResultSet rows = statement.executeQuery()) {
             while (rows.next()) {
                 byWallet.merge(
-                        custody.walletOf(rows.getLong(1)), rows.getBigDecimal(2).longValueExact(), Math::addExact);
+                        layout.walletOf(rows.getLong(1)), rows.getBigDecimal(2).longValueExact(), Math::addExact);
             }
         }
-        final Long clearing = byWallet.remove(Custody.CLEARING);
+        final Long clearing = byWallet.remove(WalletLayout.CLEARING);
         return new Amounts(byWallet, clearing == null ? 0 : clearing);
     }
 

@@ -26,7 +26,7 @@ final class NettingWindow {
     private final WalletKeys keys;
     private final WalletBook book;
     private final BlockSpace space;
-    private final Custody custody;
+    private final WalletLayout layout;
     private final int chain;
     private long clearingTarget;
 
@@ -35,14 +35,14 @@ final class NettingWindow {
             final TransferSigner signer,
             final WalletBook book,
             final BlockSpace space,
-            final Custody custody,
+            final WalletLayout layout,
             final int chain) {
         this.context = context;
         this.signer = signer;
         this.keys = new WalletKeys(signer);
         this.book = book;
         this.space = space;
-        this.custody = custody;
+        this.layout = layout;
         this.chain = chain;
     }
 
@@ -99,7 +99,7 @@ final class NettingWindow {
         clearingTarget = book.clearingTarget();
         final Map<Integer, Long> targets = new LinkedHashMap<>();
         if (after < 0) {
-            final LedgerReader.Amounts totals = LedgerReader.totals(connection, custody);
+            final LedgerReader.Amounts totals = LedgerReader.totals(connection, layout);
             for (final Wallet wallet : book.wallets()) {
                 if (!wallet.isClearing() && wallet.target() != 0) {
                     targets.put(wallet.id(), 0L);
@@ -108,7 +108,7 @@ final class NettingWindow {
             targets.putAll(totals.custody());
             clearingTarget = totals.clearing();
         } else if (upTo > after) {
-            final LedgerReader.Amounts deltas = LedgerReader.deltas(connection, custody, after, upTo);
+            final LedgerReader.Amounts deltas = LedgerReader.deltas(connection, layout, after, upTo);
             deltas.custody()
                     .forEach((id, delta) -> targets.put(
                             id,
@@ -126,14 +126,14 @@ final class NettingWindow {
         final List<Wallet> made = new ArrayList<>();
         for (final int id : targets.keySet()) {
             if (!book.contains(id)) {
-                made.add(WalletRecords.create(connection, id, custody.path(id), signer));
+                made.add(WalletRecords.create(connection, id, layout.path(id), signer));
             }
         }
         return made;
     }
 
     private List<Move> plan(final Map<Integer, Long> targets, final List<Wallet> newWallets, final Bookings bookings) {
-        final Map<Integer, Long> booked = bookings.deltas(custody);
+        final Map<Integer, Long> booked = bookings.deltas(layout);
         final List<Position> positions = new ArrayList<>();
         final SeedChange.Phase phase = SeedChange.phase(book);
         for (final Wallet wallet : book.wallets()) {

@@ -43,21 +43,21 @@ public final class RecoveryContext {
 
     /** Whether each account has a custody wallet of its own; false if the wallets are pooled. */
     public boolean isSegregated() {
-        return control.custody().isSegregated();
+        return control.layout().isSegregated();
     }
 
     /** The id of the wallet that holds an account's DEC. */
     public int custodianOf(final long account) {
-        return control.custody().custodianOf(account);
+        return control.layout().custodianOf(account);
     }
 
     /** Whether a wallet is a clearing wallet: these are always in the records. */
     public boolean isClearing(final int walletId) {
-        return walletId >= Custody.FIRST_CLEARING && walletId <= Custody.TRANSIT;
+        return walletId >= WalletLayout.FIRST_CLEARING && walletId <= WalletLayout.TRANSIT;
     }
 
     public KeyPath custodyPath(final int walletId) {
-        return control.custody().path(walletId);
+        return control.layout().path(walletId);
     }
 
     /** Records an empty custody wallet unless it already exists. */

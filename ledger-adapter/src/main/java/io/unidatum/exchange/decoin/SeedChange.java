@@ -34,7 +34,7 @@ final class SeedChange {
         REST;
 
         boolean isToBeEmptied(final Wallet wallet) {
-            return this == MOVING ? wallet.isOld() : wallet.id() == Custody.TRANSIT;
+            return this == MOVING ? wallet.isOld() : wallet.id() == WalletLayout.TRANSIT;
         }
     }
 
@@ -55,7 +55,7 @@ final class SeedChange {
 
     /** Draining starts only once the transit wallet is on the current seed. It may remain from an earlier migration. */
     static Phase phase(final WalletBook book) {
-        return book.oldWallets() > 0 && !book.wallet(Custody.TRANSIT).isOld() ? Phase.MOVING : Phase.REST;
+        return book.oldWallets() > 0 && !book.wallet(WalletLayout.TRANSIT).isOld() ? Phase.MOVING : Phase.REST;
     }
 
     int doWork(final long nowMs) throws SQLException {

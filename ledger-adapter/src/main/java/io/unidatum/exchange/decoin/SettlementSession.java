@@ -74,7 +74,7 @@ final class SettlementSession {
         submitter = new Submitter(context, client, guard, updates, book);
         tracker = new Tracker(context, client, guard, updates, book);
         audit = new WalletAudit(context, client, guard, book, new ExternalFlows(database, control.chain()));
-        window = new NettingWindow(context, signer, book, space, control.custody(), control.chain());
+        window = new NettingWindow(context, signer, book, space, control.layout(), control.chain());
         writer = new RecordWriter(context, database, book, updates, counts);
         seedChange = new SeedChange(context, database, client, guard, book, new WalletKeys(signer));
         funds = context.funds.create(new SettlementTransfers(
@@ -100,7 +100,7 @@ final class SettlementSession {
             control.require(context);
             Control.confirm(connection);
             final WalletBook book =
-                    new WalletBook(control.custody(), WalletRecords.loadOrCreate(connection, control, signer));
+                    new WalletBook(control.layout(), WalletRecords.loadOrCreate(connection, control, signer));
             WalletRecords.loadUnswept(connection, book);
             TransferRecords.loadOpen(connection, book);
             TransferRecords.loadOwed(connection, control.chain(), book);

@@ -142,13 +142,13 @@ final class SettlementTransfers implements TransferService {
 
     @Override
     public OptionalInt payer(final long account, final long spend) {
-        final int own = book.custody().custodianOf(account);
+        final int own = book.layout().custodianOf(account);
         if (book.contains(own) && book.wallet(own).spendable() >= spend) {
             return OptionalInt.of(own);
         }
         Wallet richest = null;
         for (final Wallet wallet : book.wallets()) {
-            final boolean may = wallet.isClearing() || !book.custody().isSegregated();
+            final boolean may = wallet.isClearing() || !book.layout().isSegregated();
             if (may && wallet.spendable() >= spend && (richest == null || wallet.spendable() > richest.spendable())) {
                 richest = wallet;
             }

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** The in-memory state of all wallets and open transfers. Confined to the settlement thread. */
 final class WalletBook {
-    private final Custody custody;
+    private final WalletLayout layout;
     private final Map<Integer, Wallet> wallets = new LinkedHashMap<>();
     private final Set<String> addresses = new HashSet<>();
     private final Map<Integer, Wallet> deposits = new HashMap<>();
@@ -20,8 +20,8 @@ final class WalletBook {
     private long openAmount;
     private long clearingTarget;
 
-    WalletBook(final Custody custody, final List<Wallet> wallets) {
-        this.custody = custody;
+    WalletBook(final WalletLayout layout, final List<Wallet> wallets) {
+        this.layout = layout;
         wallets.forEach(this::addWallet);
     }
 
@@ -31,8 +31,8 @@ final class WalletBook {
     }
 
     /** Returns the mapping of accounts to wallets. */
-    Custody custody() {
-        return custody;
+    WalletLayout layout() {
+        return layout;
     }
 
     /** Adds a wallet whose row has been committed. */
@@ -63,7 +63,7 @@ final class WalletBook {
 
     /** The custody wallet that holds an account's DEC. */
     Wallet custodyOf(final long account) {
-        return wallet(custody.custodianOf(account));
+        return wallet(layout.custodianOf(account));
     }
 
     /** Returns a deposit address's wallet; null unless it has an open transfer. */

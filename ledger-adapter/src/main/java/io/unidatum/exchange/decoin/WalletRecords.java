@@ -51,20 +51,20 @@ final class WalletRecords {
      */
     static List<Wallet> loadOrCreate(final Connection connection, final Control control, final TransferSigner signer)
             throws SQLException {
-        if (!control.custody().isSegregated()) {
+        if (!control.layout().isSegregated()) {
             for (int i = 0; i < control.custodyWallets(); i++) {
                 create(connection, i, new KeyPath(KeyPath.Branch.CUSTODY, i), signer);
             }
         }
         for (int i = 0; i < control.clearingWallets(); i++) {
-            create(connection, Custody.FIRST_CLEARING + i, new KeyPath(KeyPath.Branch.CLEARING, i), signer);
+            create(connection, WalletLayout.FIRST_CLEARING + i, new KeyPath(KeyPath.Branch.CLEARING, i), signer);
         }
         final WalletKeys keys = new WalletKeys(signer);
         if (keys.hasOldSeeds()) {
             create(
                     connection,
-                    Custody.TRANSIT,
-                    new KeyPath(KeyPath.Branch.CLEARING, Custody.TRANSIT - Custody.FIRST_CLEARING),
+                    WalletLayout.TRANSIT,
+                    new KeyPath(KeyPath.Branch.CLEARING, WalletLayout.TRANSIT - WalletLayout.FIRST_CLEARING),
                     signer);
         }
         final List<Wallet> wallets = Sql.list(connection, LOAD, WalletRecords::read);
@@ -74,7 +74,7 @@ final class WalletRecords {
             // With retired seeds, all must be checked to find the wallets to drain.
             if (keys.hasOldSeeds()
                     || wallet.isClearing()
-                    || !control.custody().isSegregated()
+                    || !control.layout().isSegregated()
                     || proven++ < PROVEN_WALLETS) {
                 wallet.old(keys.pathOf(wallet).oldSeed() > 0);
             }

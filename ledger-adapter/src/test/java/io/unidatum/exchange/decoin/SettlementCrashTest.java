@@ -178,7 +178,7 @@ class SettlementCrashTest {
 
     /** Somebody pays into a wallet: the surplus is the clearing wallets'. */
     private void payFromOutside() {
-        final String address = harness.address(Custody.FIRST_CLEARING);
+        final String address = harness.address(WalletLayout.FIRST_CLEARING);
         // One at a time: those that are found together are written together, and are one step.
         if (address != null && paid < MOST_PAID && isFound(paid)) {
             harness.payFromOutside(address, ++paid);

@@ -157,7 +157,7 @@ class SettlementTest {
         harness.startAgent(ctx);
         harness.runUntilMessage("0.000007 DEC less than the ledger: send this amount to DEC");
         assertThat(harness.health()).containsEntry("status", "DEGRADED").containsEntry("shortage", 700L);
-        harness.payFromOutside(harness.address(Custody.FIRST_CLEARING), 1_000);
+        harness.payFromOutside(harness.address(WalletLayout.FIRST_CLEARING), 1_000);
         harness.runUntilSettled();
         harness.assertChainEqualsLedger();
         assertThat(harness.health()).containsEntry("status", "UP");
@@ -199,7 +199,7 @@ class SettlementTest {
         long total = 0;
         for (int i = 0; i < 4; i++) {
             total += harness.client()
-                    .balance(harness.address(Custody.FIRST_CLEARING + i))
+                    .balance(harness.address(WalletLayout.FIRST_CLEARING + i))
                     .join();
         }
         return total;

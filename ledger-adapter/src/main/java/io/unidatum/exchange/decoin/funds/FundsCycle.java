@@ -20,7 +20,7 @@ final class FundsCycle implements FundsWork {
     private final DepositCredits credits;
     private final PayoutHistory history;
     private final WithdrawalChecks checks;
-    private final Payouts payouts;
+    private final DecoinPayouts payouts;
     private final WithdrawalFinalizer ends;
     private final Sweeps sweeps;
     private final BlockTrigger blockTrigger;
@@ -48,7 +48,7 @@ final class FundsCycle implements FundsWork {
         history = new PayoutHistory(transfers, context.retryMs);
         checks = new WithdrawalChecks(
                 context.checks, refusals, "a.name = 'DEC'", "true", history::isClear, context.pollMs);
-        payouts = new Payouts(context, transfers, failures);
+        payouts = new DecoinPayouts(context, transfers, failures);
         ends = new WithdrawalFinalizer(context, transfers, completions);
         sweeps = new Sweeps(context, transfers);
         blockTrigger = new BlockTrigger(context, transfers);

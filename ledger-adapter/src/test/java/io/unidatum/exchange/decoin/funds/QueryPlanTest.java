@@ -25,7 +25,7 @@ class QueryPlanTest {
                 try (Statement statement = connection.createStatement()) {
                     statement.execute("SET plan_cache_mode = force_generic_plan");
                     prepare(statement, "paid", "(integer, bigint, integer, bigint)", WithdrawalFinalizer.PAID);
-                    prepare(statement, "unpaid", "(bigint)", Payouts.UNPAID);
+                    prepare(statement, "unpaid", "(bigint)", DecoinPayouts.UNPAID);
                     prepare(statement, "undecided", "", String.format(WithdrawalChecks.UNDECIDED, "NULL::text", ""));
                     prepare(statement, "refused", "", String.format(WithdrawalChecks.REFUSED, ""));
                     prepare(statement, "unswept", "(bigint)", Sweeps.UNSWEPT);

@@ -8,7 +8,7 @@ import io.unidatum.exchange.protocol.ReservedAccounts;
  * clearing wallets start at {@link #FIRST_CLEARING}. A segregated wallet's id is its account id, shifted to skip the
  * clearing range.
  */
-record Custody(CustodyMode mode, int wallets) {
+record WalletLayout(CustodyMode mode, int wallets) {
     /** A pseudo id for all clearing wallets together. */
     static final int CLEARING = -1;
 

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * Pays accepted DEC withdrawals that have no open or confirmed transfer. Withdrawals to unusable addresses are failed,
  * and those that cannot be paid yet are retried.
  */
-final class Payouts {
-    private static final Logger LOGGER = LoggerFactory.getLogger(Payouts.class);
+final class DecoinPayouts {
+    private static final Logger LOGGER = LoggerFactory.getLogger(DecoinPayouts.class);
     private static final int PAGE = 64;
     private static final long LOOKUP_POLL_MS = 5;
     static final String UNPAID = """
@@ -55,7 +55,7 @@ final class Payouts {
     private long waitingSinceMs = Long.MAX_VALUE;
     private String reason;
 
-    Payouts(final FundsContext context, final TransferService transfers, final ClusterCommands commands) {
+    DecoinPayouts(final FundsContext context, final TransferService transfers, final ClusterCommands commands) {
         this.context = context;
         this.transfers = transfers;
         this.commands = commands;
@@ -78,7 +78,7 @@ final class Payouts {
     }
 
     int doWork(final long nowMs) throws SQLException {
-        int work = commands.collect(Payouts::onOutcome);
+        int work = commands.collect(DecoinPayouts::onOutcome);
         if (!transfers.isTrusted()) {
             history.forget();
             return work;

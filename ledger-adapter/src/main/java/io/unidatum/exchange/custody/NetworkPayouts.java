@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * Pays a network's withdrawals and tracks each payment until it is mined. The vault signs only one payment per
  * withdrawal, so wrong or missing rows in PostgreSQL cannot cause a double payment. Not thread safe.
  */
-final class Payouts {
+final class NetworkPayouts {
     private static final String FORGOTTEN = "forgotten";
     private static final String RESERVE = "reserve";
 
@@ -34,7 +34,7 @@ final class Payouts {
     private long nextRoundMs;
     private long rounds;
 
-    Payouts(final NetworkSession session, final VaultClient vault, final ClusterCommands commands) throws SQLException {
+    NetworkPayouts(final NetworkSession session, final VaultClient vault, final ClusterCommands commands) throws SQLException {
         this.session = session;
         payments = new OpenPayments(session, vault);
         ends = new PaymentFinalizer(session, payments, commands);
