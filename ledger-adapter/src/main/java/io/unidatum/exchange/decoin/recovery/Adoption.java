@@ -38,12 +38,12 @@ public final class Adoption implements Recovery {
                 context.database().transact(connection -> KnownRecords.scanned(connection, context.chain()));
         try {
             final ChainView news = ChainView.read(context.node(), own, scanned.nextHeight(), scanned.lastHash());
-            // After a restore, the scan may already have passed the missing transfers. If none are found, read the
-            // whole chain.
+            // The scan may already have passed some or all of the missing transfers.
             final boolean isAllKnown =
                     context.database().transact(connection -> KnownRecords.isAllKnown(connection, news));
-            final ChainView chain =
-                    isAllKnown && scanned.nextHeight() > 0 ? ChainView.read(context.node(), own, 0, null) : news;
+            final boolean mayLackEarlier =
+                    scanned.nextHeight() > 0 && (isAllKnown || !BalanceCheck.explainsWallets(context, own, news));
+            final ChainView chain = mayLackEarlier ? ChainView.read(context.node(), own, 0, null) : news;
             LOGGER.info(
                     "blocks={}..{} transfers={} deposits={} compared with the records",
                     chain.firstHeight(),

@@ -93,6 +93,35 @@ class AdoptionTest {
     }
 
     @Test
+    void shouldAdoptTransfersOnBothSidesOfTheScannedHeight() throws Exception {
+        start(CustodyMode.POOLED);
+        harness.runUntil("at rest", harness::isAtRest);
+        harness.crash();
+        harness.backUpRecords();
+        start(CustodyMode.POOLED);
+        withdraw(FIRST, DEC, harness.outsider());
+        harness.runUntil("at rest", harness::isAtRest);
+        final long between = harness.number("SELECT max(block_height) + 1 FROM settlement_transfers");
+        withdraw(FIRST + 1, DEC, harness.outsider());
+        harness.runUntil("at rest", harness::isAtRest);
+        harness.crash();
+        harness.restoreRecords();
+        harness.execute(
+                "DELETE FROM chain_scan; INSERT INTO chain_scan SELECT chain, " + between + " FROM settlement_control");
+
+        start(CustodyMode.POOLED);
+        awaitStop("older than the chain");
+        harness.resume("SHOW");
+        awaitStop("transfers on chain are not in the records");
+
+        assertThat(harness.number("SELECT count(*) FROM settlement_adoptions WHERE kind = 'payout'"))
+                .isEqualTo(2);
+        harness.resume("ADOPT");
+        harness.runUntil("at rest", harness::isAtRest);
+        harness.assertChainEqualsLedger();
+    }
+
+    @Test
     void shouldBuildTheRecordsFromNothingButTheChain() throws Exception {
         start(CustodyMode.POOLED);
         final String deposit = harness.depositAddress(FIRST + 2);
