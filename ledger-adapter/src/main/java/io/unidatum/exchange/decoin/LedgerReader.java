@@ -36,6 +36,11 @@ final class LedgerReader {
         return Sql.number(connection, SEQUENCE);
     }
 
+    /** Whether entries after a sequence may have been archived, so that {@link #deltas} would miss them. */
+    static boolean isArchivedAfter(final Connection connection, final long sequence) throws SQLException {
+        return Sql.number(connection, "SELECT sequence FROM opening_position") > sequence;
+    }
+
     /** Sums all DEC balances by wallet. This reads every account's balance. */
     static Amounts totals(final Connection connection, final WalletLayout layout) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(TOTALS)) {

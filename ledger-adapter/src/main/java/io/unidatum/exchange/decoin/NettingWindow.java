@@ -10,11 +10,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Creates a batch in a single transaction: reads the ledger, plans the transfers, assigns nonces, signs and stores
@@ -98,7 +101,7 @@ final class NettingWindow {
             throws SQLException {
         clearingTarget = book.clearingTarget();
         final Map<Integer, Long> targets = new LinkedHashMap<>();
-        if (after < 0) {
+        if (after < 0 || upTo > after && LedgerReader.isArchivedAfter(connection, after)) {
             final LedgerReader.Amounts totals = LedgerReader.totals(connection, layout);
             for (final Wallet wallet : book.wallets()) {
                 if (!wallet.isClearing() && wallet.target() != 0) {
@@ -136,7 +139,11 @@ final class NettingWindow {
         final Map<Integer, Long> booked = bookings.deltas(layout);
         final List<Position> positions = new ArrayList<>();
         final SeedChange.Phase phase = SeedChange.phase(book);
-        for (final Wallet wallet : book.wallets()) {
+        final Set<Wallet> candidates = new LinkedHashSet<>(book.activeWallets());
+        Stream.concat(targets.keySet().stream(), booked.keySet().stream())
+                .filter(book::contains)
+                .forEach(id -> candidates.add(book.wallet(id)));
+        for (final Wallet wallet : candidates) {
             addPosition(positions, wallet, targets, booked, phase.isToBeEmptied(wallet));
         }
         for (final Wallet wallet : newWallets) {

@@ -66,7 +66,7 @@ final class SeedChange {
             return 0;
         }
         nextMs = nowMs + context.pollMs;
-        wallet = book.wallets().stream()
+        wallet = book.activeWallets().stream()
                 .filter(one -> one.isOld() && one.isQuiet() && one.confirmed() == 0)
                 .findFirst()
                 .orElse(null);

@@ -110,7 +110,7 @@ final class SettlementHealth {
     }
 
     private static String clearingAddress(final WalletBook book) {
-        return book.wallets().stream()
+        return book.activeWallets().stream()
                 .filter(Wallet::isClearing)
                 .min(Comparator.comparing(Wallet::isOld))
                 .map(Wallet::address)

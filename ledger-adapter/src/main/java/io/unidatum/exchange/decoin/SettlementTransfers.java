@@ -147,7 +147,7 @@ final class SettlementTransfers implements TransferService {
             return OptionalInt.of(own);
         }
         Wallet richest = null;
-        for (final Wallet wallet : book.wallets()) {
+        for (final Wallet wallet : book.activeWallets()) {
             final boolean may = wallet.isClearing() || !book.layout().isSegregated();
             if (may && wallet.spendable() >= spend && (richest == null || wallet.spendable() > richest.spendable())) {
                 richest = wallet;

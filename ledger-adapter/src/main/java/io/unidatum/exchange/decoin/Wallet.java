@@ -20,6 +20,7 @@ final class Wallet {
     private long owedPending;
     private long owedConfirmed;
     private long version;
+    private WalletIndex index;
 
     Wallet(final int id, final KeyPath path, final String address) {
         this.id = id;
@@ -53,7 +54,7 @@ final class Wallet {
         address = newAddress;
         isOld = false;
         setAside = 0;
-        version++;
+        changed();
     }
 
     boolean isClearing() {
@@ -83,7 +84,7 @@ final class Wallet {
 
     void confirmed(final long value) {
         confirmed = value;
-        version++;
+        changed();
     }
 
     /** Returns the balance that the node should report, in base units, including minted funds that are not counted. */
@@ -94,7 +95,7 @@ final class Wallet {
     /** Adds minted funds that are on chain but not counted. */
     void addSetAside(final long amount) {
         setAside = amount > Long.MAX_VALUE - confirmed - setAside ? Long.MAX_VALUE - confirmed : setAside + amount;
-        version++;
+        changed();
     }
 
     /** Returns the balance that the ledger requires, in base units. */
@@ -104,6 +105,9 @@ final class Wallet {
 
     void target(final long value) {
         target = value;
+        if (index != null) {
+            index.update(this);
+        }
     }
 
     /**
@@ -121,20 +125,20 @@ final class Wallet {
 
     void addUnswept(final long amount) {
         unswept += amount;
-        version++;
+        changed();
     }
 
     /** Adjusts the part of {@link #unswept} for which a sweep is in flight. */
     void addSweeping(final long amount) {
         sweeping += amount;
-        version++;
+        changed();
     }
 
     /** Adjusts the pending and confirmed payouts that the ledger has not yet debited, in base units. */
     void addOwed(final long pending, final long inBlocks) {
         owedPending += pending;
         owedConfirmed += inBlocks;
-        version++;
+        changed();
     }
 
     /** Returns the amount available to send, in base units. The node allows only confirmed funds to be spent. */
@@ -154,6 +158,18 @@ final class Wallet {
     void addPending(final long in, final long out) {
         pendingIn += in;
         pendingOut += out;
+        changed();
+    }
+
+    /** Reports all further changes to an index. */
+    void indexIn(final WalletIndex newIndex) {
+        index = newIndex;
+    }
+
+    private void changed() {
         version++;
+        if (index != null) {
+            index.onChanged(this);
+        }
     }
 }

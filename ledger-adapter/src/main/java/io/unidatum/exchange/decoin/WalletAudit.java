@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +37,9 @@ final class WalletAudit {
     private static final Logger LOGGER = LoggerFactory.getLogger(WalletAudit.class);
 
     private static final int MAX_CONCURRENT_REQUESTS = 32;
+
+    /** The number of inactive wallets in each round after the initial audit. */
+    private static final int WALLETS_PER_ROUND = 2_048;
 
     /** Mismatches are tolerated for a few rounds, while a previous process's transfers are looked up by id. */
     private static final int MAX_MISMATCHES = 3;
@@ -92,7 +96,7 @@ final class WalletAudit {
         if (waiting.isEmpty()) {
             isRoundGood = true;
             hasMismatch = false;
-            waiting.addAll(book.wallets());
+            waiting.addAll(completed ? nextRound() : book.wallets());
         }
         final ExpectedBalances expected = completed ? null : new ExpectedBalances(book);
         while (balances.size() < MAX_CONCURRENT_REQUESTS && !waiting.isEmpty()) {
@@ -105,6 +109,13 @@ final class WalletAudit {
         }
         scheduleNextRound(nowMs);
         return 1;
+    }
+
+    private Set<Wallet> nextRound() {
+        final Set<Wallet> round = new LinkedHashSet<>(book.rotate(WALLETS_PER_ROUND));
+        round.addAll(book.activeWallets());
+        round.addAll(suspects);
+        return round;
     }
 
     /** Requests a wallet's balance, or defers it to the next round if one of its transfers is about to be mined. */

@@ -13,6 +13,7 @@ import java.util.Set;
 /** The in-memory state of all wallets and open transfers. Confined to the settlement thread. */
 final class WalletBook {
     private final WalletLayout layout;
+    private final WalletIndex index;
     private final Map<Integer, Wallet> wallets = new LinkedHashMap<>();
     private final Set<String> addresses = new HashSet<>();
     private final Map<Integer, Wallet> deposits = new HashMap<>();
@@ -22,12 +23,23 @@ final class WalletBook {
 
     WalletBook(final WalletLayout layout, final List<Wallet> wallets) {
         this.layout = layout;
+        index = new WalletIndex(layout.isSegregated());
         wallets.forEach(this::addWallet);
     }
 
     /** A view of the custody and clearing wallets; deposit addresses are not among them. */
     Collection<Wallet> wallets() {
         return Collections.unmodifiableCollection(wallets.values());
+    }
+
+    /** As {@link #wallets}, without the segregated wallets of the current seed that hold exactly their target. */
+    Collection<Wallet> activeWallets() {
+        return index.active();
+    }
+
+    /** Returns up to {@code count} wallets. Successive calls cycle through all of them. */
+    List<Wallet> rotate(final int count) {
+        return index.rotate(count);
     }
 
     /** Returns the mapping of accounts to wallets. */
@@ -38,6 +50,7 @@ final class WalletBook {
     /** Adds a wallet whose row has been committed. */
     void addWallet(final Wallet wallet) {
         wallets.put(wallet.id(), wallet);
+        index.add(wallet);
         addresses.add(wallet.address());
     }
 
@@ -58,7 +71,7 @@ final class WalletBook {
 
     /** Returns the number of wallets that still use a retired seed. */
     long oldWallets() {
-        return wallets.values().stream().filter(Wallet::isOld).count();
+        return activeWallets().stream().filter(Wallet::isOld).count();
     }
 
     /** The custody wallet that holds an account's DEC. */
@@ -172,17 +185,13 @@ final class WalletBook {
 
     /** Returns a counter that increases whenever a confirmed or pending amount changes. */
     long version() {
-        long version = 0;
-        for (final Wallet wallet : wallets.values()) {
-            version += wallet.version();
-        }
-        return version;
+        return index.version();
     }
 
     /** Sums the custody wallets' absolute differences from their targets, after pending transfers, in base units. */
     long unplannedDifference() {
         long difference = 0;
-        for (final Wallet wallet : wallets.values()) {
+        for (final Wallet wallet : activeWallets()) {
             if (!wallet.isClearing()) {
                 difference += Math.abs(wallet.target() - wallet.have());
             }
@@ -202,7 +211,7 @@ final class WalletBook {
     /** Sums the custody wallets' absolute differences from their targets, before pending transfers, in base units. */
     long custodyDifference() {
         long difference = 0;
-        for (final Wallet wallet : wallets.values()) {
+        for (final Wallet wallet : activeWallets()) {
             if (!wallet.isClearing()) {
                 difference += Math.abs(wallet.target() - wallet.settled());
             }
@@ -213,7 +222,7 @@ final class WalletBook {
     /** Returns the ledger's total less the wallets' projected total, in base units; negative for a surplus. */
     long shortage() {
         long shortage = clearingTarget;
-        for (final Wallet wallet : wallets.values()) {
+        for (final Wallet wallet : activeWallets()) {
             shortage += (wallet.isClearing() ? 0 : wallet.target()) - wallet.have();
         }
         return shortage;
