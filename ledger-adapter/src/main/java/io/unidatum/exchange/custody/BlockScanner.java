@@ -50,6 +50,8 @@ final class BlockScanner {
     private final TreeMap<Long, String> hashes = new TreeMap<>();
     private long nextHeight;
     private boolean upToDate;
+    private long lastIndexedAccount;
+    private boolean hasAllAddresses;
 
     /** Resumes at the recorded height. A new scan starts at {@code first_block} if set, or else after the tip. */
     BlockScanner(final NetworkSession session) throws SQLException, NodeException {
@@ -75,10 +77,6 @@ final class BlockScanner {
                         row -> Map.entry(row.getLong(1), row.getString(2)),
                         nextHeight)
                 .forEach(block -> hashes.put(block.getKey(), block.getValue()));
-        int added = 1;
-        while (added > 0) {
-            added = session.database().transact(session.addresses()::complete);
-        }
     }
 
     long nextHeight() {
@@ -90,8 +88,11 @@ final class BlockScanner {
         return upToDate;
     }
 
-    /** Reads some blocks, and returns how many. */
+    /** Reads some blocks, and returns the amount of work done. */
     int doWork(final Head head) throws SQLException, NodeException {
+        if (!hasAllAddresses && !recordAddresses()) {
+            return 1;
+        }
         int read = 0;
         boolean mayContinue = true;
         final long beganNs = System.nanoTime();
@@ -116,6 +117,17 @@ final class BlockScanner {
             session.troubles().clear(BEHIND);
         }
         return read;
+    }
+
+    /** Records some missing deposit addresses, and returns whether all are known, so that no deposit is missed. */
+    private boolean recordAddresses() throws SQLException {
+        lastIndexedAccount =
+                session.database().byIndex(connection -> session.addresses().complete(connection, lastIndexedAccount));
+        hasAllAddresses = lastIndexedAccount == 0;
+        if (!hasAllAddresses) {
+            session.waits(BEHIND, "blocks are read once the deposit addresses of all accounts are recorded");
+        }
+        return hasAllAddresses;
     }
 
     private void begin(final String chain) throws SQLException, NodeException {

@@ -19,13 +19,24 @@ final class NetworkAddresses {
     /** The row is corrected immediately, so the alarm is kept long enough for an alert to fire. */
     private static final long ALARM_MS = TimeUnit.MINUTES.toMillis(15);
 
-    private static final String RECORD = """
-            INSERT INTO network_addresses (network, address, account_id) VALUES (?, ?, ?) ON CONFLICT DO NOTHING""";
-    private static final String MISSING = """
-            SELECT account_id FROM accounts a WHERE account_id BETWEEN ? AND ?
-              AND NOT EXISTS (SELECT FROM network_addresses n WHERE n.network = ? AND n.account_id = a.account_id)
-            ORDER BY account_id LIMIT 1000""";
+    /** The number of accounts that one call of {@link #complete} looks at. */
+    private static final int WINDOW = 10_000;
 
+    /** The number of addresses that one such call derives. */
+    private static final int MAX_DERIVED = 500;
+
+    private static final String RECORD = """
+            INSERT INTO network_addresses (network, address, account_id, is_issued) VALUES (?, ?, ?, ?)
+            ON CONFLICT DO NOTHING""";
+    private static final String MARK_ISSUED =
+            "UPDATE network_addresses SET is_issued = true WHERE network = ? AND account_id = ? AND NOT is_issued";
+    private static final String WINDOW_END = """
+            SELECT least(2147483647,
+              (SELECT account_id FROM accounts WHERE account_id >= ? ORDER BY account_id OFFSET ? LIMIT 1))""";
+    private static final String MISSING = """
+            SELECT account_id FROM accounts WHERE account_id BETWEEN ? AND ?
+            EXCEPT SELECT account_id FROM network_addresses WHERE network = ? AND account_id BETWEEN ? AND ?
+            ORDER BY account_id LIMIT ?""";
     private static final String NEXT =
             "SELECT account_id FROM accounts WHERE account_id BETWEEN ? AND 2147483647 ORDER BY 1 LIMIT 50";
 
@@ -45,26 +56,29 @@ final class NetworkAddresses {
 
     /** Returns an existing account's deposit address, after recording it so that the scanner finds its deposits. */
     String issueAddress(final Connection connection, final int account) throws SQLException {
-        final String address = own.deposit(account);
-        if (Sql.change(connection, RECORD, name, address, (long) account) == 0) {
-            repair(connection, address, account);
-        }
+        final String address = record(connection, account, true);
+        Sql.change(connection, MARK_ISSUED, name, (long) account);
         return address;
     }
 
-    /** Records a batch of missing addresses, and returns their number. */
-    int complete(final Connection connection) throws SQLException {
-        final List<Long> accounts = Sql.list(
-                connection,
-                MISSING,
-                row -> row.getLong(1),
-                ReservedAccounts.FIRST_CUSTOMER,
-                (long) Integer.MAX_VALUE,
-                name);
-        for (final long account : accounts) {
-            issueAddress(connection, Math.toIntExact(account));
+    /**
+     * Records the missing addresses of the next accounts. Every account needs one, since a restored database does not
+     * know which addresses were issued after its backup.
+     *
+     * @return the value of {@code after} for the next call; 0 after the last account.
+     */
+    long complete(final Connection connection, final long after) throws SQLException {
+        final long first = Math.max(after + 1, ReservedAccounts.FIRST_CUSTOMER);
+        final long last = Sql.number(connection, WINDOW_END, first, WINDOW);
+        final List<Integer> accounts =
+                Sql.list(connection, MISSING, row -> row.getInt(1), first, last, name, first, last, MAX_DERIVED);
+        for (final int account : accounts) {
+            record(connection, account, false);
         }
-        return accounts.size();
+        if (accounts.size() == MAX_DERIVED) {
+            return accounts.get(MAX_DERIVED - 1);
+        }
+        return last == Integer.MAX_VALUE ? 0 : last;
     }
 
     /**
@@ -76,7 +90,7 @@ final class NetworkAddresses {
         final List<Long> accounts =
                 Sql.list(connection, NEXT, row -> row.getLong(1), Math.max(after + 1, ReservedAccounts.FIRST_CUSTOMER));
         for (final long account : accounts) {
-            issueAddress(connection, Math.toIntExact(account));
+            record(connection, Math.toIntExact(account), false);
         }
         return accounts.isEmpty() ? 0 : accounts.get(accounts.size() - 1);
     }
@@ -97,9 +111,11 @@ final class NetworkAddresses {
                         entry.getKey());
             }
         }
-        while (complete(connection) > 0) {
-            // Recreates the deleted rows with the correct accounts.
-        }
+        // Recreates the deleted rows with the correct accounts.
+        long after = 0;
+        do {
+            after = complete(connection, after);
+        } while (after != 0);
         return recorded(connection, addresses);
     }
 
@@ -123,6 +139,14 @@ final class NetworkAddresses {
                 && own.deposit((int) account).equals(address);
     }
 
+    private String record(final Connection connection, final int account, final boolean isIssued) throws SQLException {
+        final String address = own.deposit(account);
+        if (Sql.change(connection, RECORD, name, address, (long) account, isIssued) == 0) {
+            repair(connection, address, account);
+        }
+        return address;
+    }
+
     /** Handles an insert conflict. If the existing row is wrong, replaces it and raises an alarm. */
     private void repair(final Connection connection, final String address, final int account) throws SQLException {
         final int wrong = Sql.change(
@@ -136,7 +160,7 @@ final class NetworkAddresses {
                 address);
         if (wrong > 0) {
             alarm(account);
-            Sql.change(connection, RECORD, name, address, (long) account);
+            Sql.change(connection, RECORD, name, address, (long) account, true);
         }
     }
 

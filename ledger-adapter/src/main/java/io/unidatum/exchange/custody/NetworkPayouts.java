@@ -20,8 +20,16 @@ final class NetworkPayouts {
     private static final String FORGOTTEN = "forgotten";
     private static final String RESERVE = "reserve";
 
-    /** The number of rounds between checks of the fee reserve. Summing all flows is expensive. */
+    /** The number of rounds between checks of the fee reserve. */
     private static final int ROUNDS_FOR_RESERVE = 2;
+
+    /** Adds the flows after the latest checkpoint, if reconciliation has stored one. */
+    private static final String RESERVE_LEFT = """
+            SELECT coalesce(t.reserve - t.cost, 0) + (SELECT coalesce(sum(f.reserve - coalesce(f.cost, 0)), 0)
+              FROM network_flows f WHERE f.network = here.network AND f.asset = here.asset
+                AND f.block_height >= coalesce(t.block_height + 1, -1))
+            FROM (SELECT ?::text AS network, ?::text AS asset) here LEFT JOIN LATERAL (SELECT * FROM network_totals
+              WHERE network = here.network AND asset = here.asset ORDER BY block_height DESC LIMIT 1) t ON true""";
 
     private final NetworkSession session;
     private final OpenPayments payments;
@@ -34,7 +42,8 @@ final class NetworkPayouts {
     private long nextRoundMs;
     private long rounds;
 
-    NetworkPayouts(final NetworkSession session, final VaultClient vault, final ClusterCommands commands) throws SQLException {
+    NetworkPayouts(final NetworkSession session, final VaultClient vault, final ClusterCommands commands)
+            throws SQLException {
         this.session = session;
         payments = new OpenPayments(session, vault);
         ends = new PaymentFinalizer(session, payments, commands);
@@ -123,10 +132,7 @@ final class NetworkPayouts {
     private void watchReserve() throws SQLException {
         final NetworkAsset coin = session.settings().coin();
         final BigInteger left = session.list(
-                        "SELECT coalesce(sum(reserve - coalesce(cost, 0)), 0) FROM network_flows"
-                                + " WHERE network = ? AND asset = ?",
-                        row -> row.getBigDecimal(1).toBigInteger(),
-                        coin.asset())
+                        RESERVE_LEFT, row -> row.getBigDecimal(1).toBigInteger(), coin.asset())
                 .get(0);
         facts.put(RESERVE, new BigDecimal(coin.text(left)));
         if (left.compareTo(coin.units(session.settings().reserveMinimum())) < 0) {

@@ -64,6 +64,7 @@ final class NetworkWatch implements Agent {
     private long nextAuditMs = Long.MIN_VALUE;
     private long busyUntilMs = Long.MIN_VALUE;
     private long audited;
+    private long completed;
     private boolean hasNews;
     private volatile Term paymentsRecoveredIn;
     private volatile Map<String, Object> health = Map.of("status", "DOWN", "message", "PostgreSQL is not there yet");
@@ -188,6 +189,8 @@ final class NetworkWatch implements Agent {
         if (nowMs >= nextAuditMs) {
             nextAuditMs = nowMs + context.roundMs;
             audited = session.database().byIndex(connection -> addresses.audit(connection, audited));
+            // Keeps up with new accounts, so that the next session has few addresses to derive before it reads blocks.
+            completed = session.database().byIndex(connection -> addresses.complete(connection, completed));
         }
         final Map<String, Object> facts = facts("UP", null);
         facts.put("height", head.height());

@@ -8,7 +8,6 @@ import io.unidatum.exchange.runtime.settings.SettingField;
 import io.unidatum.exchange.runtime.time.SteadyClock;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.function.Supplier;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.IdleStrategy;
@@ -57,13 +56,6 @@ public final class SettlementContext {
             name = "SETTLEMENT_WINDOW_MS",
             text = "Minimum period of trading that one settlement nets; grows automatically when the node is slow")
     public int windowMs = 20;
-
-    /** Used by the launcher to configure reconciliation, not by settlement itself. */
-    @Setting(
-            name = "RECONCILE_INTERVAL_S",
-            min = 0,
-            text = "Pause between reconciliations of state machine, ledger and chain; 0 = none")
-    public Duration reconcileInterval = Duration.ofSeconds(300);
 
     /** Includes the block reward. If null, the cap is derived from the validator's stake. */
     @Setting(

@@ -44,7 +44,7 @@ class ReconcilerTest {
     private final Map<String, Long> chain = new HashMap<>(Map.of(CUSTODY, 900L, CLEARING, 100L));
     private final Set<String> transactions = new HashSet<>(Set.of(TX, FUNDING));
     private List<BalancesPage> pages = List.of(
-            page(2, entry(1001, DEC, 600, 10), entry(1001, USD, 4_000, 0)),
+            page(1002, entry(1001, DEC, 600, 10), entry(1001, USD, 4_000, 0)),
             page(0, entry(1002, DEC, 390, 0), entry(1002, USD, 5_500, 500)));
     private String database;
     private HttpServer node;

@@ -4,7 +4,6 @@ import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.sql.Connection;
@@ -25,8 +24,6 @@ final class AssetSurvey {
     /** The extra blocks to wait after a reorg, since its transactions are usually mined again soon. */
     private static final int BLOCKS_FOR_LOST_DEPOSITS = 3;
 
-    private static final String NEXT_HEIGHT = "SELECT next_height FROM network_scans WHERE network = ?";
-
     private final String asset;
     private final OwnedAmounts owned;
     private final List<NetworkBooks> allBooks = new ArrayList<>();
@@ -36,18 +33,24 @@ final class AssetSurvey {
     private boolean isAllOnNetworks = true;
     private boolean areNodesReliable = true;
 
-    /** Reads the records. */
-    AssetSurvey(final Connection connection, final String asset, final List<NetworkSettings> networks)
+    /** Reads the records; see {@link NetworkBooks#read}. */
+    AssetSurvey(
+            final Connection connection,
+            final RunScope scope,
+            final String asset,
+            final List<NetworkSettings> networks,
+            final Set<Integer> accounts,
+            final boolean isExact)
             throws SQLException {
         this.asset = asset;
         owned = OwnedAmounts.read(connection, asset);
         for (final NetworkSettings network : networks) {
             for (final NetworkAsset listed : network.assetsAndCoin()) {
                 if (listed.asset().equals(asset)) {
-                    final long height = Sql.number(connection, NEXT_HEIGHT, network.name()) - 1;
+                    final long height = NetworkBooks.scannedHeight(connection, network.name());
                     isAllOnNetworks &= height >= 0 && !listed.isElsewhere() && network.asset(asset) != null;
                     if (height >= 0) {
-                        allBooks.add(NetworkBooks.read(connection, network, listed, height));
+                        allBooks.add(NetworkBooks.read(connection, scope, network, listed, accounts, isExact));
                     }
                 }
             }
@@ -68,7 +71,8 @@ final class AssetSurvey {
             for (final URI node : books.network().nodes()) {
                 try {
                     if (queryAllNodes || responses.isEmpty()) {
-                        responses.add(query(books, node, accounts, onProgress));
+                        responses.add(
+                                new NetworkComparison(books, NetworkHoldings.read(books, node, accounts, onProgress)));
                     }
                 } catch (final NodeException ex) {
                     failure = ex.getMessage();
@@ -124,18 +128,6 @@ final class AssetSurvey {
         // loss.
         final BigDecimal shortfall = deficit.subtract(fees).max(deficit.min(loss));
         return Optional.of(new Coverage(asset, shortfall, loss, scans));
-    }
-
-    private static NetworkComparison query(
-            final NetworkBooks books, final URI node, final Set<Integer> accounts, final Runnable onProgress)
-            throws NodeException {
-        final NetworkHoldings holdings = NetworkHoldings.read(books, node, accounts, onProgress);
-        final NetworkComparison comparison = new NetworkComparison(books, holdings);
-        final Set<Integer> used = books.addresses().keySet();
-        if (comparison.lacksFundsAtAddresses() && !holdings.reported().keySet().containsAll(used)) {
-            return new NetworkComparison(books, NetworkHoldings.read(books, node, used, onProgress));
-        }
-        return comparison;
     }
 
     private void accept(final NetworkBooks books, final List<NetworkComparison> responses) {

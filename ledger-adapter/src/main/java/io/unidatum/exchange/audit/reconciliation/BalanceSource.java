@@ -2,13 +2,13 @@ package io.unidatum.exchange.audit.reconciliation;
 
 import io.unidatum.exchange.client.BalancesPage;
 
-/** The state machine's balances, page by page. */
+/** The state machine's balances, page by page. Implementations must be thread safe. */
 @FunctionalInterface
 public interface BalanceSource {
     /**
      * Requests a page of balances.
      *
-     * @param cursor 0 for the first page, or else the cursor from the previous page.
+     * @param cursor the lowest account id to include.
      * @throws RuntimeException if the cluster does not respond.
      */
     BalancesPage page(long cursor);

@@ -1,95 +1,112 @@
 package io.unidatum.exchange.audit.reconciliation;
 
-import io.unidatum.exchange.client.BalancesPage;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** Reads ledger balances, both as stored rows and as sums of entries, in the caller's snapshot. */
+/** Sums accounts' ledger entries in the caller's snapshot, starting from checkpoints or opening balances. */
 final class LedgerSums {
-    /** Entries of single accounts are found by the index on (account_id, asset_id, sequence). */
-    private static final String PAGE = """
-            SELECT p.account_id, p.asset_id, coalesce(c.amount, 0) + coalesce((SELECT sum(e.amount)
-                FROM ledger_entries e WHERE e.account_id = p.account_id AND e.asset_id = p.asset_id
-                AND e.sequence > coalesce(c.sequence, 0) AND e.sequence <= ?), 0),
-              coalesce((SELECT sum(e.amount) FROM ledger_entries e WHERE e.account_id = p.account_id
-                AND e.asset_id = p.asset_id AND e.sequence > ?), 0),
-              b.available, b.held, coalesce(b.sequence, -1),
-              coalesce((SELECT name FROM assets WHERE asset_id = p.asset_id), 'asset ' || p.asset_id)
-            FROM unnest(?::bigint[], ?::integer[]) WITH ORDINALITY AS p (account_id, asset_id, place)
-            LEFT JOIN reconciliation_checkpoints c ON ? AND c.account_id = p.account_id AND c.asset_id = p.asset_id
-              AND c.sequence <= ?
-            LEFT JOIN balances b ON b.account_id = p.account_id AND b.asset_id = p.asset_id
-            ORDER BY p.place""";
-
+    private static final String ENTRIES = "SELECT account_id, asset_id, sequence, amount FROM ledger_entries";
+    private static final String OPENING = """
+            SELECT k.account_id, k.asset_id, coalesce((SELECT o.amount FROM opening_balances o
+              WHERE o.account_id = k.account_id AND o.asset_id = k.asset_id), 0)
+            FROM unnest(?::bigint[], ?::integer[]) AS k (account_id, asset_id)""";
+    private static final String CHECKPOINTS = """
+            SELECT c.* FROM unnest(?::bigint[], ?::bigint[]) AS r (first, last) CROSS JOIN LATERAL (
+              SELECT account_id, asset_id, sequence, amount FROM reconciliation_checkpoints
+              WHERE account_id BETWEEN r.first AND r.last OFFSET 0) c""";
     private static final String CHECKPOINT = """
-            INSERT INTO reconciliation_checkpoints SELECT u.account_id, u.asset_id, ?, u.amount
-            FROM unnest(?::bigint[], ?::integer[], ?::bigint[]) AS u (account_id, asset_id, amount)
-            ON CONFLICT (account_id, asset_id) DO UPDATE SET sequence = excluded.sequence, amount = excluded.amount
-              WHERE reconciliation_checkpoints.sequence < excluded.sequence""";
+            INSERT INTO reconciliation_checkpoints
+            SELECT * FROM unnest(?::bigint[], ?::integer[], ?::bigint[], ?::numeric[])
+            ON CONFLICT (account_id, asset_id) DO UPDATE SET sequence = excluded.sequence, amount = excluded.amount""";
 
     private LedgerSums() {}
-
-    /**
-     * A balance according to the ledger.
-     *
-     * @param available the value in the balance row; null if there is no row.
-     * @param rowSequence the sequence of the row's last change; -1 if there is no row.
-     */
-    record Balance(BigDecimal summed, BigDecimal later, Long available, long held, long rowSequence, String asset) {}
-
-    /** Receives a state machine balance together with its ledger counterpart. */
-    @FunctionalInterface
-    interface Consumer {
-        void accept(BalancesPage.Entry entry, Balance balance);
-    }
 
     static long sequence(final Connection connection) throws SQLException {
         return Sql.number(connection, "SELECT sequence FROM journal_position WHERE consumer = 'ledger'");
     }
 
-    static void page(
-            final Connection connection,
-            final BalancesPage page,
-            final boolean completeHistory,
-            final Consumer consumer)
+    /** Returns the last event that the opening balances include. Entries up to it may have been archived. */
+    static long openingSequence(final Connection connection) throws SQLException {
+        return Sql.number(connection, "SELECT sequence FROM opening_position");
+    }
+
+    static Map<Integer, String> assetNames(final Connection connection) throws SQLException {
+        final Map<Integer, String> names = new TreeMap<>();
+        Sql.each(connection, "SELECT asset_id, name FROM assets", row -> names.put(row.getInt(1), row.getString(2)));
+        return names;
+    }
+
+    static Map<BalanceKey, PartialSum> checkpoints(final Connection connection, final List<AccountRange> ranges)
             throws SQLException {
-        final List<BalancesPage.Entry> entries = page.entries();
-        final List<Balance> balances = Sql.list(
+        return byKey(Sql.list(
                 connection,
-                PAGE,
-                row -> new Balance(
-                        row.getBigDecimal(3),
-                        row.getBigDecimal(4),
-                        row.getObject(5, Long.class),
-                        row.getLong(6),
-                        row.getLong(7),
-                        row.getString(8)),
-                page.sequence(),
-                page.sequence(),
-                entries.stream().map(BalancesPage.Entry::account).toArray(Long[]::new),
-                entries.stream().map(BalancesPage.Entry::assetId).toArray(Integer[]::new),
-                !completeHistory,
-                page.sequence());
-        if (balances.size() != entries.size()) {
-            throw new SQLException("a balance is missing from the query result");
-        }
-        for (int i = 0; i < entries.size(); i++) {
-            consumer.accept(entries.get(i), balances.get(i));
+                CHECKPOINTS,
+                row -> new PartialSum(row.getLong(1), row.getInt(2), row.getLong(3), row.getBigDecimal(4), false),
+                AccountRange.firsts(ranges),
+                AccountRange.lasts(ranges)));
+    }
+
+    /** Returns each key's starting point: the sum of an earlier step, or else its checkpoint, or else zero. */
+    static List<PartialSum> starts(
+            final Collection<BalanceKey> keys,
+            final List<PartialSum> carried,
+            final Map<BalanceKey, PartialSum> checkpoints) {
+        final Map<BalanceKey, PartialSum> known = new HashMap<>(checkpoints);
+        known.putAll(byKey(carried));
+        return keys.stream()
+                .map(key -> known.getOrDefault(key, PartialSum.empty(key.account(), key.asset()))
+                        .reopened())
+                .toList();
+    }
+
+    /** Adds a bounded number of entries to the incomplete sums. */
+    static List<PartialSum> advance(final Connection connection, final List<PartialSum> sums, final SliceSize size)
+            throws SQLException {
+        return PartialSum.advance(connection, ENTRIES, skipArchived(connection, sums), Long.MAX_VALUE, size.rows());
+    }
+
+    /** Stores sums that were verified. */
+    static void checkpoint(final RunScope scope, final List<PartialSum> sums) throws SQLException {
+        if (!sums.isEmpty()) {
+            scope.write(connection -> Sql.change(
+                    connection,
+                    CHECKPOINT,
+                    sums.stream().mapToLong(PartialSum::owner).toArray(),
+                    sums.stream().mapToInt(PartialSum::group).toArray(),
+                    sums.stream().mapToLong(PartialSum::position).toArray(),
+                    sums.stream().map(sum -> sum.amount().toPlainString()).toArray(String[]::new)));
         }
     }
 
-    /** Checkpoints the sums that were verified. */
-    static void checkpoint(final Connection connection, final List<BalancesPage.Entry> entries, final long sequence)
+    /** Replaces sums that end in the archived history by opening balances. Archiving can happen between any steps. */
+    private static List<PartialSum> skipArchived(final Connection connection, final List<PartialSum> sums)
             throws SQLException {
-        Sql.change(
+        final long opening = openingSequence(connection);
+        final List<PartialSum> outdated =
+                sums.stream().filter(sum -> sum.position() < opening).toList();
+        if (outdated.isEmpty()) {
+            return sums;
+        }
+        final Map<BalanceKey, PartialSum> openings = byKey(Sql.list(
                 connection,
-                CHECKPOINT,
-                sequence,
-                entries.stream().map(BalancesPage.Entry::account).toArray(Long[]::new),
-                entries.stream().map(BalancesPage.Entry::assetId).toArray(Integer[]::new),
-                entries.stream().map(entry -> entry.available() + entry.held()).toArray(Long[]::new));
+                OPENING,
+                row -> new PartialSum(row.getLong(1), row.getInt(2), opening, row.getBigDecimal(3), false),
+                outdated.stream().mapToLong(PartialSum::owner).toArray(),
+                outdated.stream().mapToInt(PartialSum::group).toArray()));
+        return sums.stream()
+                .map(sum -> openings.getOrDefault(BalanceKey.of(sum), sum))
+                .toList();
+    }
+
+    private static Map<BalanceKey, PartialSum> byKey(final List<PartialSum> sums) {
+        return sums.stream().collect(Collectors.toMap(BalanceKey::of, Function.identity()));
     }
 }

@@ -1,79 +1,139 @@
 package io.unidatum.exchange.audit.reconciliation;
 
-import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
-import io.unidatum.exchange.protocol.ReservedAccounts;
-import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.network.NodeException;
+import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Compares each asset's records with its networks, and what all of them hold with what customers own. */
 final class NetworkCheck {
     private static final int ATTEMPTS = 3;
-    private static final String ACCOUNTS = "SELECT account_id FROM accounts WHERE account_id BETWEEN ? AND 2147483647";
 
     private final List<NetworkSettings> networks;
-    private final Database database;
+    private final RunScope scope;
     private final Duration retryDelay;
+    private final Map<String, List<Listing>> listings = new LinkedHashMap<>();
 
-    NetworkCheck(final List<NetworkSettings> networks, final Database database, final Duration retryDelay) {
+    private record Listing(NetworkSettings network, NetworkAsset asset, NetworkHistory history) {}
+
+    NetworkCheck(final List<NetworkSettings> networks, final RunScope scope, final Duration retryDelay) {
         this.networks = networks;
-        this.database = database;
+        this.scope = scope;
         this.retryDelay = retryDelay;
+        for (final NetworkSettings network : networks) {
+            for (final NetworkAsset asset : network.assetsAndCoin()) {
+                listings.computeIfAbsent(asset.asset(), name -> new ArrayList<>())
+                        .add(new Listing(network, asset, new NetworkHistory(scope, network.name(), asset.asset())));
+            }
+        }
     }
 
-    /**
-     * A complete run queries every account's address, and a quick run only those that have changed.
-     *
-     * @param remember whether to store the balances for later quick runs.
-     */
-    void run(final Report report, final boolean remember) throws SQLException, InterruptedException {
-        final Set<Integer> accounts = new HashSet<>();
-        if (report.completeHistory() && !networks.isEmpty()) {
-            database.change(connection -> Sql.each(
-                    connection, ACCOUNTS, row -> accounts.add(row.getInt(1)), ReservedAccounts.FIRST_CUSTOMER));
+    /** The scans of a scheduled full run. They correct the stored values, and the next quick run compares them. */
+    List<Scan> scans() {
+        final List<Scan> scans = new ArrayList<>();
+        listings.values().stream().flatMap(List::stream).forEach(listing -> {
+            scans.add(listing.history());
+            scans.add(new AddressScan(scope, listing.network(), listing.asset(), accounts -> {}));
+        });
+        return scans;
+    }
+
+    void run(final Run run) throws InterruptedException {
+        for (final String asset : listings.keySet()) {
+            run.report().attempt(() -> check(asset, run));
         }
-        final List<String> assets = networks.stream()
-                .flatMap(network -> network.assetsAndCoin().stream())
-                .map(NetworkAsset::asset)
-                .distinct()
-                .toList();
-        for (final String asset : assets) {
-            final AssetSurvey survey = survey(asset, accounts, report);
-            survey.differences().forEach(report::add);
-            survey.problems().forEach(report::unfinished);
-            survey.coverage().ifPresent(report::assessed);
-            for (final NetworkComparison comparison : survey.comparisons()) {
-                comparison.notes().forEach(report::note);
-                if (remember) {
-                    database.change(connection -> AddressRecord.remember(
-                            connection,
-                            comparison.books(),
-                            comparison.holdings().reported()));
-                }
+    }
+
+    private void check(final String asset, final Run run) throws SQLException, InterruptedException {
+        final Report report = run.report();
+        final Set<Integer> accounts = new HashSet<>();
+        for (final Listing listing : listings.get(asset)) {
+            listing.history().checkpoint(report::progress);
+            if (scope.isFull()) {
+                run.scan(new AddressScan(scope, listing.network(), listing.asset(), accounts::addAll));
             }
+        }
+        final AssetSurvey survey = survey(asset, accounts, report);
+        survey.differences().forEach(report::add);
+        survey.problems().forEach(report::unfinished);
+        survey.coverage().ifPresent(report::assessed);
+        for (final NetworkComparison comparison : survey.comparisons()) {
+            comparison.notes().forEach(report::note);
+            scope.write(connection -> AddressRecord.remember(
+                    connection, comparison.books(), comparison.holdings().reported()));
         }
     }
 
     /**
      * Retries after any mismatch or failure, since a reorg can occur during a survey. The last attempt queries all
-     * nodes.
+     * nodes. After a mismatch no stored value is trusted, so an outdated one can never pause withdrawals.
      */
     private AssetSurvey survey(final String asset, final Set<Integer> accounts, final Report report)
             throws SQLException, InterruptedException {
+        boolean hadMismatch = false;
         for (int attempt = 1; ; attempt++) {
-            final AssetSurvey survey = database.transact(connection -> new AssetSurvey(connection, asset, networks));
-            final boolean isLast = attempt == ATTEMPTS;
+            final boolean isExact = scope.isFull() || hadMismatch;
+            final boolean isLast = attempt >= ATTEMPTS;
+            final AssetSurvey survey = scope.reading()
+                    .transact(connection -> new AssetSurvey(connection, scope, asset, networks, accounts, isExact));
             survey.compare(accounts, isLast, report::progress);
-            if (isLast || survey.differences().isEmpty() && survey.problems().isEmpty()) {
+            final List<NetworkComparison> lacking = survey.comparisons().stream()
+                    .filter(NetworkComparison::lacksFundsAtAddresses)
+                    .toList();
+            final boolean hasDifferences = !survey.differences().isEmpty();
+            if (!hadMismatch && (hasDifferences || !lacking.isEmpty())) {
+                hadMismatch = true;
+                for (final NetworkComparison comparison : lacking) {
+                    findChangedAddresses(comparison.books(), accounts, report);
+                }
+            } else if (isLast || !hasDifferences && survey.problems().isEmpty()) {
+                if (isExact) {
+                    discardWrongCheckpoints(survey);
+                }
                 return survey;
             }
             TimeUnit.MILLISECONDS.sleep(retryDelay.toMillis());
+        }
+    }
+
+    /** Queries every node, since a stored balance may have come from a faulty one. */
+    private void findChangedAddresses(final NetworkBooks books, final Set<Integer> accounts, final Report report)
+            throws SQLException {
+        final AddressScan scan = new AddressScan(scope, books.network(), books.asset(), accounts::addAll);
+        NodeException failure = null;
+        boolean isComplete = false;
+        for (final URI node : books.network().nodes()) {
+            try {
+                final Progress progress = new Progress();
+                while (!scan.step(progress, node)) {
+                    report.progress();
+                }
+                isComplete = true;
+            } catch (final NodeException ex) {
+                failure = ex;
+            }
+        }
+        if (!isComplete) {
+            throw new IllegalStateException(
+                    books.network().name() + " was not compared: " + failure.getMessage(), failure);
+        }
+    }
+
+    private void discardWrongCheckpoints(final AssetSurvey survey) throws SQLException {
+        for (final NetworkComparison comparison : survey.comparisons()) {
+            final NetworkBooks books = comparison.books();
+            if (books.hasWrongCheckpoint()) {
+                new NetworkHistory(scope, books.network().name(), books.asset().asset()).discardAfter(Long.MIN_VALUE);
+            }
         }
     }
 }

@@ -34,7 +34,7 @@ final class NetworkComparison {
         this.holdings = holdings;
         asset = books.asset();
         balances = holdings.balances();
-        final BigInteger atAddresses = sum(balances.values().stream());
+        final BigInteger atAddresses = sum(balances.values().stream()).add(books.dormant());
         found = holdings.inWallets().add(atAddresses);
         frozen = sum(holdings.frozen().stream().map(NetworkHoldings.Holding::units));
         frozenOwned = sum(holdings.frozen().stream().map(this::owned));

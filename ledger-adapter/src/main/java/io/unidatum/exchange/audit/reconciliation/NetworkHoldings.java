@@ -72,7 +72,7 @@ final class NetworkHoldings {
         return reported;
     }
 
-    /** The balances of all deposit addresses, by account. */
+    /** The balances of all active deposit addresses, by account. */
     Map<Integer, BigInteger> balances() {
         final Map<Integer, BigInteger> all = new TreeMap<>(reported);
         books.addresses().forEach((account, address) -> all.putIfAbsent(account, address.lastBalance()));

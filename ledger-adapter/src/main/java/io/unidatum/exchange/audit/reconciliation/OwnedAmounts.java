@@ -15,7 +15,7 @@ record OwnedAmounts(BigDecimal total, BigDecimal byCustomers) {
     private static final String SUMS = """
             SELECT coalesce(sum(b.available + b.held), 0),
               coalesce(sum(b.available + b.held) FILTER (WHERE b.account_id >= ?), 0)
-            FROM balances b JOIN assets a USING (asset_id) WHERE a.name = ?""";
+            FROM balances b WHERE b.asset_id = (SELECT asset_id FROM assets WHERE name = ?)""";
 
     static OwnedAmounts read(final Connection connection, final String asset) throws SQLException {
         return Sql.find(

@@ -14,10 +14,10 @@ import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.Watchdog;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.net.URI;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs reconciliation on a schedule. The first run and one run per day check all entries; the others start from the
- * checkpoints. A new difference is rechecked early, since it may be caused by funds in flight. Thread safe.
+ * Runs quick reconciliations on a schedule, and gives the {@link FullRun} short turns between them. A new difference is
+ * rechecked early, since it may be caused by funds in flight. Thread safe.
  */
 public final class Reconciliation implements LedgerCompanion {
     private static final Logger LOGGER = LoggerFactory.getLogger(Reconciliation.class);
@@ -41,13 +41,19 @@ public final class Reconciliation implements LedgerCompanion {
             INSERT INTO reconciliation_runs
               (started_at, finished_at, complete_history, sequence, balances, differences, problem, report)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?)""";
-    private static final long FIRST_DELAY_MS = 15_000;
-    private static final Duration COMPLETE_EVERY = Duration.ofDays(1);
+    private static final long MAX_PAUSE_MS = 15_000;
+
+    /** The pause is this many times as long as a turn of the full run, which leaves PostgreSQL time for the ledger. */
+    private static final int PAUSE_PER_TURN = 3;
+
+    /** A quick run postpones the rest of a scan after this time, so that a backlog does not delay the networks. */
+    private static final Duration QUICK_SCAN_LIMIT = Duration.ofSeconds(20);
+
     private static final long PAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(5);
     private static final long CLOSE_SECONDS = 5;
 
-    /** The limit is long because one query of a complete run sums the whole ledger. */
+    /** The limit is long because a mismatch on a network is verified against all of its history. */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(30);
 
     private final Duration interval;
@@ -64,13 +70,11 @@ public final class Reconciliation implements LedgerCompanion {
     private CommandGateway cluster;
     private ScheduledExecutorService executor;
     private DecoinNodeClient node;
-    private long lastCompleteNs;
-
-    /** A complete run that keeps failing alternates with quick ones, which can still find a shortfall. */
-    private boolean wasComplete;
-
+    private RunScope quickScope;
+    private FullRun fullRun;
     private volatile Terms terms = Terms.always();
     private volatile Report last;
+    private volatile FullRun.Turn lastTurn;
 
     /**
      * Creates the component without starting it.
@@ -123,10 +127,14 @@ public final class Reconciliation implements LedgerCompanion {
             facts.put("message", interval.isZero() ? "switched off" : "has not run yet");
             return watchdog.health(facts);
         }
-        facts.put("message", message(report));
-        facts.put("clean", report.isClean());
+        final FullRun.Turn turn = lastTurn;
+        final String problem =
+                report.problem().isEmpty() && turn != null ? turn.report().problem() : report.problem();
+        facts.put("message", message(report, problem));
+        facts.put("clean", report.isClean() && problem.isEmpty());
+        facts.put("fullRunUnderWay", turn != null && turn.isUnderWay());
         facts.put("differences", report.differenceCount());
-        facts.put("finished", report.problem().isEmpty());
+        facts.put("finished", problem.isEmpty());
         facts.put("balances", report.balances());
         facts.put("sequence", report.sequence());
         facts.put(
@@ -164,11 +172,7 @@ public final class Reconciliation implements LedgerCompanion {
         final Reconciler reconciler =
                 new Reconciler(cursor -> session.balances(cursor, PAGE_TIMEOUT_NS), dataSource, node, networks);
         executor = Executors.newSingleThreadScheduledExecutor(Daemons.named("reconciliation"));
-        executor.scheduleWithFixedDelay(
-                () -> run(reconciler, dataSource),
-                Math.min(FIRST_DELAY_MS, interval.toMillis()),
-                Math.min(FIRST_DELAY_MS, interval.toMillis()),
-                TimeUnit.MILLISECONDS);
+        executor.scheduleWithFixedDelay(() -> run(reconciler, dataSource), pauseMs(), pauseMs(), TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -192,65 +196,90 @@ public final class Reconciliation implements LedgerCompanion {
         }
         if (current != term) {
             term = current;
-            guard = new SolvencyGuard(new Database(dataSource, current), hasDemoBalances);
-        }
-        if (!schedule.isDue(System.nanoTime()) && !guard.wantsEarlyRun()) {
-            return;
+            final Database reading = new Database(dataSource);
+            final Database writing = new Database(dataSource, current);
+            final RunScope fullScope = new RunScope(true, reading, writing, SliceSize.DEFAULT);
+            quickScope = new RunScope(false, reading, writing, SliceSize.DEFAULT);
+            fullRun = new FullRun(reconciler.fullScans(fullScope), fullScope, InstantSource.system(), interval);
+            guard = new SolvencyGuard(writing, hasDemoBalances);
         }
         try {
-            final boolean complete =
-                    !wasComplete && (runs.get() == 0 || System.nanoTime() - lastCompleteNs > COMPLETE_EVERY.toNanos());
-            wasComplete = complete;
-            final Set<String> recovered = recoveredNetworks.get();
-            final Report report = reconciler.run(complete, true, watchdog::progress);
-            if (Thread.currentThread().isInterrupted()) {
-                return;
+            final boolean hasFullRunEnded = !guard.wantsEarlyRun() && continueFullRun();
+            final boolean hasBacklog = last != null && last.hasBacklog();
+            if (hasFullRunEnded || hasBacklog || schedule.isDue(System.nanoTime()) || guard.wantsEarlyRun()) {
+                runQuick(reconciler, hasFullRunEnded);
             }
-            if (complete && report.problem().isEmpty()) {
-                lastCompleteNs = System.nanoTime();
-            }
-            schedule.ended(System.nanoTime(), report.differenceCount());
-            last = report;
-            runs.incrementAndGet();
-            if (report.isClean()) {
-                LOGGER.info(
-                        "event=reconciled clean=true sequence={} balances={} complete_history={}",
-                        report.sequence(),
-                        report.balances(),
-                        complete);
-            } else {
-                LOGGER.error("event=reconciled clean=false report=\"{}\"", report.text());
-            }
-            guard.onRun(report.coverage(), recovered);
-            record(dataSource, report);
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
         } catch (final SQLException | RuntimeException ex) {
             schedule.failed(System.nanoTime());
             LOGGER.error("event=reconciliation_failed", ex);
         }
     }
 
-    private static void record(final DataSource dataSource, final Report report) throws SQLException {
-        try (Connection connection = dataSource.getConnection()) {
-            Sql.change(
-                    connection,
-                    RECORD,
-                    report.started(),
-                    report.finished(),
-                    report.completeHistory(),
+    private long pauseMs() {
+        return Math.min(MAX_PAUSE_MS, interval.toMillis());
+    }
+
+    /** Returns whether the full run has ended in this turn. */
+    private boolean continueFullRun() throws InterruptedException {
+        lastTurn = fullRun.turn(Duration.ofMillis(pauseMs()).dividedBy(PAUSE_PER_TURN), watchdog::progress);
+        return lastTurn.hasEnded();
+    }
+
+    /** A quick run also concludes a full one: it compares the networks, using the values that the full run verified. */
+    private void runQuick(final Reconciler reconciler, final boolean hasFullRunEnded) throws SQLException {
+        final Set<String> recovered = recoveredNetworks.get();
+        final Report report = reconciler.run(quickScope, QUICK_SCAN_LIMIT, watchdog::progress);
+        if (Thread.currentThread().isInterrupted()) {
+            return;
+        }
+        schedule.ended(System.nanoTime(), report.differenceCount());
+        report.inherit(lastTurn.report());
+        last = report;
+        runs.incrementAndGet();
+        log(report);
+        guard.onRun(report.coverage(), recovered);
+        if (hasFullRunEnded) {
+            log(lastTurn.report());
+        }
+        final List<Report> ended = hasFullRunEnded ? List.of(lastTurn.report(), report) : List.of(report);
+        quickScope.write(connection -> Sql.batch(connection, RECORD, ended, Reconciliation::columns));
+    }
+
+    private static void log(final Report report) {
+        if (report.isClean()) {
+            LOGGER.info(
+                    "event=reconciled clean=true sequence={} balances={} complete_history={}",
                     report.sequence(),
                     report.balances(),
-                    report.differenceCount(),
-                    report.problem().isEmpty() ? null : report.problem(),
-                    report.text());
+                    report.completeHistory());
+        } else if (report.hasBacklog() && report.differenceCount() == 0) {
+            LOGGER.info("event=reconciliation_continues reason=\"{}\"", report.problem());
+        } else {
+            LOGGER.error("event=reconciled clean=false report=\"{}\"", report.text());
         }
     }
 
-    private static String message(final Report report) {
+    private static Object[] columns(final Report report) {
+        return new Object[] {
+            report.started(),
+            report.finished(),
+            report.completeHistory(),
+            report.sequence(),
+            report.balances(),
+            report.differenceCount(),
+            report.problem().isEmpty() ? null : report.problem(),
+            report.text()
+        };
+    }
+
+    private static String message(final Report report, final String problem) {
         if (report.differenceCount() > 0) {
             return report.differenceCount() + " differences between state machine, ledger and chain, such as: "
                     + report.differences().get(0).line()
                     + ". Run 'exchange reconcile' and see 'exchange manual reconciliation#what-differences-mean'";
         }
-        return report.problem().isEmpty() ? "everything agrees" : "the last run did not finish: " + report.problem();
+        return problem.isEmpty() ? "everything agrees" : "the last run did not finish: " + problem;
     }
 }

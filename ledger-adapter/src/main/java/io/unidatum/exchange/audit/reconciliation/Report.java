@@ -1,5 +1,6 @@
 package io.unidatum.exchange.audit.reconciliation;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,25 +10,21 @@ import java.util.Set;
 
 /** The result of a reconciliation run. It is filled by the run's thread and not modified afterwards. */
 public final class Report {
-    /** Differences beyond this limit are counted but not stored. */
-    private static final int MAX_KEPT = 1_000;
-
-    private final Instant started = Instant.now();
     private final boolean completeHistory;
-    private final List<Difference> differences = new ArrayList<>();
+    private final Findings findings = new Findings();
     private final List<String> notes = new ArrayList<>();
     private final List<Coverage> coverage = new ArrayList<>();
     private final Set<String> problems = new LinkedHashSet<>();
     private final Runnable onProgress;
-    private long differenceCount;
-    private long accounts;
-    private long balances;
-    private long assets;
-    private long wallets;
-    private long transfers;
-    private long sequence;
+    private boolean hasBacklog;
+    private Instant started = Instant.now();
     private String problem = "";
     private Instant finished = started;
+
+    /** A part of a run that can fail independently of the others. */
+    interface Part {
+        void run() throws SQLException, InterruptedException;
+    }
 
     Report(final boolean completeHistory, final Runnable onProgress) {
         this.onProgress = onProgress;
@@ -36,22 +33,22 @@ public final class Report {
 
     /** Whether everything was compared and is equal. */
     public boolean isClean() {
-        return problem.isEmpty() && differenceCount == 0;
+        return problem.isEmpty() && findings.differenceCount == 0;
     }
 
     /** The command's exit code: 0 if all is equal, 1 if there are differences, 2 if the run could not be finished. */
     public int exitCode() {
-        return differenceCount > 0 ? 1 : problem.isEmpty() ? 0 : 2;
+        return findings.differenceCount > 0 ? 1 : problem.isEmpty() ? 0 : 2;
     }
 
     /** The first thousand differences, in the order in which they were found. */
     public List<Difference> differences() {
-        return List.copyOf(differences);
+        return List.copyOf(findings.differences);
     }
 
     /** The total number of differences, including those that were not stored. */
     public long differenceCount() {
-        return differenceCount;
+        return findings.differenceCount;
     }
 
     /** Returns the reason why the run could not finish; empty if it finished. */
@@ -61,12 +58,12 @@ public final class Report {
 
     /** The number of balances compared. */
     public long balances() {
-        return balances;
+        return findings.balances;
     }
 
     /** The journal sequence up to which the ledger's internal consistency was checked. */
     public long sequence() {
-        return sequence;
+        return findings.sequence;
     }
 
     /** Whether all entries were added up, and not only those after the checkpoints. */
@@ -85,46 +82,87 @@ public final class Report {
     /** Formats the report as text. */
     public String text() {
         final StringBuilder text = new StringBuilder("Reconciliation at sequence ")
-                .append(sequence)
+                .append(findings.sequence)
                 .append(completeHistory ? ", all entries" : ", entries since the last checkpoints")
                 .append(", ")
                 .append(Duration.between(started, finished).toMillis())
                 .append(" ms\n");
-        line(text, "state machine = ledger", balances + " balances of " + accounts + " accounts compared");
+        line(
+                text,
+                "state machine = ledger",
+                findings.balances + " balances of " + findings.accounts + " accounts compared");
         line(
                 text,
                 "ledger = ledger",
-                assets + " assets: entries sum to zero, balances to what came in less what went out");
-        line(text, "ledger = chain", wallets + " wallets and " + transfers + " transfers looked up on the node");
+                findings.assets + " assets: entries sum to zero, balances to what came in less what went out");
+        line(
+                text,
+                "ledger = chain",
+                findings.wallets + " wallets and " + findings.transfers + " transfers looked up on the node");
         notes.forEach(note -> text.append("  note: ").append(note).append('\n'));
-        differences.forEach(difference ->
+        findings.differences.forEach(difference ->
                 text.append("  DIFFERENCE ").append(difference.line()).append('\n'));
-        if (differenceCount > differences.size()) {
+        if (findings.differenceCount > findings.differences.size()) {
             text.append("  ... and ")
-                    .append(differenceCount - differences.size())
+                    .append(findings.differenceCount - findings.differences.size())
                     .append(" more\n");
         }
         if (!problem.isEmpty()) {
             text.append("NOT FINISHED: ").append(problem).append('\n');
-        } else if (differenceCount == 0) {
+        } else if (findings.differenceCount == 0) {
             text.append("CLEAN: everything agrees to the last base unit\n");
         }
-        if (differenceCount > 0) {
+        if (findings.differenceCount > 0) {
             text.append("DIFFERENCES: ")
-                    .append(differenceCount)
+                    .append(findings.differenceCount)
                     .append(", see 'exchange manual reconciliation#what-differences-mean'\n");
         }
         return text.toString();
     }
 
     void add(final Difference difference) {
-        differenceCount++;
-        if (differences.size() < MAX_KEPT) {
-            differences.add(difference);
+        findings.add(difference);
+    }
+
+    void include(final Findings part) {
+        findings.addAll(part);
+    }
+
+    /** Adds the differences that the full run has found, unless this run has its own, which may be the same. */
+    void inherit(final Report full) {
+        if (differenceCount() == 0 && full.differenceCount() > 0) {
+            note("the differences are those of the last full run");
+            findings.addDifferences(full.findings);
         }
     }
 
-    /** The assets whose solvency the run could assess. */
+    /** Runs a part. If it fails, records the reason so that the run can continue with the others. */
+    void attempt(final Part part) throws InterruptedException {
+        try {
+            part.run();
+        } catch (final SQLException | RuntimeException ex) {
+            unfinished(Failures.describe(ex));
+        }
+    }
+
+    /** Records that a scan has used up its time. */
+    void postponed(final String scan) {
+        hasBacklog = true;
+        unfinished("the check of " + scan + " continues in the next run");
+    }
+
+    boolean hasBacklog() {
+        return hasBacklog;
+    }
+
+    /** Moves the start back to that of a resumed scan. */
+    void startedBy(final Instant time) {
+        if (time.isBefore(started)) {
+            started = time;
+        }
+    }
+
+    /** The findings.assets whose solvency the run could assess. */
     List<Coverage> coverage() {
         return coverage;
     }
@@ -144,30 +182,6 @@ public final class Report {
 
     void note(final String note) {
         notes.add(note);
-    }
-
-    void compared(final long newAccounts, final long newBalances) {
-        accounts += newAccounts;
-        balances += newBalances;
-        progress();
-    }
-
-    void asset() {
-        assets++;
-        progress();
-    }
-
-    void wallet() {
-        wallets++;
-    }
-
-    void transfer() {
-        transfers++;
-        progress();
-    }
-
-    void sequence(final long value) {
-        sequence = value;
     }
 
     Report end(final String newProblem) {

@@ -14,28 +14,28 @@ import javax.sql.DataSource;
 
 /** Runs quick reconciliations of the chains on demand, and lets them pause withdrawals as the scheduled ones do. */
 public final class GuardedRuns {
-    private final DataSource dataSource;
+    private final RunScope scope;
     private final Database database;
     private final SolvencyGuard guard;
 
     public GuardedRuns(final DataSource dataSource, final boolean hasDemoBalances) {
-        this.dataSource = dataSource;
         database = new Database(dataSource);
+        scope = new RunScope(false, database, database, SliceSize.DEFAULT);
         guard = new SolvencyGuard(database, hasDemoBalances);
     }
 
     public Report run(final List<NetworkSettings> networks, final Set<String> recovered)
             throws SQLException, InterruptedException {
         final Report report = new Report(false, () -> {});
-        new NetworkCheck(networks, database, Duration.ZERO).run(report, true);
+        new NetworkCheck(networks, scope, Duration.ZERO).run(new Run(scope, ScanRunner.UNLIMITED, report));
         guard.onRun(report.coverage(), recovered);
         return report.end("");
     }
 
     public void run(final DecoinNodeClient node) throws SQLException, InterruptedException {
         final Report report = new Report(false, () -> {});
-        new Reconciler(null, dataSource, node, List.of()).chain(false, report);
-        guard.onRun(report.coverage(), Set.of(ChainCheck.NETWORK));
+        new DecoinCheck(scope, node).run(new Run(scope, ScanRunner.UNLIMITED, report));
+        guard.onRun(report.coverage(), Set.of(DecoinCheck.NETWORK));
     }
 
     public Set<String> paused() throws SQLException {

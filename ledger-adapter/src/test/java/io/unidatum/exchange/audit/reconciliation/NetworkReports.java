@@ -14,7 +14,11 @@ public final class NetworkReports {
     public static Report of(final NetworkSettings network, final DataSource dataSource, final boolean isComplete)
             throws SQLException, InterruptedException {
         final Report report = new Report(isComplete, () -> {});
-        new NetworkCheck(List.of(network), new Database(dataSource), Duration.ofMillis(50)).run(report, true);
+        final Database database = new Database(dataSource);
+        // The slices are so small that every test crosses their boundaries.
+        final RunScope scope = new RunScope(isComplete, database, database, new SliceSize(1, 10));
+        new NetworkCheck(List.of(network), scope, Duration.ofMillis(50))
+                .run(new Run(scope, ScanRunner.UNLIMITED, report));
         return report.end("");
     }
 }

@@ -22,7 +22,8 @@ class DependencyDirectionTest {
         ROOT + "marketdata..",
         ROOT + "ledger..",
         ROOT + "custody..",
-        ROOT + "settlement..",
+        ROOT + "decoin..",
+        ROOT + "audit..",
         ROOT + "accounts..",
         ROOT + "devnet.."
     };
@@ -99,11 +100,11 @@ class DependencyDirectionTest {
 
     @ArchTest
     static final ArchRule LEDGER_IS_THE_DEPENDENCY_OF_ITS_COMPANIONS_AND_LAUNCHER_ALONE =
-            nobodyButLauncherUses("ledger", ROOT + "custody..", ROOT + "settlement..");
+            nobodyButLauncherUses("ledger", ROOT + "custody..", ROOT + "decoin..", ROOT + "audit..");
 
     @ArchTest
-    static final ArchRule CUSTODY_IS_THE_DEPENDENCY_OF_SETTLEMENT_AND_LAUNCHER_ALONE =
-            nobodyButLauncherUses("custody", ROOT + "settlement..");
+    static final ArchRule CUSTODY_IS_THE_DEPENDENCY_OF_DECOIN_AUDIT_AND_LAUNCHER_ALONE =
+            nobodyButLauncherUses("custody", ROOT + "decoin..", ROOT + "audit..");
 
     @ArchTest
     static final ArchRule NETWORKS_KNOW_NOTHING_OF_THE_EXCHANGE = noClasses()
@@ -115,7 +116,11 @@ class DependencyDirectionTest {
                     .and(resideOutsideOfPackage(ROOT + "runtime.http")));
 
     @ArchTest
-    static final ArchRule SETTLEMENT_IS_NOBODYS_DEPENDENCY_BUT_THE_LAUNCHERS = nobodyButLauncherUses("settlement");
+    static final ArchRule DECOIN_IS_THE_DEPENDENCY_OF_AUDIT_AND_LAUNCHER_ALONE =
+            nobodyButLauncherUses("decoin", ROOT + "audit..");
+
+    @ArchTest
+    static final ArchRule AUDIT_IS_NOBODYS_DEPENDENCY_BUT_THE_LAUNCHERS = nobodyButLauncherUses("audit");
 
     @ArchTest
     static final ArchRule ACCOUNTS_IS_NOBODYS_DEPENDENCY_BUT_THE_LAUNCHERS = nobodyButLauncherUses("accounts");

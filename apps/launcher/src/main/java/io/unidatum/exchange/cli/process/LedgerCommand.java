@@ -113,7 +113,7 @@ public final class LedgerCommand extends InstanceCommand implements ProcessComma
             return names;
         };
         return new Reconciliation(
-                ledger.settlement.reconcileInterval,
+                ledger.reconciliation.interval,
                 decoin.isOn() ? decoin.nodeUrl : null,
                 ledger.custody.networks,
                 recovered,

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.audit.proof.ProofContext;
+import io.unidatum.exchange.audit.reconciliation.ReconciliationContext;
 import io.unidatum.exchange.custody.CustodyContext;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.funds.FundsContext;
@@ -15,6 +16,7 @@ public final class LedgerSettings extends SettingGroup {
     public final SettlementContext settlement = new SettlementContext();
     public final FundsContext funds = new FundsContext();
     public final CustodyContext custody = new CustodyContext();
+    public final ReconciliationContext reconciliation = new ReconciliationContext();
     public final ProofContext proof = new ProofContext();
 
     @Setting(
@@ -30,6 +32,6 @@ public final class LedgerSettings extends SettingGroup {
 
     @Override
     protected List<Object> owners() {
-        return List.of(adapter, settlement, funds, custody, proof, this);
+        return List.of(adapter, settlement, funds, custody, reconciliation, proof, this);
     }
 }

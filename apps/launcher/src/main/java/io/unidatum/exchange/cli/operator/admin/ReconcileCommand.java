@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.audit.reconciliation.Reconciler;
 import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.cli.base.UserError;
@@ -41,20 +42,17 @@ public final class ReconcileCommand extends ClusterCommand implements UsesRunnin
     @Mixin
     private NetworksSettings networks;
 
-    @Option(names = "--quick", description = "Only check what is new since the adapter's last clean run")
+    @Option(names = "--quick", description = "Only check what has changed since the adapter's last run")
     private boolean quick;
 
     @Override
     public Integer call() {
         final PrintWriter out = out();
         try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network);
+                HikariDataSource database = pool();
                 DecoinNodeClient node = decoin.isOn() ? new DecoinNodeClient(decoin.nodeUrl, NODE_TIMEOUT) : null) {
-            final Report report = new Reconciler(
-                            client::balances,
-                            postgres.connections(data, "exchange-reconcile"),
-                            node,
-                            networks.load(data))
-                    .run(!quick, false);
+            final Report report =
+                    new Reconciler(client::balances, database, node, networks.load(data)).run(!quick, false);
             out.print(report.text());
             out.flush();
             return report.exitCode();
@@ -63,5 +61,13 @@ public final class ReconcileCommand extends ClusterCommand implements UsesRunnin
             out.flush();
             return UNFINISHED;
         }
+    }
+
+    /** Keeps one connection open, since a large exchange is read in thousands of transactions. */
+    private HikariDataSource pool() {
+        final HikariDataSource pool = new HikariDataSource();
+        pool.setDataSource(postgres.connections(data, "exchange-reconcile"));
+        pool.setMaximumPoolSize(1);
+        return pool;
     }
 }

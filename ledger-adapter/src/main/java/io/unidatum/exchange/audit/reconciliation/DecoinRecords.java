@@ -6,42 +6,25 @@ import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 
 /** Queries settlement's wallet and transfer records, in the caller's snapshot. */
-final class CustodyRecords {
+final class DecoinRecords {
     static final String ASSET = "DEC";
 
     private static final String WALLETS = """
+            WITH open AS MATERIALIZED (SELECT sender_wallet, recipient_wallet, amount, network_fee
+              FROM settlement_transfers WHERE state IN ('prepared', 'pending', 'stuck'))
             SELECT w.wallet_id, w.kind || ' ' || w.kind_index, w.address,
               w.confirmed + coalesce((SELECT sum(f.amount) FROM settlement_external_flows f
                 WHERE f.wallet_id = w.wallet_id AND f.chain = ? AND NOT f.counts), 0),
-              coalesce((SELECT sum(t.amount) FROM settlement_transfers t WHERE t.recipient_wallet = w.wallet_id
-                AND t.state IN ('prepared', 'pending', 'stuck')), 0)
+              coalesce((SELECT sum(t.amount) FROM open t WHERE t.recipient_wallet = w.wallet_id), 0)
               + CASE w.kind WHEN 'deposit' THEN coalesce((SELECT sum(d.repeated + CASE d.state WHEN 'credited' THEN 0
                 ELSE d.amount END) FROM chain_deposits d WHERE d.account_id = w.kind_index AND d.chain = ?), 0)
                 ELSE 0 END,
-              coalesce((SELECT sum(t.amount + t.network_fee) FROM settlement_transfers t
-                WHERE t.sender_wallet = w.wallet_id AND t.state IN ('prepared', 'pending', 'stuck')), 0)
-            FROM settlement_wallets w WHERE w.kind <> 'deposit' OR w.confirmed <> 0
-            ORDER BY w.updated_at DESC, w.wallet_id LIMIT ?""";
-    private static final String MOVED = """
-            WITH moved AS (
-              SELECT recipient_wallet AS wallet_id, amount FROM settlement_transfers
-                WHERE state = 'confirmed' AND chain = ? AND recipient_wallet IS NOT NULL
-              UNION ALL SELECT sender_wallet, -amount - network_fee FROM settlement_transfers
-                WHERE state = 'confirmed' AND chain = ? AND sender_wallet IS NOT NULL
-              UNION ALL SELECT wallet_id, amount FROM settlement_external_flows
-                WHERE chain = ? AND counts
-              UNION ALL SELECT w.wallet_id, d.amount FROM chain_deposits d
-                JOIN settlement_wallets w ON w.kind = 'deposit' AND w.kind_index = d.account_id
-                WHERE d.chain = ? AND d.state = 'credited')
-            SELECT w.wallet_id, w.kind || ' ' || w.kind_index, w.confirmed, coalesce(m.amount, 0)
-            FROM settlement_wallets w LEFT JOIN (SELECT wallet_id, sum(amount) AS amount FROM moved GROUP BY 1) m
-              USING (wallet_id) WHERE w.confirmed <> coalesce(m.amount, 0) ORDER BY 1""";
+              coalesce((SELECT sum(t.amount + t.network_fee) FROM open t WHERE t.sender_wallet = w.wallet_id), 0)
+            FROM settlement_wallets w WHERE w.wallet_id = ANY (?) AND (w.kind <> 'deposit' OR w.confirmed <> 0)""";
     private static final String TOTALS = """
             SELECT coalesce((SELECT sum(b.available::numeric + b.held) FROM balances b
                 WHERE b.asset_id = a.asset_id), 0),
@@ -56,15 +39,7 @@ final class CustodyRecords {
                 AND t.state IN ('prepared', 'pending', 'stuck')), 0)
             FROM assets a WHERE a.name = 'DEC'""";
 
-    private static final String CONFIRMED = """
-            SELECT tx_id, block_height FROM settlement_transfers WHERE chain = ? AND state = 'confirmed'
-            ORDER BY block_height DESC, transfer_id DESC LIMIT ?""";
-
-    private static final String CHANGED = """
-            SELECT count(*) FROM settlement_wallets WHERE updated_at >= coalesce((SELECT max(started_at)
-              FROM reconciliation_runs WHERE problem IS NULL AND differences = 0), '-infinity')""";
-
-    private CustodyRecords() {}
+    private DecoinRecords() {}
 
     /**
      * A wallet's recorded balance.
@@ -91,7 +66,8 @@ final class CustodyRecords {
         return chain == null ? -1 : chain;
     }
 
-    static List<Wallet> wallets(final Connection connection, final int chain, final int limit) throws SQLException {
+    static List<Wallet> wallets(final Connection connection, final Collection<Integer> ids) throws SQLException {
+        final int chain = chain(connection);
         return Sql.list(
                 connection,
                 WALLETS,
@@ -104,24 +80,7 @@ final class CustodyRecords {
                         row.getLong(6)),
                 chain,
                 chain,
-                limit);
-    }
-
-    /** Each wallet's recorded balance must be what all recorded movements add up to. */
-    static void moved(final Connection connection, final int chain, final Report report) throws SQLException {
-        Sql.each(
-                connection,
-                MOVED,
-                row -> report.add(new Difference(
-                        "records",
-                        "wallet " + row.getString(2),
-                        row.getBigDecimal(4),
-                        row.getBigDecimal(3),
-                        "its recorded balance is not what the recorded transfers add up to: one is missing")),
-                chain,
-                chain,
-                chain,
-                chain);
+                ids.toArray(Integer[]::new));
     }
 
     /** Compares the ledger's total DEC with the wallets. Deposits and payouts count from their ledger events. */
@@ -148,28 +107,9 @@ final class CustodyRecords {
                 chain);
     }
 
-    /** {@return ids of confirmed transfers by the height of their blocks, newest first} */
-    static Map<Long, List<String>> confirmedTransfers(final Connection connection, final int chain, final int limit)
-            throws SQLException {
-        final Map<Long, List<String>> ids = new LinkedHashMap<>();
-        Sql.each(
-                connection,
-                CONFIRMED,
-                row -> ids.computeIfAbsent(row.getLong(2), height -> new ArrayList<>())
-                        .add(row.getString(1)),
-                chain,
-                limit);
-        return ids;
-    }
-
-    /** Counts the wallets that have changed since the last clean run began. */
-    static int changedWallets(final Connection connection) throws SQLException {
-        return Math.toIntExact(Sql.number(connection, CHANGED));
-    }
-
     /** Returns the DEC that customers own, less what the wallets hold according to the records. */
     static BigDecimal shortfall(final Connection connection, final int chain) throws SQLException {
-        final BigDecimal custody = Sql.find(connection, TOTALS, CustodyRecords::custody, chain, chain);
+        final BigDecimal custody = Sql.find(connection, TOTALS, DecoinRecords::custody, chain, chain);
         return custody == null
                 ? BigDecimal.ZERO
                 : OwnedAmounts.read(connection, ASSET).byCustomers().subtract(custody);
