@@ -20,6 +20,7 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,6 +40,11 @@ final class Publisher {
     private static final String LAST = "SELECT number, statement FROM proof_statements ORDER BY number DESC LIMIT 1";
     private static final String INSERT = "INSERT INTO proof_statements VALUES (?, ?, ?, ?, ?)";
 
+    private static final int SLICE_ROWS = 20_000;
+
+    /** An older build is abandoned, since the vault signs only for the last five minutes. */
+    private static final Duration MAX_BUILD_AGE = Duration.ofMinutes(2);
+
     private final ProofContext context;
     /** Unfenced, so that a long read does not delay another adapter's promotion. */
     private final Database reading;
@@ -48,6 +54,7 @@ final class Publisher {
     private final TransferSigner decoin;
     private final Map<URI, EthereumPayments> nodes = new HashMap<>();
     private Liabilities liabilities = Liabilities.NONE;
+    private LiabilitiesBuilder builder;
 
     Publisher(final ProofContext context, final DataSource source, final Term term) throws IOException {
         this.context = context;
@@ -63,8 +70,7 @@ final class Publisher {
 
     /** Builds, signs and commits the next statement. */
     Edition publish() throws SQLException, NodeException {
-        final Instant time = Instant.ofEpochSecond(Instant.now().getEpochSecond());
-        liabilities = liabilities.next(reading);
+        final Instant time = updateLiabilities();
         final List<String> unreachable = new ArrayList<>();
         final List<Reserve> reserves = onNetworks(unreachable);
         final List<Holder> holders =
@@ -83,6 +89,21 @@ final class Publisher {
         writing.change(connection -> Sql.change(
                 connection, INSERT, statement.number(), time, statement.sequence(), text, signed.signature()));
         return new Edition(statement.number(), text, signed.signature(), liabilities, shown, unreachable);
+    }
+
+    /** Rebuilds the trees if the ledger has advanced, or resumes a build that failed. Returns their time. */
+    private Instant updateLiabilities() throws SQLException {
+        if (builder == null || builder.time().plus(MAX_BUILD_AGE).isBefore(Instant.now())) {
+            builder = new LiabilitiesBuilder(reading, SLICE_ROWS);
+        }
+        if (builder.sequence() != liabilities.sequence()) {
+            // If these trees were never signed, they must not stay in memory beside the published and the new ones.
+            liabilities = Liabilities.NONE;
+            liabilities = builder.build();
+        }
+        final Instant time = builder.time();
+        builder = null;
+        return time;
     }
 
     private Statement statement(final Instant time) throws SQLException {

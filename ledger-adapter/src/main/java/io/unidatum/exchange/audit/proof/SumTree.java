@@ -10,8 +10,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
@@ -39,6 +37,9 @@ final class SumTree {
     private final long[] accounts;
     private final long[] amounts;
     private final byte[] parts;
+
+    /** The positions of the leaves, ordered by account and part. */
+    private final int[] positions;
     /** The root is at 1, and the children of n are at 2n and 2n + 1. */
     private final Node[] kept;
 
@@ -55,6 +56,7 @@ final class SumTree {
     /**
      * Builds the tree.
      *
+     * @param owners in ascending order.
      * @param balances above 0, in base units, one for each owner; at least one.
      * @throws ArithmeticException if their sum overflows.
      */
@@ -69,6 +71,7 @@ final class SumTree {
         accounts = new long[size];
         amounts = new long[size];
         parts = new byte[size];
+        positions = new int[size];
         scatter(owners, balances, share);
         kept = new Node[Integer.highestOneBit(size / RECOMPUTED + 1) * 2];
         root = new Hasher().node(1, 0, size);
@@ -85,20 +88,38 @@ final class SumTree {
     /** Returns an account's leaves in part order; empty if it has no balance. */
     List<Leaf> leaves(final long account) {
         final Hasher hasher = new Hasher();
-        final Map<Byte, Leaf> leaves = new TreeMap<>();
-        for (int at = 0; at < accounts.length; at++) {
-            if (accounts[at] == account) {
-                final String salt = HexFormat.of().formatHex(hasher.salt(at), 0, SALT_LENGTH);
-                leaves.put(
-                        parts[at], new Leaf(Decimal8.format(amounts[at]), salt, hasher.path(at, 1, 0, parts.length)));
+        final List<Leaf> leaves = new ArrayList<>();
+        for (int i = firstLeaf(account); i < positions.length && accounts[positions[i]] == account; i++) {
+            final int at = positions[i];
+            final String salt = HexFormat.of().formatHex(hasher.salt(at), 0, SALT_LENGTH);
+            leaves.add(new Leaf(Decimal8.format(amounts[at]), salt, hasher.path(at, 1, 0, parts.length)));
+        }
+        return leaves;
+    }
+
+    /** Returns the first index in {@link #positions} whose account is not below the given one. */
+    private int firstLeaf(final long account) {
+        int low = 0;
+        int high = positions.length;
+        while (low < high) {
+            final int middle = (low + high) >>> 1;
+            if (accounts[positions[middle]] < account) {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
         }
-        return List.copyOf(leaves.values());
+        return low;
     }
 
     /** Splits the balances into leaves, and places them with an inside-out Fisher-Yates shuffle. */
     private void scatter(final long[] owners, final long[] balances, final long share) {
         final RandomGenerator random = new Hasher();
+        for (int i = 0; i < positions.length; i++) {
+            final int other = random.nextInt(i + 1);
+            positions[i] = positions[other];
+            positions[other] = i;
+        }
         int filled = 0;
         for (int i = 0; i < owners.length; i++) {
             final long[] cuts = new long[(int) (MIN_PARTS + balances[i] / share)];
@@ -107,10 +128,7 @@ final class SumTree {
             }
             Arrays.sort(cuts);
             for (int part = 0; part < cuts.length; part++, filled++) {
-                final int at = random.nextInt(filled + 1);
-                accounts[filled] = accounts[at];
-                amounts[filled] = amounts[at];
-                parts[filled] = parts[at];
+                final int at = positions[filled];
                 accounts[at] = owners[i];
                 amounts[at] = (part + 1 < cuts.length ? cuts[part + 1] : balances[i]) - cuts[part];
                 parts[at] = (byte) part;

@@ -72,6 +72,30 @@ class PublisherTest {
     }
 
     @Test
+    void shouldResumeAtTheSameSequenceThoughBalancesChangeBetweenSlices() throws Exception {
+        final LiabilitiesBuilder builder = new LiabilitiesBuilder(new Database(source), 1);
+        builder.step();
+        execute("ALTER TABLE balances RENAME TO unavailable");
+        assertThatThrownBy(builder::build).isInstanceOf(SQLException.class);
+        execute("""
+                ALTER TABLE unavailable RENAME TO balances;
+                INSERT INTO ledger_entries VALUES (6, 1001, -9, now(), 5, 1, 1), (6, 1002, -1, now(), 5, 2, 1),
+                  (6, 1004, 10, now(), 5, 3, 1);
+                UPDATE balances SET available = available - 9, sequence = 6 WHERE account_id = 1001;
+                UPDATE balances SET available = 0, sequence = 6 WHERE account_id = 1002;
+                INSERT INTO balances VALUES (1004, 5, 10, 0, 6);
+                UPDATE journal_position SET sequence = 6""");
+
+        final Liabilities liabilities = builder.build();
+
+        final SumTree tree = liabilities.trees().get("BTC");
+        assertThat(liabilities.sequence()).isEqualTo(5);
+        assertThat(tree.total()).isEqualTo(150_000_001);
+        assertThat(tree.leaves(1002)).isNotEmpty();
+        assertThat(tree.leaves(1004)).isEmpty();
+    }
+
+    @Test
     void shouldPublishNothingAfterItsTermHasEnded() {
         assertThatThrownBy(() -> new Publisher(context, source, Term.of(99)).publish())
                 .isInstanceOf(TermEndedException.class);
