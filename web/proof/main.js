@@ -6,7 +6,7 @@ import { h } from '../dom.js';
 import { request } from '../request.js';
 import { Session } from '../session.js';
 import { locale, t } from '../texts.js';
-import { coverageOf } from './coverage.js';
+import { coverageOf } from '../reserve-coverage.js';
 import { countedBalances, readStatement } from './verify.js';
 
 const OLD_MS = 10 * 60_000;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { coverageOf } from '../../../../trading/proof/coverage.js';
+import { coverageOf } from '../../../../trading/reserve-coverage.js';
 import { watchWithdrawal } from '../../../../trading/withdrawal-lookup.js';
 
 const NOW = '2026-01-31T12:00:00Z';

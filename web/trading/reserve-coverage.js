@@ -1,6 +1,6 @@
 // Compares what the exchange owes of each asset with the reserves that it claims.
 
-import { units } from '../decimal.js';
+import { units } from './decimal.js';
 
 /**
  * @typedef {object} Coverage
