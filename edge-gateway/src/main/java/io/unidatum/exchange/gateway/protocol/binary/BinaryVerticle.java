@@ -285,6 +285,10 @@ public final class BinaryVerticle extends VerticleBase {
 
     private void onEvents(final EventBatch batch) {
         for (final EventBatch.AccountFrames frames : batch.accounts()) {
+            if (frames.areEventsMissing) {
+                endStreams(frames.account);
+                continue;
+            }
             final byte[] bytes = frames.bytes.toByteArray();
             final List<BinarySession> own = byAccount.getOrDefault(frames.account, List.of());
             for (int i = 0; i < own.size(); i++) {
@@ -296,6 +300,14 @@ public final class BinaryVerticle extends VerticleBase {
         }
         eventsThrough = batch.sequence();
         flush();
+    }
+
+    private void endStreams(final long account) {
+        for (final BinarySession session : List.copyOf(byAccount.getOrDefault(account, List.of()))) {
+            if (session.isStreaming) {
+                session.end(LogoutReason.EVENTS_UNAVAILABLE, "this gateway has skipped events: log on again");
+            }
+        }
     }
 
     private void onTick() {

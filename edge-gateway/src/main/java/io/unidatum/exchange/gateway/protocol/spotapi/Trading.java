@@ -150,11 +150,12 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
                 .thenApply(order -> OrderJson.cancelled(order, cancelId));
     }
 
-    /** Cancels all orders in a market and lists them in the response. */
+    /** Cancels all orders in a market and lists the newest in the response. */
     CompletableFuture<JsonNode> cancelAll(final Request request) {
         final Instrument instrument = request.parameters().market(core.instruments());
         request.parameters().rejectUnknown();
-        final OrderFilter open = OrderFilter.open(request.account(), instrument.instrumentId(), MAX_CANCELLED);
+        // A page has one order more than its limit.
+        final OrderFilter open = OrderFilter.open(request.account(), instrument.instrumentId(), MAX_CANCELLED - 1);
         return core.readModel().orders(open, 0, core.readWait()).thenCompose(before -> {
             if (before.orders().isEmpty()) {
                 throw rejected();

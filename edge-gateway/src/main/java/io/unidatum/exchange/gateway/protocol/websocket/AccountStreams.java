@@ -37,7 +37,7 @@ public final class AccountStreams implements AccountListener {
     private static final long KEPT_SIZE = 16 << 20;
     private static final int MAX_LEFT_ACCOUNTS = 20_000;
     /** After a reload, all snapshots are built at once. Clients beyond this budget must subscribe again. */
-    private static final int MAX_RELOADED_ORDERS = 50_000;
+    static final int MAX_RELOADED_ORDERS = 50_000;
     /** Several client libraries reject messages above 1 MiB. */
     private static final int MAX_SNAPSHOT_LENGTH = 900_000;
 

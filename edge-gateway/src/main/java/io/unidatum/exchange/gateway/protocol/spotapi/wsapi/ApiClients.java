@@ -21,8 +21,10 @@ import io.unidatum.exchange.gateway.protocol.spotapi.stream.StreamClients;
 import io.vertx.core.http.ServerWebSocket;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -42,6 +44,7 @@ public final class ApiClients {
     private final UserEvents events;
     private final Executor loop;
     private final Set<ApiClient> clients = new HashSet<>();
+    private final Map<Long, Set<ApiClient>> listeners = new HashMap<>();
     private final SecureRandom random = new SecureRandom();
 
     public ApiClients(final Core core, final Operations operations, final AccountFeed feed) {
@@ -208,6 +211,7 @@ public final class ApiClients {
         }
         feed.follow(caller.account(), events);
         final int subscription = client.subscribe(caller);
+        listeners.computeIfAbsent(caller.account(), account -> new HashSet<>()).add(client);
         client.respond(request, Json.object().put("subscriptionId", subscription));
         return subscription;
     }
@@ -229,17 +233,19 @@ public final class ApiClients {
     }
 
     private void forget(final long account) {
-        if (clients.stream().noneMatch(client -> client.listensTo(account))) {
+        final Set<ApiClient> own = listeners.get(account);
+        if (own != null && own.removeIf(client -> !client.listensTo(account)) && own.isEmpty()) {
+            listeners.remove(account);
             feed.leave(account, events);
         }
     }
 
     private void onEvents(final List<UserEvents.Event> happened) {
         for (final UserEvents.Event event : happened) {
-            for (final ApiClient client : List.copyOf(clients)) {
+            for (final ApiClient client : List.copyOf(listeners.getOrDefault(event.account(), Set.of()))) {
                 if (event.message() != null) {
                     client.onEvent(event.account(), event.message());
-                } else if (client.listensTo(event.account())) {
+                } else {
                     // Events may have been skipped. Disconnect, so that the client reloads its state.
                     client.socket().close(ClientSocket.TRY_AGAIN_LATER, "EVENTS_MISSING");
                 }
