@@ -26,6 +26,7 @@ import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.protocol.rest.MountedApi;
 import io.unidatum.exchange.gateway.protocol.rest.RestLoad;
 import io.unidatum.exchange.gateway.protocol.rest.RestVerticle;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
 import io.unidatum.exchange.gateway.protocol.spotapi.Operations;
 import io.unidatum.exchange.gateway.protocol.spotapi.rest.SpotApiEndpoint;
 import io.unidatum.exchange.gateway.protocol.spotapi.stream.StreamClients;
@@ -60,6 +61,7 @@ public final class EdgeGateway implements AutoCloseable {
     private final StartedParts parts;
     private final FixPorts fix;
     private Views views;
+    private ClientChannels channels;
     private RestVerticle rest;
     private WebSocketVerticle webSocket;
     private BinaryVerticle binary;
@@ -78,6 +80,7 @@ public final class EdgeGateway implements AutoCloseable {
      */
     public static EdgeGateway launch(final GatewayContext ctx) {
         ctx.conclude();
+        OpenFileLimit.apply(ctx);
         final EdgeGateway gateway = new EdgeGateway(ctx);
         try {
             gateway.start();
@@ -132,6 +135,7 @@ public final class EdgeGateway implements AutoCloseable {
         final Tracing tracing = parts.keep(Tracing.launch("gateway", ctx.trace));
 
         views = Views.of(ctx, driver, client, vertx, parts);
+        channels = new ClientChannels(ctx.connections, views.apiKeys()::firmOf, metrics);
         final Trading trading = Trading.of(ctx, client, views, new RoundTrips(metrics, tracing));
         final MarketHub hub = new MarketHub();
         final ExchangeHistory history = new ExchangeHistory(
@@ -153,10 +157,10 @@ public final class EdgeGateway implements AutoCloseable {
         final KnownNetworks networks = KnownNetworks.follow(vertx, ledger);
         startWebSocket(vertx, core, views, trading, networks);
         startBinary(vertx, core, views, trading, metrics);
-        fix.open(vertx, parts, views, trading, core, webSocket::loop);
+        fix.open(vertx, parts, views, trading, core, webSocket::loop, channels);
         startFeeds(driver, views, hub);
 
-        final RestLoad load = new RestLoad(ctx.limits.drainQuiet, ctx.nanoClock);
+        final RestLoad load = new RestLoad(ctx.limits.drainQuiet, ctx.nanoClock, channels);
         final HealthMonitor monitor = startHealth(vertx, client, views, hub, load);
         views.agent().historyLost().thenRun(() -> stopServing(load));
         if (views.history() != null) {
@@ -233,7 +237,8 @@ public final class EdgeGateway implements AutoCloseable {
                 ctx.http(ctx.webSocketPort),
                 core,
                 new Subscriptions(
-                        core, candles, streams, trading.connections(), ctx.limits.maxSubscriptionsPerConnection));
+                        core, candles, streams, trading.connections(), ctx.limits.maxSubscriptionsPerConnection),
+                channels);
         parts.deploySessionPort(vertx, webSocket, "WebSocket", ctx.webSocketPort, "WS_PORT");
         views.feed().connectionSink(connection -> webSocket.loop().runOnContext(done -> trading.connections()
                 .onConnection(connection)));
@@ -259,6 +264,7 @@ public final class EdgeGateway implements AutoCloseable {
                         trading.connections(),
                         webSocket::loop,
                         new MarketDataSessions.Parts(core.markets(), core.instruments(), ctx.limits),
+                        channels,
                         metrics));
         parts.deploySessionPort(vertx, binary, "the binary protocol", ctx.binary.port, "BINARY_PORT");
     }

@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixService;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixVerticle;
 import io.unidatum.exchange.gateway.protocol.fix.session.Sessions;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.EnumMap;
@@ -43,7 +44,8 @@ final class FixPorts {
             final Views views,
             final Trading trading,
             final Core core,
-            final Supplier<Context> marketLoop) {
+            final Supplier<Context> marketLoop,
+            final ClientChannels channels) {
         if (!isServed(ctx)) {
             return;
         }
@@ -55,7 +57,8 @@ final class FixPorts {
                         "edge-gateway-fix"),
                 ctx.nanoClock,
                 () -> views.readModel().journalEnd().thenApply(AccountChange::positionAfter)));
-        final FixVerticle.Parts shared = new FixVerticle.Parts(sessions, trading.keys(), trading.testAccounts());
+        final FixVerticle.Parts shared =
+                new FixVerticle.Parts(sessions, trading.keys(), trading.testAccounts(), channels);
         services(views, trading, core, marketLoop).forEach((purpose, service) -> {
             final FixVerticle port = new FixVerticle(ctx.bindHost, ctx.fix, purpose, service, shared);
             try {

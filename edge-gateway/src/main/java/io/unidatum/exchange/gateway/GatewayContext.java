@@ -5,6 +5,7 @@ import io.unidatum.exchange.gateway.api.Origins;
 import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
+import io.unidatum.exchange.gateway.settings.ConnectionLimits;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 import io.unidatum.exchange.gateway.settings.HttpSettings;
 import io.unidatum.exchange.gateway.settings.Neighbours;
@@ -104,6 +105,7 @@ public final class GatewayContext extends ComponentContext {
     public TraceSettings trace = TraceSettings.OFF;
 
     public GatewayLimits limits = new GatewayLimits();
+    public ConnectionLimits connections = new ConnectionLimits();
 
     public Neighbours neighbours = new Neighbours();
 
@@ -158,8 +160,16 @@ public final class GatewayContext extends ComponentContext {
                 "CORS_ORIGINS=* with ENABLE_TEST_ACCOUNTS=true would let any web page trade: name the origins");
         tls.conclude(bindHost, testAccounts, tlsByProxy);
         limits.conclude();
+        connections.conclude();
         binary.conclude();
         fix.conclude();
+    }
+
+    /** Returns the maximum number of sessions on the binary and FIX ports together. */
+    public int maxSessions() {
+        final int binarySessions =
+                binary.port == BinaryContext.OFF ? 0 : binary.maxSessions + binary.maxMarketDataSessions;
+        return binarySessions + (fix.port == FixContext.OFF ? 0 : FixPurpose.values().length * fix.maxSessions);
     }
 
     HttpSettings http(final int port) {

@@ -141,7 +141,7 @@ final class RestApi {
             if (!ctx.tls.isPresent()) {
                 pages.addOperator(router);
             }
-            router.get("/api/v1/websocket").handler(request -> webSocket.accept(request.request(), load::onUpgraded));
+            router.get("/api/v1/websocket").handler(request -> webSocket.accept(request.request()));
         };
         RestVerticle first = null;
         int port = ctx.restPort;

@@ -411,7 +411,7 @@ class WebSocketTest {
                                 URI.create("ws://127.0.0.1:" + gateway.webSocketPort()), new WebSocket.Listener() {})
                         .join())
                 .hasCauseInstanceOf(WebSocketHandshakeException.class);
-        try (EdgeGateway small = SANDBOX.gateway(ctx -> ctx.limits.maxWebSocketConnections = 1);
+        try (EdgeGateway small = SANDBOX.gateway(ctx -> ctx.connections.maxWebSockets = 1);
                 WsClient first = WsClient.connect(small.webSocketPort())) {
             first.next("welcome");
             assertThatThrownBy(() -> WsClient.connect(small.webSocketPort()))

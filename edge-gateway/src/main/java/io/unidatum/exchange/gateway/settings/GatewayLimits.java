@@ -29,14 +29,8 @@ public final class GatewayLimits {
                     + "request, but with TLS_BY_PROXY not within 3 s. Keep it below your supervisor's kill timeout")
     public Duration drainTime = Duration.ofSeconds(5);
 
-    /** The number of REST connections that may be open at once. */
-    public int maxRestConnections = 2_000;
-
     /** The number of REST requests that may be in progress at once. */
     public int maxRequestsInFlight = 4_000;
-
-    /** The number of WebSocket connections that may be open at once. */
-    public int maxWebSocketConnections = 1_000;
 
     /** The number of subscriptions that one WebSocket connection may have. */
     public int maxSubscriptionsPerConnection = 1_024;
@@ -64,9 +58,8 @@ public final class GatewayLimits {
 
     public void conclude() {
         SettingField.check(this);
-        Checks.range("maxRestConnections", maxRestConnections, 1, 1_000_000);
+
         Checks.range("maxRequestsInFlight", maxRequestsInFlight, 1, 1_000_000);
-        Checks.range("maxWebSocketConnections", maxWebSocketConnections, 1, 1_000_000);
         Checks.range("maxSubscriptionsPerConnection", maxSubscriptionsPerConnection, 1, 10_000);
         Checks.range("maxBodyBytes", maxBodyBytes, 1024, 1024 * 1024);
         Checks.range("maxWebSocketFrameBytes", maxWebSocketFrameBytes, 1024, 1024 * 1024);

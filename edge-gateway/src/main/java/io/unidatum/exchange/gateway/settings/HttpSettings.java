@@ -17,6 +17,8 @@ public record HttpSettings(
                 .setHost(host)
                 .setPort(port)
                 .setMaxHeaderSize(8192)
+                .setMaxWebSocketFrameSize(limits.maxWebSocketFrameBytes)
+                .setMaxWebSocketMessageSize(limits.maxWebSocketFrameBytes)
                 .setTcpNoDelay(true)
                 .setPerMessageWebSocketCompressionSupported(false)
                 .setPerFrameWebSocketCompressionSupported(false));

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
  * Thread safe.
  */
 public final class KeyCheck {
-    private static final int FIRM_SESSIONS_FACTOR = 3;
+    public static final long FIRM_SESSIONS_FACTOR = 3;
 
     private final ApiSecrets secrets;
     private final ApiKeyDirectory keys;

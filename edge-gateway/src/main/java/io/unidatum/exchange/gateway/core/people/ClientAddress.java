@@ -2,7 +2,6 @@ package io.unidatum.exchange.gateway.core.people;
 
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
 
@@ -22,16 +21,6 @@ public final class ClientAddress {
     public static String of(final HttpServerRequest request, final boolean isBehindProxy) {
         // Use the connection's address: the request's is the same, but makes Vert.x compute the full URL.
         return of(request.headers(), request.connection().remoteAddress(), isBehindProxy);
-    }
-
-    /**
-     * Returns the client address of a WebSocket.
-     *
-     * @param socket a newly opened socket; its headers are not available later.
-     * @param isBehindProxy whether to trust the forwarding header.
-     */
-    public static String of(final ServerWebSocket socket, final boolean isBehindProxy) {
-        return of(socket.headers(), socket.remoteAddress(), isBehindProxy);
     }
 
     private static String of(final MultiMap headers, final SocketAddress peer, final boolean isBehindProxy) {

@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.binary;
 import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.connection.ConnectionHandle;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ProxyHeader;
 import io.unidatum.exchange.gateway.protocol.socket.Sockets;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
@@ -26,6 +27,7 @@ final class BinarySession {
     private static final int FLUSH_LENGTH = 4_096;
 
     final byte[] serverNonce;
+    final ClientChannel channel;
     final long connectedNs = System.nanoTime();
     long lastReadNs = connectedNs;
     long nextHeartbeatNs;
@@ -76,6 +78,7 @@ final class BinarySession {
             final BinaryContext settings) {
         this.server = server;
         this.socket = socket;
+        this.channel = ClientChannel.of(socket);
         this.serverNonce = serverNonce;
         this.proxyHeader = new ProxyHeader(settings.tlsByProxy);
         this.queueBytes = settings.queueBytes;
@@ -155,7 +158,7 @@ final class BinarySession {
         }
         final int length = out.length();
         written += length;
-        socket.write(out).onComplete(done -> drained += length);
+        channel.track(socket.write(out), length).onComplete(done -> drained += length);
         out = Buffer.buffer(FLUSH_LENGTH);
     }
 

@@ -7,6 +7,8 @@ import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
 import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
+import io.unidatum.exchange.gateway.protocol.socket.SocketQuota;
 import io.unidatum.exchange.gateway.protocol.socket.Sockets;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.SessionSignature;
@@ -50,6 +52,9 @@ public final class BinaryVerticle extends VerticleBase {
     private final String host;
     private final CommandSender sender;
     private final KeyCheck keys;
+    private final ClientChannels channels;
+    private final SocketQuota pendingQuota;
+    private final SocketQuota sessionQuota;
     private final PrivateEvents events;
     private final int maxOrdersPerSecond;
     private final ResponseQueue responses;
@@ -80,6 +85,7 @@ public final class BinaryVerticle extends VerticleBase {
             LogicalConnections connections,
             Supplier<Context> connectionsLoop,
             MarketDataSessions.Parts marketData,
+            ClientChannels channels,
             Metrics metrics) {}
 
     /**
@@ -98,6 +104,9 @@ public final class BinaryVerticle extends VerticleBase {
         this.settings = settings;
         this.sender = parts.sender();
         this.keys = parts.keys();
+        this.channels = parts.channels();
+        this.pendingQuota = channels.quota("binary_pending", settings.maxSessions);
+        this.sessionQuota = channels.quota("binary", settings.maxSessions);
         this.events = new PrivateEvents(
                 parts.feed(), settings.replayBytes, batch -> loop.runOnContext(done -> onEvents(batch)));
         this.maxOrdersPerSecond = maxOrdersPerSecond;
@@ -106,7 +115,7 @@ public final class BinaryVerticle extends VerticleBase {
         this.counters = new BinaryCounters(parts.metrics(), this::openSessions, responses::inFlight);
         this.commands = new BinaryCommandHandler(parts, responses, counters, settings.maxInFlight);
         this.logons = new LogonHandler(this, parts, events);
-        this.marketData = new MarketDataSessions(this, parts.marketData(), settings.maxMarketDataSessions);
+        this.marketData = new MarketDataSessions(this, parts.marketData(), settings.maxMarketDataSessions, channels);
     }
 
     public int port() {
@@ -162,17 +171,17 @@ public final class BinaryVerticle extends VerticleBase {
         }
     }
 
-    /** Whether one more session of an account may log on. */
-    boolean hasRoomFor(final long account) {
+    /** Counts a new session of an account if the limits allow it. */
+    boolean admit(final BinarySession candidate, final long account) {
         final List<BinarySession> own = byAccount.get(account);
-        return sessions < settings.maxSessions
-                && (own == null || own.size() < settings.maxSessionsPerAccount)
+        return (own == null || own.size() < settings.maxSessionsPerAccount)
                 && keys.hasRoomInFirm(
                         account,
                         byAccount.values().stream()
                                 .flatMap(List::stream)
                                 .mapToLong(session -> session.caller.account()),
-                        settings.maxSessionsPerAccount);
+                        settings.maxSessionsPerAccount)
+                && candidate.channel.tryEnter(sessionQuota, candidate.address()) == null;
     }
 
     /** Registers an authenticated session, which now counts towards the limits. */
@@ -203,9 +212,8 @@ public final class BinaryVerticle extends VerticleBase {
 
     private void onConnected(final NetSocket socket) {
         // Pending logons are limited separately, so that they do not compete with established sessions.
-        if (sockets.size() - sessions - marketData.count() >= settings.maxSessions) {
+        if (!channels.admit(socket, pendingQuota, settings.tlsByProxy)) {
             counters.onReject(RejectCode.TOO_MANY_SESSIONS);
-            socket.close();
             return;
         }
         final byte[] nonce = new byte[SessionSignature.LENGTH];
@@ -216,6 +224,11 @@ public final class BinaryVerticle extends VerticleBase {
         socket.closeHandler(done -> onClosed(session));
         socket.handler(bytes -> {
             session.onBytes(bytes, (buffer, offset, length) -> onMessage(session, buffer, offset, length));
+            // Behind a proxy, the client's address arrives with the first bytes.
+            if (session.state() == BinarySession.State.CONNECTED
+                    && session.channel.tryEnter(pendingQuota, session.address()) != null) {
+                session.refuse(RejectCode.TOO_MANY_SESSIONS, 0);
+            }
             flush();
         });
         session.sendEncoded(messages.challenge(nonce, sender.clusterTimeNs(), settings.logonTimeout.toMillis()));

@@ -51,7 +51,7 @@ final class LogonHandler {
         final LogonCheck.Result result = check.check(logon, session.serverNonce, session.address());
         final RejectCode code = result.code() != RejectCode.NULL_VAL
                 ? result.code()
-                : server.hasRoomFor(result.caller().account()) ? RejectCode.NULL_VAL : RejectCode.TOO_MANY_SESSIONS;
+                : server.admit(session, result.caller().account()) ? RejectCode.NULL_VAL : RejectCode.TOO_MANY_SESSIONS;
         if (code != RejectCode.NULL_VAL) {
             session.refuse(code, header.templateId());
             return false;

@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.core.market.MarketMessage;
 import io.unidatum.exchange.gateway.core.market.MarketSbe;
 import io.unidatum.exchange.gateway.core.market.Subscription;
 import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.sbe.publicdata.DataChannel;
 import io.unidatum.exchange.sbe.publicdata.SubscriptionResult;
 import io.unidatum.exchange.sbe.session.LogoutReason;
@@ -144,15 +145,17 @@ final class MarketDataSession implements MarketListener {
     private void write(final byte[] frame) {
         final int limit = parts.limits().webSocketQueueBytes;
         unread.addAndGet(frame.length);
-        socket.write(Buffer.buffer(frame)).onComplete(done -> {
-            if (done.failed()) {
-                onClosed();
-            }
-            final long before = unread.getAndAdd(-frame.length);
-            if (before >= limit / 2 && before - frame.length < limit / 2) {
-                parts.markets().loop().execute(this::catchUp);
-            }
-        });
+        ClientChannel.of(socket)
+                .track(socket.write(Buffer.buffer(frame)), frame.length)
+                .onComplete(done -> {
+                    if (done.failed()) {
+                        onClosed();
+                    }
+                    final long before = unread.getAndAdd(-frame.length);
+                    if (before >= limit / 2 && before - frame.length < limit / 2) {
+                        parts.markets().loop().execute(this::catchUp);
+                    }
+                });
     }
 
     private void catchUp() {

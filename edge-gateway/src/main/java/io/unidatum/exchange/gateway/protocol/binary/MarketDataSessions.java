@@ -3,7 +3,9 @@ package io.unidatum.exchange.gateway.protocol.binary;
 import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.core.market.Markets;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
 import io.unidatum.exchange.gateway.protocol.socket.ClientWebSocket;
+import io.unidatum.exchange.gateway.protocol.socket.SocketQuota;
 import io.unidatum.exchange.gateway.protocol.socket.Sockets;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -37,6 +39,7 @@ public final class MarketDataSessions {
     private final BinaryVerticle server;
     private final Parts parts;
     private final int maxSessions;
+    private final SocketQuota quota;
 
     /** Closed connections whose requests may still be queued on the hub's loop. They count towards the limit. */
     private int closing;
@@ -44,16 +47,14 @@ public final class MarketDataSessions {
     /** Dependencies of market data sessions, which use the WebSocket limits. */
     public record Parts(Markets markets, InstrumentDirectory instruments, GatewayLimits limits) {}
 
-    private record Reader(MarketDataSession data, Bucket requests, String address) {}
+    private record Reader(MarketDataSession data, Bucket requests) {}
 
-    MarketDataSessions(final BinaryVerticle server, final Parts parts, final int maxSessions) {
+    MarketDataSessions(
+            final BinaryVerticle server, final Parts parts, final int maxSessions, final ClientChannels channels) {
+        this.quota = channels.quota("binary_market_data", maxSessions, Math.max(1, maxSessions / 4));
         this.server = server;
         this.parts = parts;
         this.maxSessions = maxSessions;
-    }
-
-    int count() {
-        return readers.size();
     }
 
     /** Returns false if the connection has ended because of the message. */
@@ -64,7 +65,7 @@ public final class MarketDataSessions {
                     RejectCode.BAD_MESSAGE, header.templateId(), "expected Subscribe or Unsubscribe of schema 6");
             return false;
         }
-        if (!readers.containsKey(session) && !hasRoomFor(session.address())) {
+        if (!readers.containsKey(session) && !admit(session)) {
             session.refuse(
                     RejectCode.TOO_MANY_SESSIONS,
                     header.templateId(),
@@ -101,11 +102,8 @@ public final class MarketDataSessions {
     }
 
     /** Checks the session limit, of which one address may use at most a quarter. */
-    private boolean hasRoomFor(final String address) {
-        final long own = readers.values().stream()
-                .filter(reader -> reader.address().equals(address))
-                .count();
-        return readers.size() + closing < maxSessions && own < Math.max(1, maxSessions / 4);
+    private boolean admit(final BinarySession session) {
+        return session.channel.tryEnter(quota, session.address()) == null && readers.size() + closing < maxSessions;
     }
 
     private Reader open(final BinarySession session) {
@@ -113,8 +111,7 @@ public final class MarketDataSessions {
         final MarketDataSession data = new MarketDataSession(
                 parts, session.socket(), (reason, text) -> server.onLoop(() -> session.end(reason, text)));
         // A message names one symbol only, so a client must be able to send all of its subscriptions at once.
-        return new Reader(
-                data, ClientWebSocket.messageLimit(parts.limits().maxSubscriptionsPerConnection), session.address());
+        return new Reader(data, ClientWebSocket.messageLimit(parts.limits().maxSubscriptionsPerConnection));
     }
 
     /** Decodes a request, or returns null if the message is not a valid one. */

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.function.Consumer;
@@ -18,6 +19,7 @@ final class BodyCollector {
     private final Consumer<ApiError> onFailure;
     private final Buffer buffer = Buffer.buffer();
     private Timeouts.Timeout timeout;
+    private ClientChannel channel;
     private boolean done;
 
     /** Exactly one of the callbacks is called, once. {@code timeouts} must have the duration {@link #DEADLINE_MS}. */
@@ -33,6 +35,7 @@ final class BodyCollector {
     }
 
     void collect(final HttpServerRequest request) {
+        channel = ClientChannel.of(request.connection());
         timeout = timeouts.begin(() ->
                 fail(new ApiError(408, "REQUEST_TIMEOUT", "the body did not arrive in 10 s: send the request again")));
         request.exceptionHandler(ex -> fail(new ApiError(400, "REQUEST_BROKEN", "the request was cut off")));
@@ -45,6 +48,7 @@ final class BodyCollector {
             fail(new ApiError(413, "BODY_TOO_LARGE", "a body can have " + maxBytes + " bytes at most"));
         } else if (!done) {
             buffer.appendBuffer(piece);
+            channel.charge(piece.length());
         }
     }
 
@@ -52,6 +56,7 @@ final class BodyCollector {
         if (!done) {
             done = true;
             timeout.cancel();
+            channel.charge(-buffer.length());
             onBody.accept(buffer.getBytes());
         }
     }
@@ -60,6 +65,7 @@ final class BodyCollector {
         if (!done) {
             done = true;
             timeout.cancel();
+            channel.charge(-buffer.length());
             onFailure.accept(error);
         }
     }

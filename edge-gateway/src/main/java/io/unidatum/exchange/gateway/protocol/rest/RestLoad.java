@@ -1,27 +1,28 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
+import io.unidatum.exchange.gateway.protocol.socket.SocketQuota;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.NanoClock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Load counters and drain state shared by all REST event loops. Thread safe. */
 public final class RestLoad {
-    private static final Logger LOGGER = LoggerFactory.getLogger(RestLoad.class);
-    private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
     private static final long DRAIN_POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** Our load balancer drops a gateway after two failed health checks, a second apart. */
     private static final long BALANCER_NOTICE_NS = TimeUnit.SECONDS.toNanos(3);
 
-    final AtomicInteger connections = new AtomicInteger();
     final AtomicInteger inFlight = new AtomicInteger();
-    private final AtomicInteger refused = new AtomicInteger();
-    private final AtomicLong nextWarningNs;
+    private final ClientChannels channels;
+    private final SocketQuota quota;
     private final NanoClock clock;
     private final long quietNs;
     private volatile boolean isDraining;
@@ -29,33 +30,21 @@ public final class RestLoad {
     private volatile long lastRequestNs;
 
     /** {@code drainQuiet} is the time without requests after which a draining gateway may stop. */
-    public RestLoad(final Duration drainQuiet, final NanoClock clock) {
+    public RestLoad(final Duration drainQuiet, final NanoClock clock, final ClientChannels channels) {
         this.clock = clock;
-        nextWarningNs = new AtomicLong(clock.nanoTime());
+        this.channels = channels;
+        quota = channels.quota("rest", channels.limits().maxRestConnections);
         quietNs = drainQuiet.toNanos();
         lastRequestNs = clock.nanoTime() - quietNs;
     }
 
-    /** Counts a refused connection. Logs at most once a second, so that a reconnecting client cannot flood the log. */
-    void onRefused(final int limit) {
-        refused.incrementAndGet();
-        final long nowNs = clock.nanoTime();
-        final long dueNs = nextWarningNs.get();
-        if (nowNs - dueNs >= 0 && nextWarningNs.compareAndSet(dueNs, nowNs + WARNING_INTERVAL_NS)) {
-            LOGGER.warn("event=rest_refused reason=connections limit={} refused={}", limit, refused.getAndSet(0));
-        }
-    }
-
-    /**
-     * Stops counting a connection that was upgraded. WebSockets have their own limit, and Vert.x does not call the HTTP
-     * close handler for them.
-     */
-    public void onUpgraded() {
-        connections.decrementAndGet();
+    /** A proxy may share a connection between clients, so it must apply the limit per address itself. */
+    void onConnection(final HttpConnection connection, final boolean isBehindProxy) {
+        channels.admit(connection, quota, isBehindProxy);
     }
 
     public int connections() {
-        return connections.get();
+        return quota.open();
     }
 
     /** Records a request, and returns true if its connection should close after the response. */
@@ -69,8 +58,14 @@ public final class RestLoad {
         isHistoryLost = true;
     }
 
-    boolean refuses(final String path) {
-        return isHistoryLost && !"/health".equals(path) && !"/metrics".equals(path);
+    /** Returns the reason to refuse a request, or null. Monitoring is served in any case, to report that reason. */
+    ApiError refusal(final HttpServerRequest request) {
+        if ("/health".equals(request.path()) || "/metrics".equals(request.path())) {
+            return null;
+        }
+        return isHistoryLost
+                ? ApiError.historyLost().error()
+                : ClientChannel.of(request.connection()).refusal();
     }
 
     /** Whether the gateway is about to stop. */

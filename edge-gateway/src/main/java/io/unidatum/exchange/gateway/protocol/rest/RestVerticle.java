@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Origins;
 import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.settings.HttpSettings;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.trace.Tracing;
@@ -15,7 +16,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.Http2Settings;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerResponse;
@@ -113,7 +113,7 @@ public final class RestVerticle extends VerticleBase {
                 // Allow HTTP/2 without TLS too, so that concurrent requests on one connection are executed in order.
                 .setHttp2ClearTextEnabled(true)
                 .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)));
-        server.connectionHandler(this::onConnection);
+        server.connectionHandler(connection -> load.onConnection(connection, authenticator.isBehindProxy()));
         server.requestHandler(router());
         return server.listen().onSuccess(listening -> port = listening.actualPort());
     }
@@ -174,14 +174,6 @@ public final class RestVerticle extends VerticleBase {
                 .onFailure(failure -> fail(ctx, internal(ctx, failure)));
     }
 
-    private void onConnection(final HttpConnection connection) {
-        if (load.connections.incrementAndGet() > settings.limits().maxRestConnections) {
-            load.onRefused(settings.limits().maxRestConnections);
-            connection.close();
-        }
-        connection.closeHandler(done -> load.connections.decrementAndGet());
-    }
-
     /** Assigns the request id, sets the security headers and checks the origin. */
     private void prepare(final RoutingContext ctx) {
         final String given = ctx.request().getHeader("X-Request-Id");
@@ -196,7 +188,8 @@ public final class RestVerticle extends VerticleBase {
             trace.onResponse(ctx, startNs);
         });
         ResponseHeaders.begin(response, requestId);
-        if (load.onRequest() && ctx.request().version() != HttpVersion.HTTP_2) {
+        final boolean isLast = load.onRequest() || channelOf(ctx).refusal() != null;
+        if (isLast && ctx.request().version() != HttpVersion.HTTP_2) {
             response.putHeader("Connection", "close");
         }
         final String origin = ctx.request().getHeader("Origin");
@@ -229,7 +222,8 @@ public final class RestVerticle extends VerticleBase {
 
     private void admit(final RoutingContext ctx) {
         final String path = ctx.request().path();
-        if (!load.refuses(path)) {
+        final ApiError refusal = load.refusal(ctx.request());
+        if (refusal == null) {
             ctx.next();
             return;
         }
@@ -239,7 +233,7 @@ public final class RestVerticle extends VerticleBase {
                 && mounted.paths().stream().anyMatch(pattern -> path.startsWith(pattern.replace("*", "")))) {
             ctx.put(MOUNTED_API, mounted);
         }
-        fail(ctx, ApiError.historyLost().error());
+        fail(ctx, refusal);
     }
 
     private void serve(final RoutingContext ctx, final Function<byte[], CompletableFuture<Reply>> endpoint) {
@@ -322,8 +316,8 @@ public final class RestVerticle extends VerticleBase {
             ctx.response().end();
             return;
         }
-        ctx.response()
-                .write(text)
+        channelOf(ctx)
+                .track(ctx.response().write(text), text.length())
                 .onSuccess(written -> next(ctx, download, following -> write(ctx, download, following)))
                 .onFailure(failure -> load.inFlight.decrementAndGet());
     }
@@ -414,7 +408,11 @@ public final class RestVerticle extends VerticleBase {
                     .putHeader("Content-Length", Integer.toString(body.getBytes(StandardCharsets.UTF_8).length))
                     .end();
         } else {
-            ctx.response().end(body);
+            channelOf(ctx).track(ctx.response().end(body), body.length());
         }
+    }
+
+    private static ClientChannel channelOf(final RoutingContext ctx) {
+        return ClientChannel.of(ctx.request().connection());
     }
 }

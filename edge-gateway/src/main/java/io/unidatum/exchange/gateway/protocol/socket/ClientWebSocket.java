@@ -19,6 +19,7 @@ public class ClientWebSocket {
     private static final int MESSAGE_BURST = 200;
 
     private final ServerWebSocket socket;
+    private final ClientChannel channel;
     private final Bucket messages = messageLimit(0);
     private int unanswered;
     /**
@@ -27,8 +28,13 @@ public class ClientWebSocket {
      */
     private boolean isClosing;
 
-    protected ClientWebSocket(final ServerWebSocket socket) {
+    protected ClientWebSocket(final ServerWebSocket socket, final ClientChannel channel) {
         this.socket = socket;
+        this.channel = channel;
+    }
+
+    public final ClientChannel channel() {
+        return channel;
     }
 
     /** Creates a rate limiter for inbound messages, with {@code extraBurst} added to the standard burst size. */
@@ -77,14 +83,14 @@ public class ClientWebSocket {
     /** Sends a text message, regardless of the backlog. */
     public void send(final String text) {
         if (isOpen()) {
-            socket.writeTextMessage(text);
+            channel.track(socket.writeTextMessage(text), text.length());
         }
     }
 
     /** Sends a binary message, regardless of the backlog. */
     public final void sendBinary(final byte[] bytes) {
         if (isOpen()) {
-            socket.writeBinaryMessage(Buffer.buffer(bytes));
+            channel.track(socket.writeBinaryMessage(Buffer.buffer(bytes)), bytes.length);
         }
     }
 

@@ -85,7 +85,8 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
                 new Refusal(400, -2011, "Order was not canceled due to cancel restrictions.", 0);
             case "UNKNOWN_ORDER" -> new Refusal(400, -2013, "Order does not exist.", 0);
             case "ALREADY_SUBSCRIBED" -> badRequest(error, -2035);
-            case "RATE_LIMITED" -> new Refusal(429, -1015, error.message(), error.retryAfterSeconds());
+            case "RATE_LIMITED", "TOO_MANY_SOCKETS" ->
+                new Refusal(429, -1015, error.message(), error.retryAfterSeconds());
             case "IN_DOUBT" -> new Refusal(504, -1007, error.message(), 0);
             default -> ofOrder(error);
         };

@@ -49,7 +49,7 @@ final class AccountQueue {
         warning = null;
         early.clear();
         waiting.clear();
-        size = 0;
+        resize(0);
         maxSize = MAX_WAITING;
     }
 
@@ -63,7 +63,7 @@ final class AccountQueue {
     void begin(final List<AccountText> requested, final long upTo, final String initialWarning) {
         final List<AccountStreams.Message> later = List.copyOf(early);
         early.clear();
-        size = 0;
+        resize(0);
         requested.forEach(this::send);
         maxSize = size + MAX_WAITING;
         sequence = upTo;
@@ -80,7 +80,7 @@ final class AccountQueue {
             connection.close(Connection.TRY_AGAIN_LATER, "EVENTS_MISSING");
         } else if (sequence == UNKNOWN) {
             early.add(message);
-            size += message.size();
+            resize(size + message.size());
         } else if (message.sequence() > sequence) {
             message.texts().forEach(this::send);
         }
@@ -105,7 +105,7 @@ final class AccountQueue {
     void onWritable() {
         while (!waiting.isEmpty() && connection.isWritable()) {
             final AccountText next = waiting.removeFirst();
-            size -= next.size();
+            resize(size - next.size());
             connection.send(next.json());
         }
         if (waiting.isEmpty()) {
@@ -122,8 +122,13 @@ final class AccountQueue {
     void disconnect() {
         early.clear();
         waiting.clear();
-        size = 0;
+        resize(0);
         connection.close(Connection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
+    }
+
+    private void resize(final long newSize) {
+        connection.channel().charge(newSize - size);
+        size = newSize;
     }
 
     private void send(final AccountText text) {
@@ -131,7 +136,7 @@ final class AccountQueue {
             connection.send(text.json());
         } else if (connection.isOpen()) {
             waiting.addLast(text);
-            size += text.size();
+            resize(size + text.size());
         }
     }
 }

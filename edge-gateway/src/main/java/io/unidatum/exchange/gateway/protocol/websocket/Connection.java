@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.websocket;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.connection.ConnectionHolder;
@@ -12,6 +13,7 @@ import io.unidatum.exchange.gateway.core.market.Channel;
 import io.unidatum.exchange.gateway.core.market.MarketListener;
 import io.unidatum.exchange.gateway.core.market.MarketMessage;
 import io.unidatum.exchange.gateway.core.market.Subscription;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientWebSocket;
 import io.vertx.core.http.ServerWebSocket;
 import java.util.LinkedHashMap;
@@ -37,8 +39,8 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
     /** Identifies a subscription. The interval is null except for candles. */
     record Key(Channel channel, String symbol, CandleInterval interval) {}
 
-    Connection(final String id, final String address, final ServerWebSocket socket) {
-        super(socket);
+    Connection(final String id, final String address, final ServerWebSocket socket, final ClientChannel channel) {
+        super(socket, channel);
         this.id = id;
         this.address = address;
     }
@@ -56,11 +58,21 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
         return subscriptions;
     }
 
+    /** Returns the places of ended subscriptions to the gateway. */
+    void recountSubscriptions() {
+        channel().webSocket().setSubscriptions(subscriptions.size());
+    }
+
     Caller caller() {
         return caller;
     }
 
+    /** Sets the caller, or throws an {@link ApiException} if its account has too many sockets. */
     void caller(final Caller authenticated) {
+        channel().webSocket().addAccount(authenticated.account());
+        if (caller != null && caller.account() != authenticated.account()) {
+            channel().webSocket().removeAccount(caller.account());
+        }
         caller = authenticated;
     }
 

@@ -33,7 +33,6 @@ import java.util.concurrent.TimeUnit;
 public final class Subscriptions {
     private static final byte[] NO_BODY = {};
     private static final Duration VIEW_WAIT = Duration.ofSeconds(3);
-    private static final long MAX_WAITING = 64 << 20;
 
     private final Core core;
     private final MarketHub hub;
@@ -66,23 +65,6 @@ public final class Subscriptions {
             Vertx.currentContext().runOnContext(done -> warn(null));
         } else {
             warn(lateness);
-        }
-        dropSlowest();
-    }
-
-    /** Disconnects the slowest client if the combined backlog exceeds the memory limit. */
-    private void dropSlowest() {
-        long size = 0;
-        AccountQueue slowest = null;
-        for (final Set<Connection> listeners : accountListeners.values()) {
-            for (final Connection connection : listeners) {
-                final AccountQueue queue = connection.account();
-                size += queue.size();
-                slowest = slowest == null || queue.size() > slowest.size() ? queue : slowest;
-            }
-        }
-        if (size > MAX_WAITING) {
-            slowest.disconnect();
         }
     }
 
@@ -214,6 +196,10 @@ public final class Subscriptions {
         if (message.channels().contains(Channel.ACCOUNT)) {
             connection.caller(callerOf(connection, message));
         }
+        if (!connection.channel().webSocket().setSubscriptions(keys.size())) {
+            throw new ApiException(
+                    429, "TOO_MANY_SUBSCRIPTIONS", "this gateway has no room for more subscriptions: ask for fewer");
+        }
         for (final Channel channel : message.channels()) {
             if (channel == Channel.ACCOUNT) {
                 openAccount(connection, message);
@@ -256,6 +242,7 @@ public final class Subscriptions {
         if (!subscription.isActive()) {
             Vertx.currentContext().owner().setTimer(Subscription.WAIT_MS, timer -> {
                 if (!subscription.isActive() && connection.subscriptions().remove(key, subscription)) {
+                    connection.recountSubscriptions();
                     subscription.end();
                     final ApiError error = new ApiError(
                             503,
@@ -285,6 +272,7 @@ public final class Subscriptions {
             }
             for (final Instrument instrument : named) {
                 end(connection, key(message, channel, instrument));
+                connection.recountSubscriptions();
                 final ObjectNode json = response("unsubscribed", message.id())
                         .put("channel", channel.text())
                         .put("symbol", instrument.symbol());

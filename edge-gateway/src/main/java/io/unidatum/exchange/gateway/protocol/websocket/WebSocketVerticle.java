@@ -12,7 +12,10 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.market.Channel;
 import io.unidatum.exchange.gateway.core.people.ClientAddress;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
 import io.unidatum.exchange.gateway.protocol.socket.CloseFrameGuard;
+import io.unidatum.exchange.gateway.protocol.socket.SocketQuota;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 import io.unidatum.exchange.gateway.settings.HttpSettings;
 import io.unidatum.exchange.web.OwnOrigin;
@@ -20,11 +23,11 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.ServerWebSocket;
-import io.vertx.core.http.ServerWebSocketHandshake;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HashSet;
@@ -33,6 +36,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,8 +44,6 @@ import org.slf4j.LoggerFactory;
 public final class WebSocketVerticle extends VerticleBase {
     private static final Logger LOGGER = LoggerFactory.getLogger(WebSocketVerticle.class);
     private static final long MAX_FULL_NS = TimeUnit.SECONDS.toNanos(30);
-    /** Limit on HTTP connections that have not been upgraded, including those being rejected. */
-    private static final int MAX_PLAIN_CONNECTIONS = 1_000;
 
     private static final int IDLE_HEARTBEATS = 4;
     private static final short TOO_LARGE = 1009;
@@ -49,6 +51,8 @@ public final class WebSocketVerticle extends VerticleBase {
     private final HttpSettings settings;
     private final GatewayLimits limits;
     private final Core core;
+    private final ClientChannels channels;
+    private final SocketQuota quota;
     private final Subscriptions subscriptions;
     private final OrderMessages orders;
     private final SecureRandom random = new SecureRandom();
@@ -56,14 +60,21 @@ public final class WebSocketVerticle extends VerticleBase {
     private volatile PathProtocol other;
     private HttpServer server;
     private long heartbeatNs;
-    private int plainConnections;
     private List<String> symbols = List.of();
     private volatile Context loop;
     private volatile int port;
     private volatile int open;
 
+    private record Peer(String address, ClientChannel channel) {}
+
     /** Constructs the server; it starts when it is deployed. */
-    public WebSocketVerticle(final HttpSettings settings, final Core core, final Subscriptions subscriptions) {
+    public WebSocketVerticle(
+            final HttpSettings settings,
+            final Core core,
+            final Subscriptions subscriptions,
+            final ClientChannels channels) {
+        this.channels = channels;
+        this.quota = channels.quota("websocket", channels.limits().maxWebSockets);
         this.settings = settings;
         this.limits = settings.limits();
         this.core = core;
@@ -94,17 +105,15 @@ public final class WebSocketVerticle extends VerticleBase {
     public Future<?> start() {
         loop = context;
         server = vertx.createHttpServer(settings.serverOptions()
-                .setMaxWebSocketFrameSize(limits.maxWebSocketFrameBytes)
-                .setMaxWebSocketMessageSize(limits.maxWebSocketFrameBytes)
                 .setMaxInitialLineLength(32_768)
+                // Otherwise Vert.x reports a connection only after its first bytes, and a silent one is not counted.
+                .setHttp2ClearTextEnabled(false)
                 // Heartbeats keep WebSockets alive.
                 .setIdleTimeout((int) limits.heartbeatInterval.toMillis() * IDLE_HEARTBEATS)
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS));
-        server.connectionHandler(this::onConnection);
-        server.webSocketHandshakeHandler(this::onHandshake);
-        server.webSocketHandler(socket -> onConnected(
-                socket, ClientAddress.of(socket, core.authenticator().isBehindProxy())));
-        server.requestHandler(WebSocketVerticle::requireUpgrade);
+        server.connectionHandler(connection ->
+                channels.admit(connection, quota, core.authenticator().isBehindProxy()));
+        server.requestHandler(this::onRequest);
         vertx.setPeriodic(LogicalConnections.TIMER_MS, timer -> onTimer());
         heartbeatNs = System.nanoTime();
         vertx.setPeriodic(limits.heartbeatInterval.toMillis(), timer -> onHeartbeat());
@@ -120,38 +129,52 @@ public final class WebSocketVerticle extends VerticleBase {
         return server == null ? Future.succeededFuture() : server.close();
     }
 
-    /**
-     * Accepts a client from the REST port, and runs {@code onUpgraded} after the upgrade. May be called from any
-     * thread.
-     */
-    public void accept(final HttpServerRequest request, final Runnable onUpgraded) {
-        if (!"websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
-            requireUpgrade(request);
-        } else if (open >= limits.maxWebSocketConnections) {
-            LOGGER.warn("event=websocket_refused reason=limit open={}", open);
-            request.response().setStatusCode(503).end();
-        } else {
-            final String address =
-                    ClientAddress.of(request, core.authenticator().isBehindProxy());
-            request.toWebSocket().onSuccess(socket -> {
-                onUpgraded.run();
-                CloseFrameGuard.install(request.connection());
-                socket.pause();
-                loop.runOnContext(done -> {
-                    onConnected(socket, address);
+    /** Accepts a client from the REST port. Must be called on the request's event loop. */
+    public void accept(final HttpServerRequest request) {
+        upgrade(request, (socket, peer) -> {
+            CloseFrameGuard.install(request.connection());
+            socket.pause();
+            loop.runOnContext(done -> {
+                if (!socket.isClosed()) {
+                    onConnected(socket, peer);
                     socket.resume();
-                });
+                }
             });
-        }
+        });
     }
 
-    private static void requireUpgrade(final HttpServerRequest request) {
-        request.response()
-                .setStatusCode(426)
-                .putHeader("Upgrade", "websocket")
-                .putHeader("Content-Type", "application/json")
-                .end(Json.text(new ApiError(426, "UPGRADE_REQUIRED", "this is for WebSocket: connect with ws://")
-                        .toJson("none")));
+    private void upgrade(final HttpServerRequest request, final BiConsumer<ServerWebSocket, Peer> onUpgraded) {
+        if (!"websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
+            request.response().putHeader("Upgrade", "websocket");
+            refuse(request, new ApiError(426, "UPGRADE_REQUIRED", "this is for WebSocket: connect with ws://"));
+            return;
+        }
+        final String address = ClientAddress.of(request, core.authenticator().isBehindProxy());
+        final ClientChannel channel = ClientChannel.of(request.connection());
+        final ApiError refusal = channel.refusal() != null ? channel.refusal() : channel.tryEnter(quota, address);
+        if (refusal != null) {
+            refuse(request, refusal);
+            return;
+        }
+        request.toWebSocket()
+                .onSuccess(socket -> onUpgraded.accept(socket, new Peer(address, channel)))
+                .onFailure(failure -> request.connection().close());
+    }
+
+    /** Closes an HTTP/1 connection after the response, so that it does not keep a WebSocket's place. */
+    private static void refuse(final HttpServerRequest request, final ApiError error) {
+        final HttpServerResponse response =
+                request.response().setStatusCode(error.status()).putHeader("Content-Type", "application/json");
+        if (error.retryAfterSeconds() > 0) {
+            response.putHeader("Retry-After", Integer.toString(error.retryAfterSeconds()));
+        }
+        final String body = Json.text(error.toJson("none"));
+        if (request.version() == HttpVersion.HTTP_2) {
+            response.end(body);
+        } else {
+            response.putHeader("Connection", "close").end(body).onComplete(sent -> request.connection()
+                    .close());
+        }
     }
 
     /** Dispatches account messages to subscribers. Must be called on the event loop. */
@@ -159,52 +182,41 @@ public final class WebSocketVerticle extends VerticleBase {
         subscriptions.onAccountMessages(messages);
     }
 
-    private void onConnection(final HttpConnection connection) {
-        // Vert.x does not call this for a connection that has become a WebSocket.
-        connection.closeHandler(done -> plainConnections--);
-        if (++plainConnections > MAX_PLAIN_CONNECTIONS) {
-            LOGGER.warn("event=websocket_refused reason=connections open={}", plainConnections);
-            connection.close();
-        }
-    }
-
-    private void onHandshake(final ServerWebSocketHandshake handshake) {
-        final String origin = handshake.headers().get("Origin");
+    private void onRequest(final HttpServerRequest request) {
+        final String origin = request.getHeader("Origin");
         if (origin != null
                 && !Origins.allow(settings.origins(), origin)
-                && !new OwnOrigin(core.authenticator().isDevelopmentMode()).isOwn(origin, handshake.authority())) {
+                && !new OwnOrigin(core.authenticator().isDevelopmentMode()).isOwn(origin, request.authority())) {
             // Reject foreign origins. Where no credentials are required, any web page could otherwise trade through its
             // visitor's browser.
             LOGGER.info("event=websocket_refused reason=origin origin={}", origin.replaceAll("[^!-~]", "?"));
-            handshake.reject(403);
-        } else if (openConnections() >= limits.maxWebSocketConnections) {
-            LOGGER.warn("event=websocket_refused reason=limit open={}", openConnections());
-            handshake.reject(503);
+            refuse(request, new ApiError(403, "ORIGIN_NOT_ALLOWED", "web pages of this origin may not call this API"));
         } else {
-            handshake.accept().onSuccess(socket -> plainConnections--);
+            upgrade(request, this::onConnected);
         }
     }
 
-    private void onConnected(final ServerWebSocket socket, final String address) {
+    private void onConnected(final ServerWebSocket socket, final Peer peer) {
         if (other != null && other.serves(socket.path())) {
-            other.onConnected(socket, address, text -> takeBack(socket, address, text));
+            other.onConnected(socket, peer.address(), text -> takeBack(socket, peer, text));
         } else {
-            greet(socket, address);
+            greet(socket, peer);
         }
     }
 
-    private void takeBack(final ServerWebSocket socket, final String address, final String text) {
-        final Connection connection = greet(socket, address);
+    private void takeBack(final ServerWebSocket socket, final Peer peer, final String text) {
+        final Connection connection = greet(socket, peer);
         if (text != null) {
             onText(connection, text);
         }
     }
 
-    private Connection greet(final ServerWebSocket socket, final String address) {
+    private Connection greet(final ServerWebSocket socket, final Peer peer) {
         socket.setWriteQueueMaxSize(limits.webSocketQueueBytes);
         final byte[] id = new byte[16];
         random.nextBytes(id);
-        final Connection connection = new Connection(HexFormat.of().formatHex(id), address, socket);
+        final Connection connection =
+                new Connection(HexFormat.of().formatHex(id), peer.address(), socket, peer.channel());
         socket.exceptionHandler(here(ex -> {
             // The usual cause is a message above the size limit.
             LOGGER.debug("event=websocket_error connection={} reason={}", connection.id(), ex.toString());
@@ -218,12 +230,7 @@ public final class WebSocketVerticle extends VerticleBase {
         socket.pongHandler(here(data -> connection.onActivity()));
         socket.textMessageHandler(here(text -> {
             connection.onActivity();
-            if (text.length() > limits.maxWebSocketFrameBytes) {
-                // Sockets upgraded on the REST port have a higher frame limit, so check here too.
-                connection.close(TOO_LARGE, "MESSAGE_NOT_ACCEPTED");
-                return;
-            }
-            if (other != null && other.takesOver(socket, text, first -> takeBack(socket, address, first))) {
+            if (other != null && other.takesOver(socket, text, first -> takeBack(socket, peer, first))) {
                 onClosed(connection);
                 return;
             }

@@ -2,6 +2,9 @@ package io.unidatum.exchange.gateway.protocol.websocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.unidatum.exchange.gateway.protocol.socket.TestChannels;
+import io.vertx.core.Future;
 import io.vertx.core.http.ServerWebSocket;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -15,7 +18,8 @@ class AccountQueueTest {
 
     private final List<String> sent = new ArrayList<>();
     private boolean full;
-    private final Connection connection = new Connection("1", "127.0.0.1", socket());
+    private final Connection connection =
+            new Connection("1", "127.0.0.1", socket(), TestChannels.register(new EmbeddedChannel()));
     private final AccountQueue queue = connection.account();
 
     @Test
@@ -60,7 +64,7 @@ class AccountQueueTest {
                     return false;
                 }
             }
-            return null;
+            return Future.succeededFuture();
         });
     }
 

@@ -2,12 +2,15 @@ package io.unidatum.exchange.gateway.protocol.websocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.CloseFrameGuard;
+import io.unidatum.exchange.gateway.protocol.socket.TestChannels;
 import io.unidatum.exchange.gateway.protocol.spotapi.stream.ClientSocket;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,7 +51,7 @@ class ClosedSocketTest {
     @Test
     void shouldSendAClientNothingBehindTheEnd() throws IOException {
         assertThat(afterTheEnd(socket -> {
-                    final Connection connection = new Connection("1", "127.0.0.1", socket);
+                    final Connection connection = new Connection("1", "127.0.0.1", socket, ClientChannel.of(socket));
                     connection.close(Connection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
                     connection.send("{}");
                     connection.ping();
@@ -79,7 +82,7 @@ class ClosedSocketTest {
         assertThat(afterTheEnd(guard.andThen(lateWriter))).isEmpty();
     }
 
-    /** The gateway's ports count their connections by this. */
+    /** This is why the gateway counts connections by their Netty channels. */
     @Test
     void shouldNotTellOfTheEndOfAConnectionThatHasBecomeAWebSocket() throws IOException {
         afterTheEnd(ServerWebSocket::close);
@@ -92,6 +95,7 @@ class ClosedSocketTest {
         final HttpServer http = vertx.createHttpServer()
                 .connectionHandler(connection -> {
                     accepted = connection;
+                    TestChannels.register(((ConnectionBase) connection).channel());
                     connection.closeHandler(done -> plainEnds.incrementAndGet());
                 })
                 .webSocketHandler(server::accept)

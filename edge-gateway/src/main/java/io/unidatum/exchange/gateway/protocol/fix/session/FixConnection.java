@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.fix.session;
 import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ProxyHeader;
 import io.unidatum.exchange.gateway.protocol.socket.Sockets;
 import io.vertx.core.Context;
@@ -84,6 +85,10 @@ final class FixConnection implements FixClient, Responder {
             return;
         }
         proceed();
+    }
+
+    ClientChannel channel() {
+        return ClientChannel.of(socket);
     }
 
     String address() {

@@ -41,6 +41,13 @@ public final class FixContext {
             text = "Maximum FIX sessions per port of a gateway")
     public int maxSessions = 200;
 
+    @Setting(
+            name = "FIX_MAX_SESSIONS_PER_ACCOUNT",
+            max = 10_000,
+            allowed = "a number of sessions",
+            text = "Maximum FIX sessions per account and port of a gateway")
+    public int maxSessionsPerAccount = 20;
+
     public TlsFiles tls = TlsFiles.NONE;
 
     /**

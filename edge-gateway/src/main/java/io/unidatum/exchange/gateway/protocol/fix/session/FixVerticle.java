@@ -2,6 +2,8 @@ package io.unidatum.exchange.gateway.protocol.fix.session;
 
 import io.unidatum.exchange.gateway.core.auth.KeyCheck;
 import io.unidatum.exchange.gateway.core.auth.TestAccounts;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
+import io.unidatum.exchange.gateway.protocol.socket.SocketQuota;
 import io.unidatum.exchange.gateway.protocol.socket.Sockets;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -10,6 +12,7 @@ import io.vertx.core.net.NetSocket;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -18,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /** Serves one FIX port: accepts connections up to the limits and drives their timers. */
 public final class FixVerticle extends VerticleBase {
     private static final Logger LOGGER = LoggerFactory.getLogger(FixVerticle.class);
-    private static final int MAX_SESSIONS_OF_ACCOUNT = 20;
+
     private static final long TICK_MS = 250;
     private static final long LOGON_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -36,15 +39,16 @@ public final class FixVerticle extends VerticleBase {
     private final FixPurpose purpose;
     private final FixService service;
     private final Parts parts;
+    private final SocketQuota pendingQuota;
+    private final SocketQuota sessionQuota;
     private final Set<FixConnection> connections = new HashSet<>();
     private LogonHandler logons;
     private NetServer server;
     private long tickNs;
     private volatile int port;
-    private int sessions;
 
     /** Dependencies shared by all sessions. */
-    public record Parts(Sessions sessions, KeyCheck keys, TestAccounts testAccounts) {}
+    public record Parts(Sessions sessions, KeyCheck keys, TestAccounts testAccounts, ClientChannels channels) {}
 
     /** Constructs a port; it is opened when the verticle is deployed. */
     public FixVerticle(
@@ -58,6 +62,9 @@ public final class FixVerticle extends VerticleBase {
         this.purpose = purpose;
         this.service = service;
         this.parts = parts;
+        final String kind = "fix_" + purpose.name().toLowerCase(Locale.ROOT);
+        pendingQuota = parts.channels().quota(kind + "_pending", settings.maxSessions);
+        sessionQuota = parts.channels().quota(kind, settings.maxSessions);
     }
 
     public int port() {
@@ -106,29 +113,29 @@ public final class FixVerticle extends VerticleBase {
         return logons;
     }
 
-    /** Whether the limits allow another session. Taking over an existing session is always allowed. */
-    boolean hasRoomFor(final FixConnection connection) {
-        int all = 0;
+    /** Counts a new session if the limits allow it. Taking over an existing session is always allowed. */
+    boolean admit(final FixConnection connection) {
+
         int own = 0;
         for (final FixConnection other : connections) {
             if (other == connection || other.key() == null) {
                 continue;
             }
             if (other.key().equals(connection.key())) {
+                connection.channel().enter(sessionQuota, connection.address());
                 return true;
             }
-            all++;
             own += other.key().account() == connection.key().account() ? 1 : 0;
         }
-        return all < settings.maxSessions
-                && own < MAX_SESSIONS_OF_ACCOUNT
+        return own < settings.maxSessionsPerAccount
                 && parts.keys()
                         .hasRoomInFirm(
                                 connection.key().account(),
                                 connections.stream()
                                         .filter(other -> other != connection && other.key() != null)
                                         .mapToLong(other -> other.key().account()),
-                                MAX_SESSIONS_OF_ACCOUNT);
+                                settings.maxSessionsPerAccount)
+                && connection.channel().tryEnter(sessionQuota, connection.address()) == null;
     }
 
     /** Returns the other connections that are logged on to the same session. */
@@ -147,12 +154,10 @@ public final class FixVerticle extends VerticleBase {
                 Long.toUnsignedString(connection.caller().apiKeyId()),
                 connection.session().getExpectedTargetNum(),
                 connection.session().getExpectedSenderNum());
-        count();
     }
 
     void forget(final FixConnection connection) {
         connections.remove(connection);
-        count();
     }
 
     /** Closes a socket after a delay, even if the client has not read everything. */
@@ -160,23 +165,22 @@ public final class FixVerticle extends VerticleBase {
         Sockets.closeAfter(vertx, socket, LOGOUT_LINGER_MS);
     }
 
-    private void count() {
-        sessions = (int) connections.stream()
-                .filter(connection -> connection.session() != null && !connection.isEnded())
-                .count();
-    }
-
     private void onConnected(final NetSocket socket) {
         // Pending logons are limited separately, so that they do not compete with established sessions.
-        if (connections.size() - sessions >= settings.maxSessions) {
-            socket.close();
+        if (!parts.channels().admit(socket, pendingQuota, settings.tlsByProxy)) {
             return;
         }
         final FixConnection connection = new FixConnection(this, context, socket, settings.tlsByProxy);
         connections.add(connection);
         socket.exceptionHandler(ex -> LOGGER.debug("event=fix_error reason={}", ex.toString()));
         socket.closeHandler(closed -> connection.onClosed());
-        socket.handler(connection::onBytes);
+        socket.handler(bytes -> {
+            connection.onBytes(bytes);
+            // Behind a proxy, the client's address arrives with the first bytes.
+            if (connection.key() == null && connection.channel().tryEnter(pendingQuota, connection.address()) != null) {
+                connection.end(null);
+            }
+        });
     }
 
     private void onTick() {

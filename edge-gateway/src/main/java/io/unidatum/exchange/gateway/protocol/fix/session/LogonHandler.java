@@ -75,7 +75,7 @@ final class LogonHandler {
         }
         final SessionState.Key key = new SessionState.Key(purpose, caller.account(), client);
         connection.accepted(key, caller, logon);
-        if (!port.hasRoomFor(connection)) {
+        if (!port.admit(connection)) {
             connection.end("too many sessions: log one out first");
         } else {
             connection.pause();

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;
@@ -15,6 +16,7 @@ final class Outbox {
 
     private final Deque<Outbound> waiting = new ArrayDeque<>();
     private final NetSocket socket;
+    private final ClientChannel channel;
     private long waitingBytes;
     private long written;
     private long drained;
@@ -28,12 +30,14 @@ final class Outbox {
 
     Outbox(final NetSocket socket) {
         this.socket = socket;
+        this.channel = ClientChannel.of(socket);
     }
 
     /** Queues a message. {@code write} is null if it need not be stored. */
     void add(final String text, final SessionWrite write) {
         waiting.add(new Outbound(text, write));
         waitingBytes += text.length();
+        channel.charge(text.length());
     }
 
     /** Holds back the last queued message, or the close if the queue is empty, until the given write is stored. */
@@ -56,9 +60,10 @@ final class Outbox {
         }
         final int length = bytes.length();
         waitingBytes -= length;
+        channel.charge(-length);
         written += length;
         final boolean isLast = isClosing && outbound == null;
-        socket.write(bytes).onComplete(done -> {
+        channel.track(socket.write(bytes), length).onComplete(done -> {
             drained += length;
             if (isLast) {
                 socket.close();
@@ -69,6 +74,7 @@ final class Outbox {
     /** Discards the queued messages, which this gateway can no longer store. */
     void clear() {
         waiting.clear();
+        channel.charge(-waitingBytes);
         waitingBytes = 0;
     }
 

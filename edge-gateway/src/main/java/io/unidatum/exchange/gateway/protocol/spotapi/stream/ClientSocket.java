@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientWebSocket;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import io.vertx.core.http.ServerWebSocket;
@@ -19,7 +20,7 @@ public final class ClientSocket extends ClientWebSocket {
 
     /** Takes ownership of a socket. Its URL may select the time unit. */
     public ClientSocket(final ServerWebSocket socket, final Consumer<String> onText, final Runnable onClosed) {
-        super(socket);
+        super(socket, ClientChannel.of(socket));
         inMicroseconds = Timestamp.isMicroseconds(parameter(socket, "timeUnit"));
         socket.setWriteQueueMaxSize(QUEUE_BYTES);
         socket.pongHandler(data -> onActivity());

@@ -93,6 +93,7 @@ final class StreamClient implements Topic.Listener {
                         .map(TopicFactory::normal)
                         .filter(names::remove)
                         .forEach(name -> streams.remove(name, this));
+                socket.channel().webSocket().setSubscriptions(names.size());
                 respond(id, null);
             }
             case "LIST_SUBSCRIPTIONS" -> respond(id, Json.array(names, TextNode::valueOf));
@@ -129,9 +130,12 @@ final class StreamClient implements Topic.Listener {
         }
         final Set<String> together = new LinkedHashSet<>(names);
         together.addAll(wanted);
-        return together.size() > MAX_STREAMS
-                ? "Invalid request: a connection may have " + MAX_STREAMS + " streams"
-                : null;
+        if (together.size() > MAX_STREAMS) {
+            return "Invalid request: a connection may have " + MAX_STREAMS + " streams";
+        }
+        return socket.channel().webSocket().setSubscriptions(together.size())
+                ? null
+                : "Invalid request: this gateway has no room for more streams";
     }
 
     private void add(final List<String> wanted) {

@@ -57,8 +57,27 @@ final class ApiClient {
     }
 
     void session(final Caller caller) {
+        final Caller previous = session;
+        if (caller != null) {
+            countFor(caller.account());
+        }
         session = caller;
         authorized = Timestamp.now();
+        if (previous != null) {
+            releaseIfUnused(previous.account());
+        }
+    }
+
+    /** Counts the socket towards an account's limit, and throws if that is reached. */
+    void countFor(final long account) {
+        socket.channel().webSocket().addAccount(account);
+    }
+
+    /** Stops counting the socket for an account, unless its session or a subscription still belongs to it. */
+    void releaseIfUnused(final long account) {
+        if (!listensTo(account) && (session == null || session.account() != account)) {
+            socket.channel().webSocket().removeAccount(account);
+        }
     }
 
     /** Returns the subscribed accounts by subscription id. */

@@ -209,6 +209,7 @@ public final class ApiClients {
         if (client.listensTo(caller.account())) {
             throw new ApiException(400, "ALREADY_SUBSCRIBED", "this connection is already subscribed to the account");
         }
+        client.countFor(caller.account());
         feed.follow(caller.account(), events);
         final int subscription = client.subscribe(caller);
         listeners.computeIfAbsent(caller.account(), account -> new HashSet<>()).add(client);
@@ -228,6 +229,7 @@ public final class ApiClients {
     private void end(final ApiClient client, final Integer subscription) {
         final Caller caller = client.subscriptions().remove(subscription);
         client.sessionSubscriptions().remove(subscription);
+        client.releaseIfUnused(caller.account());
         client.onEvent(subscription, new Message(null, UserEvents.event("eventStreamTerminated")));
         forget(caller.account());
     }

@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +33,7 @@ class LoadBalancerTest {
     private static Path folder;
 
     private final HttpClient client = HttpClient.newHttpClient();
+    private final AtomicReference<String> fullGateway = new AtomicReference<>();
     private HttpServer gateway;
     private Process balancer;
     private int port;
@@ -43,12 +45,19 @@ class LoadBalancerTest {
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });
+        gateway.createContext("/api/v1/websocket", exchange -> {
+            final String name = exchange.getRequestHeaders().getFirst("X-Server");
+            fullGateway.compareAndSet(null, name);
+            exchange.sendResponseHeaders(name.equals(fullGateway.get()) ? 503 : 200, -1);
+            exchange.close();
+        });
         gateway.start();
         port = FreePorts.basePort(1);
         final String file = Files.readString(Path.of("../../deploy/balancer/haproxy.cfg"))
+                .replace("\nbackend websocket", "\nbackend websocket\n  http-send-name-header X-Server")
                 .replace("bind :8000", "bind 127.0.0.1:" + port)
                 .replaceAll(
-                        "\"\\$\\{INNER}\\.2\\d:8000\"",
+                        "\"\\$\\{INNER}\\.2\\d:\\d+\"",
                         "127.0.0.1:" + gateway.getAddress().getPort())
                 // What is not asked here needs no port.
                 .replaceAll("bind (?:127\\.0\\.0\\.1)?:(8\\d{3}) ?", "bind " + folder + "/$1 ");
@@ -99,6 +108,12 @@ class LoadBalancerTest {
                         "/api/v1/market/DEC%2FUSD/orderbook",
                         "/api/v1/account/fills?from=../x"))
                 .allSatisfy(path -> assertThat(ask(path)).isEqualTo(200));
+    }
+
+    @Test
+    void shouldTakeAWebSocketFromAFullGatewayToAnother() throws Exception {
+        assertThat(ask("/api/v1/websocket")).isEqualTo(200);
+        assertThat(fullGateway).doesNotHaveNullValue();
     }
 
     private int ask(final String path) throws IOException, InterruptedException {

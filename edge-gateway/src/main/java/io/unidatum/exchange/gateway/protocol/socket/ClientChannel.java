@@ -1,0 +1,157 @@
+package io.unidatum.exchange.gateway.protocol.socket;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.util.AttributeKey;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.internal.http.WebSocketInternal;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What one TCP connection uses of the gateway's limits. It is attached to the Netty channel, which outlives protocol
+ * upgrades and releases everything when it closes. Vert.x's close handlers are lost in an upgrade. Thread safe.
+ */
+public final class ClientChannel {
+    private static final AttributeKey<ClientChannel> KEY = AttributeKey.valueOf(ClientChannel.class.getName());
+
+    /** The approximate size of the buffer objects, promises and queue entries of a pending write. */
+    private static final int WRITE_OVERHEAD_BYTES = 256;
+
+    private final Channel channel;
+    private final BufferBudget.Share buffers;
+    private final WebSocketQuota.Share webSocket;
+    private SocketQuota quota;
+    private String address;
+    private boolean isClosed;
+    private volatile ApiError refusal;
+
+    private ClientChannel(final Channel channel, final BufferBudget budget, final WebSocketQuota webSockets) {
+        this.channel = channel;
+        buffers = budget.open(this::abort);
+        webSocket = webSockets.open();
+    }
+
+    /** Must be called on the channel's event loop. Repeating it, as after an upgrade to HTTP/2, changes nothing. */
+    static ClientChannel attach(final Channel channel, final BufferBudget budget, final WebSocketQuota webSockets) {
+        if (channel.attr(KEY).get() == null) {
+            final ClientChannel client = new ClientChannel(channel, budget, webSockets);
+            channel.attr(KEY).set(client);
+            channel.closeFuture().addListener(closed -> client.onClosed());
+        }
+        return channel.attr(KEY).get();
+    }
+
+    /** Returns the channel of a connection that {@link ClientChannels} has registered. */
+    public static ClientChannel of(final HttpConnection connection) {
+        return ((ConnectionBase) connection).channel().attr(KEY).get();
+    }
+
+    /** Only for sockets of the WebSocket port: the REST port's router wraps its sockets. */
+    public static ClientChannel of(final ServerWebSocket socket) {
+        return ((WebSocketInternal) socket)
+                .channelHandlerContext()
+                .channel()
+                .attr(KEY)
+                .get();
+    }
+
+    public static ClientChannel of(final NetSocket socket) {
+        return ((NetSocketInternal) socket)
+                .channelHandlerContext()
+                .channel()
+                .attr(KEY)
+                .get();
+    }
+
+    /**
+     * Moves the connection to a quota, if that has room.
+     *
+     * @param client the client's address, or null if only that of a proxy is known.
+     * @return the refusal, or null if the connection was admitted.
+     */
+    public synchronized ApiError tryEnter(final SocketQuota next, final String client) {
+        if (isClosed || next == quota && Objects.equals(client, address)) {
+            return null;
+        }
+        final ApiError error = next.tryAdd(client, next == quota);
+        if (error == null) {
+            moveTo(next, client);
+        }
+        return error;
+    }
+
+    /** Moves the connection to a quota regardless of its limits, because it replaces another connection. */
+    public synchronized void enter(final SocketQuota next, final String client) {
+        if (!isClosed) {
+            next.add(client);
+            moveTo(next, client);
+        }
+    }
+
+    /** Returns the error with which this HTTP connection's requests are to be refused, or null if it was admitted. */
+    public ApiError refusal() {
+        return refusal;
+    }
+
+    /** Keeps the connection open only long enough to tell the client why it is refused. */
+    void refuse(final ApiError error, final Duration linger) {
+        refusal = error;
+        final ScheduledFuture<?> timer =
+                channel.eventLoop().schedule(this::abort, linger.toMillis(), TimeUnit.MILLISECONDS);
+        channel.closeFuture().addListener(closed -> timer.cancel(false));
+    }
+
+    /** Returns the connection's part of the limits on accounts and subscriptions. */
+    public WebSocketQuota.Share webSocket() {
+        return webSocket;
+    }
+
+    /** Charges buffered bytes to the gateway's budget, or releases them if the number is negative. */
+    public void charge(final long bytes) {
+        buffers.add(bytes);
+    }
+
+    /** Charges a write until the operating system has taken it, and returns the write. */
+    public Future<Void> track(final Future<Void> write, final int length) {
+        if (!write.isComplete()) {
+            final long bytes = length + WRITE_OVERHEAD_BYTES;
+            buffers.add(bytes);
+            write.onComplete(done -> buffers.add(-bytes));
+        }
+        return write;
+    }
+
+    /** Closes the connection below TLS and Vert.x, which would both wait for the client to read the unsent data. */
+    void abort() {
+        channel.eventLoop().execute(() -> {
+            final ChannelHandlerContext first = channel.pipeline().firstContext();
+            if (first != null) {
+                first.close();
+            }
+        });
+    }
+
+    private void moveTo(final SocketQuota next, final String client) {
+        if (quota != null) {
+            quota.remove(address);
+        }
+        quota = next;
+        address = client;
+    }
+
+    private synchronized void onClosed() {
+        isClosed = true;
+        moveTo(null, null);
+        buffers.close();
+        webSocket.close();
+    }
+}

@@ -1,0 +1,79 @@
+package io.unidatum.exchange.gateway.protocol.socket;
+
+import io.netty.channel.Channel;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.settings.ConnectionLimits;
+import io.unidatum.exchange.runtime.Metrics;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.time.Duration;
+import java.util.function.LongUnaryOperator;
+
+/** Registers the connections of all of a gateway's ports, and holds the limits that they share. Thread safe. */
+public final class ClientChannels {
+    private static final int MAX_REFUSED = 256;
+    private static final int MAX_REFUSED_PER_ADDRESS = 64;
+    private static final Duration REFUSAL_LINGER = Duration.ofSeconds(5);
+
+    private final ConnectionLimits limits;
+    private final Metrics metrics;
+    private final BufferBudget buffers;
+    private final WebSocketQuota webSockets;
+    private final SocketQuota refused;
+
+    /** {@code firmOf} maps an account to its firm, and must be thread safe. */
+    public ClientChannels(final ConnectionLimits limits, final LongUnaryOperator firmOf, final Metrics metrics) {
+        this.limits = limits;
+        this.metrics = metrics;
+        buffers = new BufferBudget(limits.bufferBytes);
+        webSockets = new WebSocketQuota(limits, firmOf, metrics);
+        refused = quota("overflow", MAX_REFUSED, MAX_REFUSED_PER_ADDRESS);
+        metrics.gauge("exchange_gateway_buffered_bytes", "Data that all connections buffer", buffers::usedBytes);
+        metrics.gauge("exchange_gateway_buffer_limit_bytes", "Limit of buffered data", () -> limits.bufferBytes);
+        metrics.counter("exchange_gateway_buffer_drops_total", "Connections closed to free buffers", buffers::dropped);
+    }
+
+    public ConnectionLimits limits() {
+        return limits;
+    }
+
+    /** Creates a quota with the configured share per address. The kind is its label in metrics. */
+    public SocketQuota quota(final String kind, final int limit) {
+        return quota(kind, limit, limits.perAddress(limit));
+    }
+
+    public SocketQuota quota(final String kind, final int limit, final int limitPerAddress) {
+        return new SocketQuota(kind, limit, limitPerAddress, metrics);
+    }
+
+    /** Registers a new connection, on its event loop. */
+    public ClientChannel register(final Channel channel) {
+        return ClientChannel.attach(channel, buffers, webSockets);
+    }
+
+    /**
+     * Registers a new HTTP connection. Without room, it is {@linkplain ClientChannel#refusal() marked as refused}, and
+     * closed at once if too many are waiting for that response.
+     */
+    public void admit(final HttpConnection connection, final SocketQuota quota, final boolean isBehindProxy) {
+        final ClientChannel client = register(((ConnectionBase) connection).channel());
+        final String address = isBehindProxy ? null : connection.remoteAddress().hostAddress();
+        final ApiError refusal = client.tryEnter(quota, address);
+        if (refusal != null) {
+            client.refuse(refusal, client.tryEnter(refused, address) == null ? REFUSAL_LINGER : Duration.ZERO);
+        }
+    }
+
+    /** Registers a new TCP connection. Without room, it closes the connection and returns false. */
+    public boolean admit(final NetSocket socket, final SocketQuota quota, final boolean isBehindProxy) {
+        final ClientChannel client =
+                register(((NetSocketInternal) socket).channelHandlerContext().channel());
+        if (client.tryEnter(quota, isBehindProxy ? null : socket.remoteAddress().hostAddress()) != null) {
+            socket.close();
+            return false;
+        }
+        return true;
+    }
+}
