@@ -36,6 +36,7 @@ x-laboratory: &laboratory
 x-settings: &settings
   JVM_PROFILE: ${JVM_PROFILE:-small}
   EXCHANGE_JAVA_OPTS: ${EXCHANGE_JAVA_OPTS:-}
+  OTHER_HEAP_MB:
   LOG_LEVEL:
   LOG_FORMAT:
   IDLE_STRATEGY:
@@ -74,6 +75,7 @@ x-node: &node
 
 x-node-settings: &node-settings
   <<: *settings
+  NODE_HEAP_MB:
   FILE_SYNC_LEVEL:
   CLUSTER_HEARTBEAT_TIMEOUT_MS:
   CLUSTER_HEARTBEAT_INTERVAL_MS:
@@ -97,7 +99,7 @@ x-gateway: &gateway
   shm_size: ${GATEWAY_SHM_SIZE:-512m}
   deploy:
     resources:
-      limits: {cpus: "${GATEWAY_CPUS:-2}", memory: "${GATEWAY_MEMORY:-1g}"}
+      limits: {cpus: "${GATEWAY_CPUS:-2}", memory: "${GATEWAY_MEMORY:-1536m}"}
   healthcheck: *healthcheck
   volumes: ["gateway-secrets:/data/secrets:ro"]
 
@@ -130,6 +132,14 @@ x-gateway-settings: &gateway-settings
   BINARY_WINDOW:
   BINARY_MAX_COMMANDS_PER_SECOND:
   FIX_MAX_SESSIONS:
+  FIX_MAX_SESSIONS_PER_ACCOUNT:
+  WS_MAX_CONNECTIONS:
+  WS_MAX_CONNECTIONS_PER_ACCOUNT:
+  WS_MAX_SUBSCRIPTIONS:
+  REST_MAX_CONNECTIONS:
+  ADDRESS_SHARE_PERCENT:
+  CONNECTION_BUFFERS_MB:
+  GATEWAY_HEAP_MB:
 
 x-ledger: &ledger
   <<: *process
@@ -150,6 +160,7 @@ x-ledger: &ledger
 x-ledger-settings: &ledger-settings
   <<: [*settings, *stores, *decoin, *traces]
   HEALTH_PORT: 9061
+  LEDGER_HEAP_MB:
   DECOIN_GATE_URL: http://${INNER_NETWORK:-172.30.80}.45:11081
   DECOIN_BLOCK_CAP:
   DECOIN_DEVELOPMENT_FUNDING:
@@ -304,7 +315,7 @@ services:
       OWN_HOST: ${INNER_NETWORK:-172.30.80}.21
     networks: {inner: {ipv4_address: "${INNER_NETWORK:-172.30.80}.21"}}
 
-  # A gateway for WebSocket clients alone, so that they take nothing from those who place orders.
+  # A gateway for WebSocket clients alone. It takes a third of them.
   websocket-feed:
     <<: *gateway
     build: *image
@@ -370,7 +381,7 @@ services:
     volumes: ["desk:/data/desk", "operator-secrets:/data/secrets:ro"]
 
   # The one way in: REST on 8000, the binary protocol on 8100 and FIX from 8200 on to the api-gateways, WebSocket on
-  # 8765 to websocket-feed, or to them if it is away.
+  # 8765 to them and websocket-feed.
   load-balancer:
     image: ${HAPROXY_IMAGE:-haproxy:2.6-bookworm}
     restart: unless-stopped
@@ -386,9 +397,10 @@ services:
       INNER: ${INNER_NETWORK:-172.30.80}
       TLS: ""
       CONNECTIONS_PER_ADDRESS: ${CONNECTIONS_PER_ADDRESS:-1000}
+      BALANCER_MAX_CONNECTIONS: ${BALANCER_MAX_CONNECTIONS:-16000}
     deploy:
       resources:
-        limits: {cpus: "1", memory: 256m}
+        limits: {cpus: "1", memory: "${BALANCER_MEMORY:-768m}"}
     healthcheck: &balancer-health
       test: [CMD, bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/8404; printf "GET / HTTP/1.0\r\n\r\n" >&3; grep -q " 200 " <&3']
       interval: 5s
@@ -417,6 +429,7 @@ services:
     environment:
       <<: [*settings, *stores]
       HEALTH_PORT: 9051
+      MARKET_DATA_HEAP_MB:
       MARKET_DATA_TAKEOVER_MS:
       OWN_HOST: ${INNER_NETWORK:-172.30.80}.30
     shm_size: ${ADAPTER_SHM_SIZE:-512m}
@@ -496,6 +509,7 @@ services:
       LOG_LEVEL:
       LOG_FORMAT:
       HEALTH_PORT: 9111
+      OTHER_HEAP_MB:
       OWN_HOST: 127.0.0.1
       WEBHOOKS_GATEWAY_URL:
       WEBHOOKS_CONCURRENCY:
@@ -705,6 +719,7 @@ services:
     deploy: *adapter-deploy
     environment:
       <<: [*gateway-settings, *decoin]
+      GATEWAY_STATUS: ${INNER_NETWORK:-172.30.80}.20:8000,${INNER_NETWORK:-172.30.80}.21:8000,${INNER_NETWORK:-172.30.80}.22:8000
     # The public one leads to a DeCoin node elsewhere.
     networks: [public, inner]
     volumes: ["operator-secrets:/data/secrets:ro"]

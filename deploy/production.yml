@@ -21,7 +21,7 @@ x-process: &process
     <<: *production
   deploy:
     resources:
-      limits: {memory: "${GATEWAY_MEMORY:-3g}"}
+      limits: {memory: "${GATEWAY_MEMORY:-4g}"}
 
 # The settings of docs/database.md. Who connects and who changes tables is logged, as docs/security.md wants it.
 x-postgres: &postgres
@@ -65,7 +65,7 @@ services:
       ADDRESS_WAIT_MINUTES: ${ADDRESS_WAIT_MINUTES:-1440}
     deploy:
       resources:
-        limits: {memory: "${GATEWAY_MEMORY:-3g}"}
+        limits: {memory: "${GATEWAY_MEMORY:-4g}"}
   desk: *process
   md-publisher: *process
   decoin-gate: *process
@@ -79,6 +79,10 @@ services:
     entrypoint: [sh, /start.sh, /usr/local/etc/haproxy/haproxy.cfg, /tls/public.pem]
     environment:
       TLS: ssl crt /tls/public.pem
+      BALANCER_MAX_CONNECTIONS: ${BALANCER_MAX_CONNECTIONS:-80000}
+    deploy:
+      resources:
+        limits: {memory: "${BALANCER_MEMORY:-4g}"}
     volumes: ["${PUBLIC_TLS_FILE:-./deploy/public.pem}:/tls/public.pem:ro"]
   # PostgreSQL and Redis are for the inner network alone.
   host-ports:

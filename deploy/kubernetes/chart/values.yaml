@@ -15,6 +15,8 @@ settings:
   # Your DeCoin node, or none.
   DECOIN_NODE_URL: ""
   JVM_PROFILE: server
+  # With a larger heap, raise the process's memory below by as much: docs/capacity.md.
+  # GATEWAY_HEAP_MB: 2304
   FILE_SYNC_LEVEL: 1
   LOG_FORMAT: json
   # Publishes totals and addresses once a minute: docs/proof-of-reserves.md.
@@ -30,7 +32,7 @@ processes:
     resources: {requests: {cpu: 4, memory: 10Gi}, limits: {memory: 10Gi}}
   gateway:
     replicas: 2
-    resources: {requests: {cpu: 2, memory: 3Gi}, limits: {memory: 3Gi}}
+    resources: {requests: {cpu: 2, memory: 3Gi}, limits: {memory: 4Gi}}
   market-data:
     replicas: 2
     resources: {requests: {cpu: 500m, memory: 2Gi}, limits: {memory: 2Gi}}
@@ -60,12 +62,14 @@ balancer:
   image: haproxy:2.6-bookworm
   replicas: 2
   connectionsPerAddress: 1000
+  # Of each replica. Keep it above the sum of the gateways' limits.
+  maxConnections: 50000
   # A Secret of type kubernetes.io/tls. Either make it yourself, or name a ClusterIssuer of cert-manager.
   tlsSecret: exchange-public-tls
   clusterIssuer: ""
   # It must pass TCP on as it is, with the clients' addresses.
   service: {type: LoadBalancer, annotations: {}}
-  resources: {requests: {cpu: 500m, memory: 512Mi}, limits: {memory: 512Mi}}
+  resources: {requests: {cpu: 500m, memory: 512Mi}, limits: {memory: 3Gi}}
 
 postgres:
   # A server of your own, and the Secret with its authority's ca.crt. Without one CloudNativePG runs three.

@@ -14,6 +14,7 @@ other_hosts: []
 webhook_senders: []
 postgres_settings: {}
 connections_per_address: 1000
+balancer_max_connections: 80000
 acme_email: ""
 acme_server: https://acme-v02.api.letsencrypt.org/directory
 # Checks of 'exchange preflight' that may fail, by the name before their colon.

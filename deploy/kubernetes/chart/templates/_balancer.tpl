@@ -3,7 +3,7 @@
 {{- range $line := .Files.Get "files/haproxy.cfg" | trim | splitList "\n" }}
 {{- if hasPrefix "  server api-gateway " $line }}
 {{- range $i, $gateway := include "exchange.addresses" (list $ "gateway" "") | splitList "," }}
-  server gateway-{{ $i }} {{ $gateway }}{{ regexFind ":\\d+\".*" $line | replace "\"" "" | replace " backup" "" }} resolvers cluster init-addr none
+  server gateway-{{ $i }} {{ $gateway }}{{ regexFind ":\\d+\".*" $line | replace "\"" "" }} resolvers cluster init-addr none
 {{- end }}
 {{- else if not (hasPrefix "  server " $line) }}
 {{ $line }}

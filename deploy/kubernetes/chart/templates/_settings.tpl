@@ -31,7 +31,7 @@
 {{- $settings = mergeOverwrite $settings $.Values.settings -}}
 {{- /* It learns nothing of the internal network. */ -}}
 {{- if eq $name "webhooks" -}}
-  {{- $settings = merge (dict "WEBHOOKS_GATEWAY_URL" $public) (pick $settings "JVM_PROFILE" "LOG_FORMAT" "LOG_LEVEL") -}}
+  {{- $settings = merge (dict "WEBHOOKS_GATEWAY_URL" $public) (pick $settings "JVM_PROFILE" "OTHER_HEAP_MB" "LOG_FORMAT" "LOG_LEVEL") -}}
 {{- end -}}
 {{- $settings = mergeOverwrite $settings ($process.settings | default dict) -}}
 {{- /* A pod that is made anew has another address, which Java would not learn for 30 s. */ -}}

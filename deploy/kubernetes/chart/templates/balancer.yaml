@@ -32,6 +32,7 @@ spec:
           env:
             - {name: TLS, value: ssl crt /tls/public.pem}
             - {name: CONNECTIONS_PER_ADDRESS, value: {{ int .Values.balancer.connectionsPerAddress | quote }}}
+            - {name: BALANCER_MAX_CONNECTIONS, value: {{ .Values.balancer.maxConnections | default 50000 | int | quote }}}
           readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}
           livenessProbe: {tcpSocket: {port: 8000}, failureThreshold: 6}
           # Until the Service sends no more clients here.

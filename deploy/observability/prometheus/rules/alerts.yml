@@ -259,7 +259,7 @@ groups:
       - alert: ReconciliationUnfinished
         expr: exchange_reconciliation_clean == 0
         for: 15m
-        labels: {severity: ticket}
+        labels: {severity: page}
         annotations:
           summary: 'No reconciliation has finished cleanly for 15 min'
           runbook: docs/runbook.md#ledger-settlement-reconciliation
@@ -318,3 +318,39 @@ groups:
         annotations:
           summary: '{{ $labels.job }} {{ $labels.instance }} has {{ $value | humanizePercentage }} of its files open'
           runbook: docs/runbook.md#every-process
+
+  - name: capacity
+    rules:
+      - alert: CapacityNearlyFull
+        # Deposit ids are a sliding window, which is normally full.
+        expr: max by (resource) (exchange_capacity_used{resource!="deposit_ids"} / exchange_capacity_limit) >= 0.8
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'The exchange uses {{ $value | humanizePercentage }} of its limit of {{ $labels.resource }}'
+          runbook: docs/runbook.md#capacity
+      - alert: ConnectionsNearlyFull
+        expr: >-
+          (exchange_gateway_sockets{kind!="overflow"} / exchange_gateway_sockets_limit
+          or label_replace(exchange_gateway_subscriptions / exchange_gateway_subscriptions_limit, "kind", "subscriptions", "", "")
+          or label_replace(exchange_gateway_buffered_bytes / exchange_gateway_buffer_limit_bytes, "kind", "buffers", "", "")
+          ) >= 0.8
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'Gateway {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its limit for {{ $labels.kind }}'
+          runbook: docs/runbook.md#capacity
+      - alert: HeapTooSmall
+        expr: exchange_heap_needed_bytes > exchange_heap_max_bytes
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.job }} {{ $labels.instance }} needs a heap of {{ $value | humanize1024 }}B'
+          runbook: docs/runbook.md#capacity
+      - alert: HeapStarved
+        expr: exchange_heap_starved == 1
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $labels.job }} {{ $labels.instance }} is out of heap'
+          runbook: docs/runbook.md#capacity

@@ -16,3 +16,17 @@ tests:
             exp_annotations:
               summary: Backups at a have not succeeded for two hours, or do not run
               runbook: docs/runbook.md#every-process
+
+  - name: reconciliation keeps failing
+    interval: 1m
+    input_series:
+      - {series: 'exchange_reconciliation_clean{instance="a"}', values: '0+0x20'}
+    alert_rule_test:
+      - {alertname: ReconciliationUnfinished, eval_time: 10m, exp_alerts: []}
+      - alertname: ReconciliationUnfinished
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: page}
+            exp_annotations:
+              summary: No reconciliation has finished cleanly for 15 min
+              runbook: docs/runbook.md#ledger-settlement-reconciliation

@@ -456,6 +456,15 @@ public final class ExchangeStateMachine {
         return state.capacity.usage(resource);
     }
 
+    public int instrumentCount() {
+        return state.instruments.sorted().size();
+    }
+
+    /** Whether firms' trading volumes are tracked for their fee tiers. */
+    public boolean hasVolumeTiers() {
+        return state.fees.volumeAsset() != 0;
+    }
+
     /** The number of open orders in all instruments. */
     public int openOrderCount() {
         return state.openOrders.size();

@@ -301,6 +301,7 @@ public final class ExchangeNode implements AutoCloseable {
                         ctx.isSnapshotHeld,
                         ctx.journalAwaitTimeoutNs),
                 facts -> onFacts(facts, consensus),
+                ctx.onSnapshotCapacity,
                 this::onFailure,
                 positions,
                 new JournalFlush(archive),

@@ -5,6 +5,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.unidatum.exchange.node.archive.FrameChecksum;
 import io.unidatum.exchange.node.disk.HousekeepingContext;
 import io.unidatum.exchange.node.membership.LocalMember;
+import io.unidatum.exchange.node.service.CapacityFacts;
 import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.node.service.ServiceContext;
 import io.unidatum.exchange.protocol.JournalLayout;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.agrona.BitUtil;
@@ -75,6 +77,9 @@ public final class ExchangeNodeContext {
     SlewedClock clock = new SlewedClock();
 
     public int maxConcurrentSessions = 200;
+
+    /** Receives the limits of a snapshot before the rest of it fills the heap. */
+    public Consumer<CapacityFacts> onSnapshotCapacity = facts -> {};
 
     /** The term length of the Raft log. This and the next two lengths must be powers of two. */
     public int logTermLength = 16 * 1024 * 1024;

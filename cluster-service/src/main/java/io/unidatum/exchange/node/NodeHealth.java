@@ -97,6 +97,9 @@ public final class NodeHealth {
         response.put("orders", facts.trading().orders());
         response.put("trades", facts.trading().trades());
         response.put("openOrders", facts.trading().openOrders());
+        if (facts.trading().capacity() != null) {
+            response.put("capacity", facts.trading().capacity().toJson());
+        }
         response.put("sessions", facts.sessions());
         response.put("egressDropped", facts.egressDropped());
         response.put("journalLagBytes", Math.max(0, facts.journalPosition() - facts.recordedPosition()));

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node;
 
+import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import java.util.Map;
@@ -11,7 +12,7 @@ final class NodeMetrics {
 
     static Metrics of(final Supplier<Map<String, Object>> health) {
         final Metrics metrics = new Metrics("node");
-        new HealthMetrics(metrics, health)
+        final HealthMetrics fields = new HealthMetrics(metrics, health)
                 .gauge("exchange_node_up", "1 if the node is up and the cluster has a leader", "status")
                 .gauge("exchange_node_member_id", "The member's number", "memberId")
                 .states(
@@ -75,6 +76,12 @@ final class NodeMetrics {
                         "1 while the nodes' disks are too full for new orders",
                         "orderEntrySuspended")
                 .gauge("exchange_node_facts_age_ms", "Age of the state machine's last report", "factsAgeMs");
+        for (final Resource resource : Resource.values()) {
+            final String label = resource.label();
+            fields.gauge(
+                    "exchange_capacity_limit", "Limit of a resource", "capacity.limits." + label, "resource", label);
+            fields.gauge("exchange_capacity_used", "Use of a resource", "capacity.usage." + label, "resource", label);
+        }
         return metrics;
     }
 }

@@ -96,7 +96,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
             lookahead = new LogLookahead(machine);
             timer = new DeadlineTimer(cluster, machine::nextDeadline);
             if (snapshotImage != null) {
-                SnapshotLoader.load(snapshotImage, machine, cluster.idleStrategy());
+                SnapshotLoader.load(snapshotImage, machine, cluster.idleStrategy(), ctx.onCapacity());
             }
             LOGGER.info(
                     "state restored: snapshot={} sequence={} chainHash={}",

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
  * The dependencies that the node provides to its service.
  *
  * @param onFacts receives the service's status several times per second, on the service's thread.
+ * @param onCapacity receives the limits of a snapshot before the rest of it fills the heap.
  * @param onFailure receives a fatal error, on the service's thread.
  */
 public record ServiceContext(
@@ -16,6 +17,7 @@ public record ServiceContext(
         TermListener terms,
         SnapshotContext snapshots,
         Consumer<ServiceFacts> onFacts,
+        Consumer<CapacityFacts> onCapacity,
         Consumer<Throwable> onFailure,
         PositionFile positions,
         JournalFlush journalFlush,

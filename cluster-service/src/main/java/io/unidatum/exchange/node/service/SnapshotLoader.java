@@ -2,6 +2,8 @@ package io.unidatum.exchange.node.service;
 
 import io.aeron.Image;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
+import io.unidatum.exchange.protocol.Capacity;
+import java.util.function.Consumer;
 import org.agrona.concurrent.IdleStrategy;
 
 /** Restores the state machine from a snapshot's image, one message per fragment. */
@@ -15,7 +17,12 @@ final class SnapshotLoader {
      *
      * @throws IllegalStateException if the snapshot is damaged or ends too early.
      */
-    static void load(final Image image, final ExchangeStateMachine machine, final IdleStrategy idleStrategy) {
+    static void load(
+            final Image image,
+            final ExchangeStateMachine machine,
+            final IdleStrategy idleStrategy,
+            final Consumer<CapacityFacts> onCapacity) {
+        boolean isCapacityReported = false;
         while (!machine.isSnapshotComplete()) {
             final boolean isOver = image.isClosed() || image.isEndOfStream();
             final int fragments = image.poll(
@@ -23,6 +30,10 @@ final class SnapshotLoader {
                     FRAGMENT_LIMIT);
             if (fragments == 0 && isOver && !machine.isSnapshotComplete()) {
                 throw new IllegalStateException("the snapshot ends before its last message");
+            }
+            if (!isCapacityReported && !machine.capacity().equals(Capacity.MAXIMUM)) {
+                isCapacityReported = true;
+                onCapacity.accept(CapacityFacts.of(machine));
             }
             idleStrategy.idle(fragments);
         }

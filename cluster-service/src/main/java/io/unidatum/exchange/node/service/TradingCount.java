@@ -21,6 +21,7 @@ final class TradingCount {
         return new TradingFacts(
                 machine.acceptedOrderCount() - ordersBefore,
                 machine.tradeCount() - tradesBefore,
-                machine.openOrderCount());
+                machine.openOrderCount(),
+                CapacityFacts.of(machine));
     }
 }

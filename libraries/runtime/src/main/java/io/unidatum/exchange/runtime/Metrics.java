@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.core.instrument.search.Search;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.unidatum.exchange.runtime.heap.HeapMonitor;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -75,7 +76,18 @@ public final class Metrics implements AutoCloseable {
         new ProcessorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
         new FileDescriptorMetrics().bindTo(registry);
+        HeapMonitor.ofProcess().ifPresent(this::addHeap);
         PROCESS_SOURCES.forEach(source -> source.accept(this));
+    }
+
+    private void addHeap(final HeapMonitor heap) {
+        gauge("exchange_heap_max_bytes", "Maximum size of the heap", heap::maxBytes);
+        gauge("exchange_heap_live_bytes", "Heap in use after the last garbage collection", heap::liveBytes);
+        gauge("exchange_heap_needed_bytes", "Heap that the exchange's capacity needs; 0 if unknown", heap::neededBytes);
+        gauge(
+                "exchange_heap_starved",
+                "1 while garbage collection frees too little",
+                () -> heap.starvation().isPresent() ? 1 : 0);
     }
 
     /** Adds metrics that belong to the process, like the JVM's, to every instance that is created from now on. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.unidatum.exchange.runtime.heap.HeapMonitor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -157,6 +158,7 @@ public final class StatusServer implements AutoCloseable {
         report.put("component", component);
         try {
             report.putAll(health.get());
+            HeapMonitor.ofProcess().ifPresent(heap -> heap.addTo(report));
         } catch (final RuntimeException ex) {
             report.put("status", "DOWN");
             report.put("error", String.valueOf(ex.getMessage()));

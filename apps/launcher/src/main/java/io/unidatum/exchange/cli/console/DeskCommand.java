@@ -24,7 +24,6 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -131,11 +130,8 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
     }
 
     private List<MonitoredProcess> processes() {
-        final List<String> gateways = gatewayStatus.all().isEmpty()
-                ? IntStream.range(0, copies.gateways)
-                        .mapToObj(copy -> network.connectHost() + ":" + (tls.healthPort(gateway) + copy))
-                        .toList()
-                : gatewayStatus.all();
+        final List<String> gateways =
+                gatewayStatus.orLocal(network.connectHost(), tls.healthPort(gateway), copies.gateways);
         return MonitoredProcess.all(cluster.members(), gateways, gateway);
     }
 

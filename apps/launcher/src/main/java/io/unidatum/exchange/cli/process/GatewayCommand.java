@@ -1,6 +1,8 @@
 package io.unidatum.exchange.cli.process;
 
 import io.unidatum.exchange.cli.base.Version;
+import io.unidatum.exchange.cli.memory.CapacityProfile;
+import io.unidatum.exchange.cli.memory.HeapModels;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
@@ -15,6 +17,7 @@ import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.GatewayContext;
 import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;
+import io.unidatum.exchange.gateway.settings.ConnectionLimits;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.runtime.settings.Checks;
@@ -37,6 +40,9 @@ public final class GatewayCommand extends InstanceCommand implements ProcessComm
 
     @Mixin
     private final ComponentSettings<GatewayLimits> limits = new ComponentSettings<>(new GatewayLimits());
+
+    @Mixin
+    private final ComponentSettings<ConnectionLimits> connections = new ComponentSettings<>(new ConnectionLimits());
 
     @Mixin
     private final ComponentSettings<BinaryContext> binary = new ComponentSettings<>(new BinaryContext());
@@ -63,12 +69,19 @@ public final class GatewayCommand extends InstanceCommand implements ProcessComm
     public void checkSettings(final Predicate<String> isGiven) {
         Checks.length("API_MASTER_SECRET", apiKeys.masterSecret, ApiKeySettings.MIN_LENGTH);
         Checks.length("WEBHOOKS_SECRET", webhooks.secret, GatewayContext.MIN_WEBHOOK_SECRET_LENGTH);
+        if (CapacityProfile.ofProcess() == CapacityProfile.SERVER) {
+            connections.get().useServerDefaults(isGiven);
+        }
         interfaces().checkInterfaces();
     }
 
     @Override
     public Integer call() {
-        return Serving.until(instance.name("gateway"), data, serving -> EdgeGateway.launch(context()));
+        return Serving.until(instance.name("gateway"), data, serving -> {
+            final GatewayContext ctx = context();
+            serving.checkHeap(HeapModels.gateway(ctx), cluster.members());
+            return EdgeGateway.launch(ctx);
+        });
     }
 
     private GatewayContext context() {
@@ -97,6 +110,7 @@ public final class GatewayCommand extends InstanceCommand implements ProcessComm
         ctx.tlsByProxy = tls.byProxy;
         ctx.statusPort = tls.statusPort;
         ctx.limits = limits.get();
+        ctx.connections = connections.get();
         ctx.binary = binary.get();
         ctx.binary.port = ctx.binary.port == 0 ? BinaryContext.OFF : ctx.binary.port;
         ctx.binary.tls = data.tls(ctx.binary.certFile, ctx.binary.keyFile);

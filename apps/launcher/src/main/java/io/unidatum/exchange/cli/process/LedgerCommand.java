@@ -2,6 +2,8 @@ package io.unidatum.exchange.cli.process;
 
 import io.unidatum.exchange.audit.proof.Proofs;
 import io.unidatum.exchange.audit.reconciliation.Reconciliation;
+import io.unidatum.exchange.cli.memory.HeapModel;
+import io.unidatum.exchange.cli.memory.HeapModels;
 import io.unidatum.exchange.cli.settings.CheckSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
@@ -16,6 +18,7 @@ import io.unidatum.exchange.cli.settings.TracingSettings;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
 import io.unidatum.exchange.custody.Custody;
 import io.unidatum.exchange.custody.CustodyContext;
+import io.unidatum.exchange.decoin.CustodyMode;
 import io.unidatum.exchange.decoin.Settlement;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.funds.Funds;
@@ -72,8 +75,16 @@ public final class LedgerCommand extends InstanceCommand implements ProcessComma
     @Override
     public Integer call() {
         final String name = instance.name("ledger");
-        return Serving.until(
-                name, data, () -> site.lease(cluster, data, name), serving -> LedgerAdapter.launch(context()));
+        return Serving.until(name, data, () -> site.lease(cluster, data, name), serving -> {
+            serving.checkHeap(heapModel(), cluster.members());
+            return LedgerAdapter.launch(context());
+        });
+    }
+
+    private HeapModel heapModel() {
+        return HeapModels.ledger(
+                !ledger.proof.interval.isZero(),
+                decoin.isOn() && ledger.settlement.custodyMode == CustodyMode.SEGREGATED);
     }
 
     private LedgerContext context() {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.process;
 
+import io.unidatum.exchange.cli.memory.HeapModels;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.cli.settings.RedisSettings;
@@ -22,8 +23,10 @@ public final class MarketDataCommand extends InstanceCommand implements ProcessC
 
     @Override
     public Integer call() {
-        return Serving.until(
-                instance.name("market-data"), data, serving -> MarketDataPublisher.launch(context(serving)));
+        return Serving.until(instance.name("market-data"), data, serving -> {
+            serving.checkHeap(HeapModels.marketData(), cluster.members());
+            return MarketDataPublisher.launch(context(serving));
+        });
     }
 
     private MarketDataContext context(final Serving serving) {

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.process;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.base.Version;
+import io.unidatum.exchange.cli.memory.HeapModels;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.KeyFile;
@@ -13,6 +14,7 @@ import io.unidatum.exchange.node.ExchangeNode;
 import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.NodeStartException;
 import io.unidatum.exchange.node.disk.HousekeepingContext;
+import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.Unchecked;
@@ -20,6 +22,7 @@ import io.unidatum.exchange.runtime.settings.Checks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,12 +75,18 @@ public class NodeCommand extends ClusterCommand implements ProcessCommand {
         return Serving.until("node-" + ctx.memberId, data, () -> site.lease(ctx), serving -> {
             ctx.aeronDirectoryName = network.aeronDirectory(data, "node-" + ctx.memberId);
             ctx.housekeeping.key = key();
+            ctx.onSnapshotCapacity = serving.checkHeap(HeapModels.node(), capacitySources(ctx))::onCapacity;
             try {
                 return launch(serving, ctx);
             } catch (final NodeStartException ex) {
                 throw new UserError("node " + node.get().memberId + " cannot start: " + ex.getMessage());
             }
         });
+    }
+
+    /** Returns the nodes whose capacity this process must be able to hold. */
+    List<MemberEndpoints> capacitySources(final ExchangeNodeContext ctx) throws IOException {
+        return ctx.members;
     }
 
     AutoCloseable launch(final Serving serving, final ExchangeNodeContext ctx) throws IOException {

@@ -2,11 +2,17 @@ package io.unidatum.exchange.cli.process;
 
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.memory.HeapCheck;
+import io.unidatum.exchange.cli.memory.HeapModel;
 import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.HeapSettings;
+import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.Unchecked;
+import io.unidatum.exchange.runtime.heap.HeapMonitor;
 import io.unidatum.exchange.runtime.site.SiteLease;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -23,10 +29,12 @@ public final class Serving {
     private static final long FINAL_LOG_TIMEOUT_MS = 100;
 
     private final ShutdownSignalBarrier barrier;
+    private final HeapMonitor heap;
     private final AtomicReference<String> failure = new AtomicReference<>();
 
-    private Serving(final ShutdownSignalBarrier barrier) {
+    private Serving(final ShutdownSignalBarrier barrier, final HeapMonitor heap) {
         this.barrier = barrier;
+        this.heap = heap;
     }
 
     /** A factory that launches a component. */
@@ -62,8 +70,9 @@ public final class Serving {
         LogConfigurator.level(data.logLevel);
         lease.get().ifPresent(Serving::enforceLease);
         // The barrier is closed last, so the process exits only after the component has closed.
-        try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier()) {
-            final Serving serving = new Serving(barrier);
+        try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier();
+                HeapMonitor heap = HeapMonitor.install(HeapSettings.nameFor(component))) {
+            final Serving serving = new Serving(barrier, heap);
             final AutoCloseable running = start(component, serving, launch);
             LOG.info(
                     "state=started component={} pid={}",
@@ -82,10 +91,20 @@ public final class Serving {
         }
     }
 
+    /** Starts to compare this process's heap with the capacity that the given nodes report. */
+    HeapCheck checkHeap(final HeapModel model, final List<MemberEndpoints> members) {
+        return HeapCheck.start(heap, model, members);
+    }
+
     /** Shuts the process down with an error. May be called from any thread. */
     public void failed(final String reason) {
         if (failure.compareAndSet(null, reason)) {
-            LOG.error("state=failed reason={}", reason);
+            // A starved process misses its timeouts, so the first error that it sees blames something else.
+            LOG.error(
+                    "state=failed reason={}",
+                    heap.starvation()
+                            .map(cause -> cause + ". It led to: " + reason)
+                            .orElse(reason));
             barrier.signal();
         }
     }

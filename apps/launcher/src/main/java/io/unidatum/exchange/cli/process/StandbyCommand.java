@@ -7,9 +7,12 @@ import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
 import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.standby.Standby;
 import io.unidatum.exchange.node.standby.StandbyOptions;
+import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.settings.Checks;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -35,6 +38,15 @@ public final class StandbyCommand extends NodeCommand {
                 !site.isSet() || !firstSite.isSet(),
                 "WITNESS is for the first site: with STANDBY_OF it would end the processes that are to take over");
         super.checkSettings(isGiven);
+    }
+
+    /** A heap that is too small for the first site must be noticed before a promotion. */
+    @Override
+    List<MemberEndpoints> capacitySources(final ExchangeNodeContext ctx) throws IOException {
+        return Standby.isOver(ctx.dataDir)
+                ? ctx.members
+                : Stream.concat(ctx.members.stream(), firstSite.members().stream())
+                        .toList();
     }
 
     @Override

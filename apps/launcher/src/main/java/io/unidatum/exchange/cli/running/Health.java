@@ -43,6 +43,11 @@ public final class Health {
         return get("http://" + endpoint + "/health");
     }
 
+    /** Returns the {@code heap} object of a process's health response, or a missing node. */
+    public static JsonNode heapOf(final JsonNode health) {
+        return health.has("heap") ? health.path("heap") : health.at("/components/gateway/heap");
+    }
+
     /** Fetches JSON from a URL, without retrying. */
     public static Answer get(final String url) {
         try {

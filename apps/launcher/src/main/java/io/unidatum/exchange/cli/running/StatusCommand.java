@@ -17,6 +17,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -31,6 +32,10 @@ import picocli.CommandLine.Mixin;
         footer = {"", "Exit code 0 if the exchange is healthy, else 1."})
 public final class StatusCommand extends ClusterCommand implements UsesRunningSettings {
     private static final String LINE = "%-14s %8s  %-9s %s%n";
+
+    /** Name prefixes of the processes that the first gateway's health does not cover. */
+    private static final List<String> UNWATCHED =
+            List.of(ProcessNames.GATEWAY + "-", ProcessNames.ACCOUNTS, ProcessNames.VAULT, ProcessNames.GATE);
 
     @Mixin
     private GatewaySettings gateway;
@@ -74,18 +79,20 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
         final Health.Answer health =
                 Health.get("http://" + network.connectHost() + ":" + tls.healthPort(gateway) + "/health");
         out.printf(LINE, "PROCESS", "PID", "STATUS", "");
+        final List<String> problems = new ArrayList<>();
         for (final String name : names(living)) {
             final ProcessIdentity identity = living.get(name);
             final String pid = identity == null ? "-" : Long.toString(identity.pid());
             if (identity == null) {
                 out.printf(LINE, name, pid, "STOPPED", "");
             } else {
-                describe(out, name, pid, health.body());
+                problemOf(name, describe(out, name, pid, health.body())).ifPresent(problems::add);
             }
         }
-        final String overall = health.text("status");
+        final String reported = health.text("status");
+        final String overall = reported.equals("healthy") && !problems.isEmpty() ? "degraded" : reported;
         out.println();
-        final String reason = health.text("reason");
+        final String reason = health.text("reason").isEmpty() ? String.join(", ", problems) : health.text("reason");
         out.println("The exchange is " + (overall.isEmpty() ? "not answering" : overall)
                 + (reason.isEmpty() ? "." : ": " + reason + "."));
         return overall.equals("healthy") ? 0 : 1;
@@ -110,15 +117,26 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
         return lines.print(out) ? 0 : 1;
     }
 
-    private void describe(final PrintWriter out, final String name, final String pid, final JsonNode health) {
+    /** A process that is starved of heap says so, or no longer responds at all. The gateway does not see them all. */
+    private static Optional<String> problemOf(final String name, final JsonNode health) {
+        if (StatusLines.isStarved(health)) {
+            return Optional.of(name + " is out of heap");
+        }
+        final boolean isSilent = health.isMissingNode() && UNWATCHED.stream().anyMatch(name::startsWith);
+        return isSilent ? Optional.of(name + " does not answer") : Optional.empty();
+    }
+
+    /** Prints the line of a process, and returns its health. */
+    private JsonNode describe(final PrintWriter out, final String name, final String pid, final JsonNode health) {
         if (name.startsWith("node-")) {
             final MemberEndpoints member = cluster.members().get(Integer.parseInt(name.substring("node-".length())));
             final Health.Answer node = Health.of(member.status());
             out.printf(LINE, name, pid, status(node), StatusLines.ofNode(node));
-            return;
+            return node.body();
         }
         final JsonNode component = component(name, health);
         out.printf(LINE, name, pid, component.path("status").asText("running"), StatusLines.of(component));
+        return component;
     }
 
     /** Returns a component's health. Exchange processes are queried directly; the first gateway reports the others. */

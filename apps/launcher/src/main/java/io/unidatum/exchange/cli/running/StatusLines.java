@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Queries processes on any host by address, and prints one status line for each. */
@@ -48,11 +49,20 @@ final class StatusLines {
                     response.code() == 0 || line.isNode() ? ofNode(response) : of(response.body()));
         }
         final boolean isHealthy = lines.stream()
-                        .allMatch(line -> line.response().ok())
+                        .allMatch(line -> line.response().ok()
+                                && !isStarved(line.response().body()))
                 && lines.stream().anyMatch(line -> line.response().text("role").equals("LEADER"));
         out.println();
         out.println("The exchange is " + (isHealthy ? "healthy." : "not healthy."));
         return isHealthy;
+    }
+
+    static boolean isStarved(final JsonNode health) {
+        return Health.heapOf(health).path("starved").asBoolean();
+    }
+
+    private static Optional<String> heapProblem(final JsonNode health) {
+        return Optional.ofNullable(Health.heapOf(health).path("problem").textValue());
     }
 
     /** Summarises a node's health, including the build and encoding version that a rolling upgrade depends on. */
@@ -64,7 +74,10 @@ final class StatusLines {
                 ? "does not answer"
                 : node.text("role").toLowerCase(Locale.ROOT) + ", sequence " + node.text("lastSequence") + ", term "
                         + node.text("term") + ", build " + node.text("version") + ", encoding "
-                        + node.text("encodingVersion") + " of " + node.text("knownEncodingVersion");
+                        + node.text("encodingVersion") + " of " + node.text("knownEncodingVersion")
+                        + heapProblem(node.body())
+                                .map(problem -> "; " + problem)
+                                .orElse("");
     }
 
     /** Summarises the health of a process other than a node. */
@@ -73,6 +86,7 @@ final class StatusLines {
                 .map(name -> component.path(name).asText(""))
                 .filter(text -> !text.isEmpty())
                 .findFirst()
+                .or(() -> heapProblem(component))
                 .orElse("");
         final String role = component.path("role").asText("").toLowerCase(Locale.ROOT);
         return role.isEmpty() || facts.isEmpty() ? role + facts : role + ": " + facts;

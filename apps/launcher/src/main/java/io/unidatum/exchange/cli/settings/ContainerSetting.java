@@ -46,6 +46,11 @@ public record ContainerSetting(String name, String defaultText, String descripti
                     "1000",
                     "Maximum open connections from one address; clients behind one router share it"),
             of(
+                    "BALANCER_MAX_CONNECTIONS",
+                    "16000",
+                    "Maximum connections of the load balancer; keep it above the gateways' limits; `prod`: 80000"),
+            of("BALANCER_MEMORY", "768m", "Memory limit of the load balancer; `prod`: 4g"),
+            of(
                     "ALERTMANAGER_FOLDER",
                     "./deploy/observability/alertmanager",
                     "Folder with alertmanager.yml: keep a copy with your receivers outside the repository"),
@@ -55,7 +60,7 @@ public record ContainerSetting(String name, String defaultText, String descripti
             of("NODE_MEMORY", "2g", "Memory limit of a cluster node, shared memory included; `prod`: 10g"),
             of("NODE_CPUS", "2", "Processor limit of a cluster node; at most what the machine has"),
             of("NODE_SHM_SIZE", "1g", "Shared memory of a cluster node, for Aeron"),
-            of("GATEWAY_MEMORY", "1g", "Memory limit of a gateway; `prod`: 3g, also for market data and ledger"),
+            of("GATEWAY_MEMORY", "1536m", "Memory limit of a gateway; `prod`: 4g, also for market data and ledger"),
             of("GATEWAY_CPUS", "2", "Processor limit of a gateway"),
             of("GATEWAY_SHM_SIZE", "512m", "Shared memory of a gateway, for Aeron"),
             of("ADAPTER_MEMORY", "1g", "Memory limit of a market data publisher or ledger adapter"),

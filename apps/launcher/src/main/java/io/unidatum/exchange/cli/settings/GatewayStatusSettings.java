@@ -3,17 +3,27 @@ package io.unidatum.exchange.cli.settings;
 import io.unidatum.exchange.runtime.settings.Endpoints;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Settings for the gateway addresses that monitoring commands query. Read-only after parsing. */
 public final class GatewayStatusSettings extends SettingGroup {
     @Setting(
             name = "GATEWAY_STATUS",
-            text = "Where the gateways serve /health, for `status`, `monitor` and `desk` on several hosts. Not set: "
-                    + "the gateways that `run` starts")
+            text = "Where the gateways serve /health, for `status`, `monitor`, `desk` and `admin capacity` on several "
+                    + "hosts. Not set: the gateways that `run` starts")
     private Endpoints gateways;
 
     /** HOST:PORT of each gateway; empty if they are not set. */
     public List<String> all() {
         return gateways == null ? List.of() : gateways.all();
+    }
+
+    /** HOST:PORT of each gateway; if they are not set, of those that {@code run} starts on consecutive ports. */
+    public List<String> orLocal(final String host, final int firstPort, final int count) {
+        return gateways == null
+                ? IntStream.range(0, count)
+                        .mapToObj(i -> host + ":" + (firstPort + i))
+                        .toList()
+                : gateways.all();
     }
 }

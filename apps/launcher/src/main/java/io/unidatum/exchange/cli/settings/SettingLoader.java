@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Merges the environment, a host's own files and the settings file, in that order of precedence. */
@@ -21,6 +22,7 @@ final class SettingLoader {
     static final String HOST_FILES = "EXCHANGE_HOST_FILES";
 
     private static final String DATA_DIR_OPTION = "--data-dir";
+    private static final Set<String> SIZED_PROCESSES = Set.of("node", "standby", "gateway", "market-data", "ledger");
 
     private final Map<String, String> environment;
     private final List<SettingFile> hostFiles;
@@ -57,6 +59,7 @@ final class SettingLoader {
         final boolean isNew = createsDeployment(args);
         final boolean isMigrated = isDeclared() || isMarked || isNew;
         merge(isMigrated ? null : new SyntaxMigration(dataDir(args)));
+        checkHeap(args, path);
         return new SettingSource(values, path.toString(), dataDir(args), isNew, warnings, Map.of());
     }
 
@@ -97,6 +100,18 @@ final class SettingLoader {
         if (SettingNames.isReadByOthers(name) && !value.text().equals(environment.get(name))) {
             warnings.add(name + " " + value.origin() + " takes effect only through the environment, where it differs:"
                     + " write it as " + name + "='value', without export or a comment");
+        }
+    }
+
+    /** Warns if this process's heap is set in a file that the launcher script does not read. */
+    private void checkHeap(final List<String> args, final Path path) {
+        if (args.isEmpty() || !SIZED_PROCESSES.contains(args.get(0))) {
+            return;
+        }
+        final String name = HeapSettings.nameFor(args.get(0).replace("standby", "node"));
+        if (values.containsKey(name) && values.get(name).origin().equals("in " + path)) {
+            warnings.add(name + " in " + path
+                    + " has no effect on this process: set it in the environment, or in the host's own.env");
         }
     }
 

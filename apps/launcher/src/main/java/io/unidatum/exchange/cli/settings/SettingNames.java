@@ -36,7 +36,12 @@ final class SettingNames {
     static boolean isReadByOthers(final String name) {
         return name.equals("JVM_PROFILE")
                 || name.equals("EXCHANGE_JAVA_OPTS")
+                || isHeap(name)
                 || FOREIGN.matcher(name).matches();
+    }
+
+    static boolean isHeap(final String name) {
+        return name.endsWith("_HEAP_MB");
     }
 
     static boolean isSecret(final String name) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.ops.health;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.ClusterClientStatus;
@@ -9,9 +10,12 @@ import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.ReadModelStatus;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.heap.HeapMonitor;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -23,6 +27,7 @@ import java.util.function.Supplier;
  * may call {@link #report()}.
  */
 public final class HealthMonitor {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final long MAX_RESPONSE_AGE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final Set<InstrumentStatus> HALTED =
             EnumSet.of(InstrumentStatus.HALTED, InstrumentStatus.CANCEL_ONLY);
@@ -276,7 +281,15 @@ public final class HealthMonitor {
         if (!view.problem().isEmpty()) {
             model.put("problem", view.problem());
         }
+        HeapMonitor.ofProcess().ifPresent(heap -> addHeap(json, heap));
         return json;
+    }
+
+    private static void addHeap(final ObjectNode json, final HeapMonitor heap) {
+        final Map<String, Object> fields =
+                new HashMap<>(Map.of("status", json.path("status").asText()));
+        heap.addTo(fields);
+        json.setAll(MAPPER.<ObjectNode>valueToTree(fields));
     }
 
     private ObjectNode marketData() {

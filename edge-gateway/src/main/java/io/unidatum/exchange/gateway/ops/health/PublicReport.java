@@ -34,6 +34,7 @@ final class PublicReport {
 
     private static void strip(final JsonNode node) {
         if (node instanceof ObjectNode object) {
+            object.remove("heap");
             PROBLEMS.stream().filter(object::has).forEach(name -> object.put(name, REDACTED));
             object.properties()
                     .removeIf(field -> field.getValue().isTextual()

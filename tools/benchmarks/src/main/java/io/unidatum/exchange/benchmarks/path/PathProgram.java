@@ -24,8 +24,13 @@ import java.util.Map;
  */
 public final class PathProgram {
     /** Lifts the gateway's default rate limits, which the load would exceed. */
-    private static final Map<String, String> NO_LIMITS =
-            Map.of("MAX_ORDERS_PER_SECOND", "10000000", "BINARY_MAX_COMMANDS_PER_SECOND", "1000000");
+    private static final Map<String, String> NO_LIMITS = Map.of(
+            "MAX_ORDERS_PER_SECOND",
+            "10000000",
+            "BINARY_MAX_COMMANDS_PER_SECOND",
+            "1000000",
+            "ADDRESS_SHARE_PERCENT",
+            "100");
 
     private static final int MEMBERS = 3;
     private static final String LOAD = "load";
@@ -91,6 +96,8 @@ public final class PathProgram {
         final RunningExchange exchange = cleanup.add(new RunningExchange(
                 Path.of(System.getenv("EXCHANGE_HOME"), "bin", "exchange"), folder.resolve("data"), own));
         exchange.start();
+        // Batches outrun the default limit. With few orders and accounts, the heaps have room for this one.
+        exchange.run(0, "admin", "capacity", "--requests=1500000", "--force");
         final Map<String, Long> pids = new HashMap<>(exchange.processes().all());
         pids.put(LOAD, ProcessHandle.current().pid());
         final Means figures = isDurable ? new Means() : means;

@@ -32,6 +32,9 @@ import java.util.stream.IntStream;
  * production, with all settings passed in the environment. Immutable.
  */
 final class LocalExchange {
+    /** Set for every JVM of a local exchange. The launcher script reads it to choose the JVM options. */
+    static final String SHARED_MACHINE = "EXCHANGE_SHARED_MACHINE";
+
     private static final int STOP_FIRST = 1;
     private static final int STOP_CONSUMERS = 2;
     private static final int STOP_NODES = 3;
@@ -370,8 +373,7 @@ final class LocalExchange {
             final String name, final int stopStep, final String command, final BooleanSupplier ready) {
         final List<String> words = List.of(launcher().toString(), command);
         final Map<String, String> own = new HashMap<>(environment);
-        // The launcher script reads this to choose the JVM options.
-        own.put("EXCHANGE_SHARED_MACHINE", "true");
+        own.put(SHARED_MACHINE, "true");
         return new ProcessSpec(
                 name,
                 stopStep,

@@ -11,6 +11,7 @@ import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.FirstSiteSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
+import io.unidatum.exchange.cli.settings.HeapSettings;
 import io.unidatum.exchange.cli.settings.InstanceCountSettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
@@ -41,6 +42,9 @@ final class RunOptions {
 
     @Mixin
     InstanceCountSettings copies;
+
+    @Mixin
+    private HeapSettings heaps;
 
     @Mixin
     NetworkSettings network;

@@ -29,6 +29,12 @@ public final class RunSettings extends SettingGroup {
     public int stopTimeoutSeconds = 10;
 
     @Setting(
+            name = "BULK_IMPORT",
+            text = "For drills: `run` leaves a new development exchange at encoding version 3, which needs no "
+                    + "signatures, so that accounts can be created in bulk")
+    public boolean bulkImport;
+
+    @Setting(
             name = "LOG_MEGABYTES",
             label = "MB",
             text = "Size at which `run` rotates a log file; it keeps one older file")

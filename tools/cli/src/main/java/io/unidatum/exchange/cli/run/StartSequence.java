@@ -145,6 +145,7 @@ final class StartSequence {
             final long timeoutNs = Math.max(1, deadlineNs - System.nanoTime());
             new Bootstrap(secrets.operator(), options.operator, exchange.members(), exchange.host())
                     .withdrawing(exchange.ethereum().isPresent() ? Set.of("DEC", "ETH", "USD") : Set.of("DEC"))
+                    .bulkImport(options.run.bulkImport)
                     .run(
                             secrets.gateway().publicKey(),
                             secrets.adapter().publicKey(),

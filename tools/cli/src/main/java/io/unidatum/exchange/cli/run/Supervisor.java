@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.run;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
+import io.unidatum.exchange.cli.settings.HeapSettings;
 import io.unidatum.exchange.runtime.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,9 @@ public final class Supervisor implements AutoCloseable {
     private static final long STEADY_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_MS = 50;
     private static final int MAX_DEATHS_WHILE_STARTING = 3;
+
+    /** The exit code of a JVM with {@code -XX:+ExitOnOutOfMemoryError}. */
+    private static final int OUT_OF_MEMORY_EXIT = 3;
 
     private final Map<String, ManagedProcess> processes = new LinkedHashMap<>();
     private final ScheduledExecutorService executor;
@@ -136,7 +140,7 @@ public final class Supervisor implements AutoCloseable {
         }
         final String name = managed.spec().name();
         updatePidFile(() -> pids.remove(name));
-        final String line = name + " stopped (" + describe(ended.exitValue()) + ")";
+        final String line = name + " stopped (" + describe(managed.spec(), ended.exitValue()) + ")";
         if (!restart) {
             console.accept(line + "; it is not restarted (RESTART=false). Its log: "
                     + managed.spec().log());
@@ -202,7 +206,10 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
-    private static String describe(final int exit) {
+    private static String describe(final ProcessSpec spec, final int exit) {
+        if (exit == OUT_OF_MEMORY_EXIT && spec.environment().containsKey(LocalExchange.SHARED_MACHINE)) {
+            return "OutOfMemoryError: raise " + HeapSettings.nameFor(spec.name());
+        }
         return exit > 128 ? "signal " + (exit - 128) : "exit code " + exit;
     }
 }

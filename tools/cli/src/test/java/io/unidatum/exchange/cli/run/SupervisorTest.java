@@ -67,6 +67,21 @@ class SupervisorTest {
     }
 
     @Test
+    void shouldSayThatAJvmRanOutOfMemory() {
+        supervisor.start(new ProcessSpec(
+                "node-1",
+                1,
+                "TERM",
+                List.of("sh", "-c", "exit 3"),
+                Map.of(LocalExchange.SHARED_MACHINE, "true"),
+                folder.resolve("node-1.log"),
+                () -> false));
+
+        await().atMost(TIMEOUT).until(() -> !told.isEmpty());
+        assertThat(told.get(0)).startsWith("node-1 stopped (OutOfMemoryError: raise NODE_HEAP_MB)");
+    }
+
+    @Test
     void shouldLeaveADeadProcessWhenRestartsAreOff() {
         final Supervisor without =
                 new Supervisor(pids, told::add, false, Duration.ofSeconds(1), Duration.ofSeconds(60));

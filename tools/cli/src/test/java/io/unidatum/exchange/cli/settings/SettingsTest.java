@@ -270,7 +270,9 @@ class SettingsTest {
     void shouldNameACommandForEverySetting() {
         final SettingTable table = SettingTable.of(ExchangeCommand.commandLine(SettingSource.load(Map.of())));
 
-        assertThat(table.markdown()).contains("| desk, status, monitor |").doesNotContain("|  |\n");
+        assertThat(table.markdown())
+                .contains("| admin, desk, status, monitor |")
+                .doesNotContain("|  |\n");
     }
 
     @Test

@@ -55,6 +55,6 @@ final class EdgeCases {
                             target.begin(new OrderFlood(target.exchange(), CLIENTS));
                         },
                         "LongCollections")
-                .follow("add heap by `EXCHANGE_JAVA_OPTS`", target -> target.restart(GATEWAY, Map.of(JVM, "-Xmn64m")));
+                .follow("give the process more heap", target -> target.restart(GATEWAY, Map.of(JVM, "-Xmn64m")));
     }
 }

@@ -107,7 +107,7 @@ abstract class AdminAction extends ClusterCommand {
     }
 
     /** Sends a command, waits for its result, and prints the success message with the journal sequence. */
-    final void applyAndReport(final OperatorClient client, final Request request, final String done) {
+    final CommandResult applyAndReport(final OperatorClient client, final Request request, final String done) {
         final CommandResult result;
         try {
             result = apply(client, request);
@@ -116,6 +116,7 @@ abstract class AdminAction extends ClusterCommand {
             throw ex;
         }
         out().println(done + " (sequence " + result.lastSequence() + ")");
+        return result;
     }
 
     final ExchangeView view() {

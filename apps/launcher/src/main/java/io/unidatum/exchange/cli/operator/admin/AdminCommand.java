@@ -47,6 +47,7 @@ import picocli.CommandLine.Spec;
             ClusterActions.Snapshot.class,
             ClusterActions.StateHash.class,
             ClusterActions.EncodingVersion.class,
+            CapacityAction.class,
             RetentionActions.Consumers.class,
             RetentionActions.Consumer.class,
             RetentionActions.Retention.class,

@@ -35,7 +35,7 @@ public final class AdminConsole implements AutoCloseable {
      * Actions that the page does not offer: {@code init} needs the operator's local keys and files, and the page has
      * its own searches.
      */
-    private static final Set<String> EXCLUDED_ACTIONS = Set.of("init", "find", "requests", "list");
+    private static final Set<String> EXCLUDED_ACTIONS = Set.of("init", "capacity", "find", "requests", "list");
 
     private final SettingSource source;
     private final List<ActionForm> forms;

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.memory.ProcessReport;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.protocol.EncodingVersions;
@@ -28,14 +29,17 @@ import java.util.concurrent.CompletionException;
  */
 public final class Bootstrap {
     /** Reject reasons that indicate that a step has already been applied. */
-    private static final Set<RejectReason> ALREADY_APPLIED =
-            EnumSet.of(RejectReason.ALREADY_INITIALISED, RejectReason.ALREADY_EXISTS, RejectReason.DUPLICATE_DEPOSIT);
+    private static final Set<RejectReason> ALREADY_APPLIED = EnumSet.of(
+            RejectReason.ALREADY_INITIALISED,
+            RejectReason.ALREADY_EXISTS,
+            RejectReason.DUPLICATE_DEPOSIT,
+            RejectReason.DEPOSIT_NOT_CHECKED);
 
     /** The consumer name under which the journal is retained for the ledger. */
     private static final String LEDGER = "ledger";
 
     /** The latest encoding version, with which a new exchange starts. */
-    static final int ENCODING_VERSION = EncodingVersions.LASTING_STOPS;
+    static final int ENCODING_VERSION = EncodingVersions.CAPACITY;
 
     /**
      * The version to which a repeated setup raises an existing exchange. Containers repeat the setup at every start,
@@ -59,6 +63,7 @@ public final class Bootstrap {
     private final List<MemberEndpoints> members;
     private final String egressHost;
     private Set<String> withdrawable = Set.of("DEC");
+    private boolean isBulkImport;
 
     /** Creates a bootstrap from the first operator's key and the settings that hold the exchange's name and fees. */
     public Bootstrap(
@@ -75,6 +80,12 @@ public final class Bootstrap {
     /** Sets the assets for which a development exchange enables withdrawals. The default is DEC only. */
     public Bootstrap withdrawing(final Set<String> assets) {
         withdrawable = Set.copyOf(assets);
+        return this;
+    }
+
+    /** Leaves a new development exchange at the last unsigned version, without limits and the accounts role. */
+    public Bootstrap bulkImport(final boolean enabled) {
+        isBulkImport = enabled;
         return this;
     }
 
@@ -98,12 +109,12 @@ public final class Bootstrap {
         try (OperatorClient client = OperatorClient.connect(operator, members, egressHost, timeoutNs)) {
             // The stages run in sequence, because each depends on the previous one.
             final boolean isNew = apply(client, List.of(genesis()));
-            if (isNew) {
-                apply(
-                        client,
-                        List.of(Requests.setEncodingVersion(
-                                testAccounts ? UNSIGNED_ENCODING_VERSION : ENCODING_VERSION)));
+            if (isNew && testAccounts) {
+                apply(client, List.of(Requests.setEncodingVersion(UNSIGNED_ENCODING_VERSION)));
+            } else if (isNew) {
+                enableLatestVersion(client);
             } else {
+                completeLimits(client);
                 // UNSUPPORTED_VERSION means that the exchange already uses a later version.
                 applyBatch(
                         client,
@@ -123,7 +134,10 @@ public final class Bootstrap {
                 // Run these only if the funds were just credited, so that an operator's later changes are kept.
                 if (apply(client, funds())) {
                     apply(client, withdrawals());
-                    apply(client, List.of(Requests.setEncodingVersion(ENCODING_VERSION)));
+                    if (isBulkImport) {
+                        return;
+                    }
+                    enableLatestVersion(client);
                 }
             }
             if (people != null) {
@@ -131,6 +145,23 @@ public final class Bootstrap {
                 apply(client, List.of(Requests.setPrincipal(people, Role.ACCOUNTS, true)));
             }
         }
+    }
+
+    private void enableLatestVersion(final OperatorClient client) {
+        final CommandResult result = AdminAction.apply(client, Requests.setEncodingVersion(ENCODING_VERSION));
+        ClusterCapacity.setDefaults(client, members, result.lastSequence());
+    }
+
+    /** Sets the limits if an earlier setup was interrupted right after it had enabled their encoding version. */
+    private void completeLimits(final OperatorClient client) {
+        ProcessReport.ofNodes(members).stream()
+                .map(ProcessReport::health)
+                .filter(health -> health.path("role").asText().equals("LEADER")
+                        && !health.path("election").asBoolean())
+                .filter(health -> health.path("encodingVersion").asInt() >= EncodingVersions.CAPACITY)
+                .findAny()
+                .ifPresent(leader -> ClusterCapacity.setDefaults(
+                        client, members, leader.path("lastSequence").asLong()));
     }
 
     private Request genesis() {

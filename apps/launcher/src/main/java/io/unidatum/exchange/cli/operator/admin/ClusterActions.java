@@ -4,6 +4,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.StateHashes;
 import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
 import java.util.concurrent.CompletionException;
@@ -109,8 +110,17 @@ final class ClusterActions {
         @Override
         void run(final OperatorClient client) {
             KnownVersions.require(cluster.members(), version);
-            applyAndReport(
+            final CommandResult result = applyAndReport(
                     client, Requests.setEncodingVersion(version), "Encoding version " + version + " is switched on");
+            if (version >= EncodingVersions.CAPACITY) {
+                ClusterCapacity.setDefaults(client, cluster.members(), result.lastSequence())
+                        .ifPresent(this::printLimits);
+            }
+        }
+
+        private void printLimits(final ClusterCapacity capacity) {
+            out().println("These limits now apply. 'exchange admin capacity' checks all heaps, and changes limits.");
+            CapacityTables.print(out(), capacity.facts(), capacity.nodes());
         }
     }
 

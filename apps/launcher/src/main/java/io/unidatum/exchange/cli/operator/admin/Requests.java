@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.operator.admin;
 import io.unidatum.exchange.cli.operator.settlement.LastIds;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
+import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Hash256;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Role;
@@ -74,6 +75,11 @@ final class Requests {
                 .lastOrderId(last.order())
                 .lastTradeId(last.trade())
                 .lastWithdrawalId(last.withdrawal());
+    }
+
+    /** Changes the limits that are not zero. */
+    static Request setCapacity(final Capacity limits, final String reason) {
+        return commands -> limits.encode(commands.setCapacity().reason(reason).limits());
     }
 
     static Request setEncodingVersion(final int version) {

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.operator.preflight;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.ProcessNames;
+import io.unidatum.exchange.cli.settings.HeapSettings;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -11,22 +12,24 @@ import java.util.stream.Stream;
 
 /** A process that can run on a host, and the memory it may take with {@code JVM_PROFILE=server}. */
 enum Part {
-    NODE("node", 6),
-    GATEWAY(ProcessNames.GATEWAY, 2),
-    MARKET_DATA(ProcessNames.MARKET_DATA, 1),
-    LEDGER(ProcessNames.LEDGER, 1),
-    ACCOUNTS(ProcessNames.ACCOUNTS, 1),
-    VAULT(ProcessNames.VAULT, 1),
-    GATE(ProcessNames.GATE, 1),
-    DESK("desk", 1),
-    BACKUPS("backups", 1);
+    NODE("node", 4096, 2048),
+    GATEWAY(ProcessNames.GATEWAY, 2304, 768),
+    MARKET_DATA(ProcessNames.MARKET_DATA, 1024, 0),
+    LEDGER(ProcessNames.LEDGER, 1024, 0),
+    ACCOUNTS(ProcessNames.ACCOUNTS, 512, 512),
+    VAULT(ProcessNames.VAULT, 512, 512),
+    GATE(ProcessNames.GATE, 512, 512),
+    DESK("desk", 512, 512),
+    BACKUPS("backups", 512, 512);
 
     private final String command;
-    private final int serverGib;
+    private final int defaultHeapMb;
+    private final int otherMb;
 
-    Part(final String command, final int serverGib) {
+    Part(final String command, final int defaultHeapMb, final int otherMb) {
         this.command = command;
-        this.serverGib = serverGib;
+        this.defaultHeapMb = defaultHeapMb;
+        this.otherMb = otherMb;
     }
 
     String command() {
@@ -34,7 +37,9 @@ enum Part {
     }
 
     int serverGib() {
-        return serverGib;
+        final String given = System.getenv().getOrDefault(HeapSettings.nameFor(command), "");
+        final int heapMb = given.matches("[0-9]{1,6}") ? Integer.parseInt(given) : defaultHeapMb;
+        return (int) Math.ceil((heapMb + otherMb) / 1024.0);
     }
 
     /**

@@ -1,7 +1,11 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.cli.memory.CapacityProfile;
+import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
@@ -29,7 +33,15 @@ class BootstrapTest {
                 ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(6));
                 ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(Bootstrap.ENCODING_VERSION));
             }
+            await().until(() -> Health.of(cluster.members().get(0).status())
+                            .body()
+                            .path("encodingVersion")
+                            .asInt()
+                    == Bootstrap.ENCODING_VERSION);
             assertThatCode(repeat::run).doesNotThrowAnyException();
+            assertThat(ClusterCapacity.read(cluster.members(), 0).facts().limits())
+                    .as("a setup that was interrupted before the limits is completed")
+                    .isEqualTo(CapacityProfile.SMALL.limits());
         }
     }
 }

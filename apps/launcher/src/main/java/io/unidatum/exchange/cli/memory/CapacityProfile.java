@@ -1,0 +1,43 @@
+package io.unidatum.exchange.cli.memory;
+
+import io.unidatum.exchange.protocol.Capacity;
+import io.unidatum.exchange.protocol.Resource;
+
+/** The default limits for each {@code JVM_PROFILE}. They fit the heaps that the launcher script gives that profile. */
+public enum CapacityProfile {
+    SMALL,
+    SERVER;
+
+    /** Returns the profile with which the launcher script started this process. */
+    public static CapacityProfile ofProcess() {
+        return "server".equals(System.getenv("JVM_PROFILE")) ? SERVER : SMALL;
+    }
+
+    public Capacity limits() {
+        final boolean isSmall = this == SMALL;
+        return Capacity.of(resource -> switch (resource) {
+            case ORDERS -> isSmall ? 200_000 : 1_000_000;
+            case ACCOUNTS -> isSmall ? 25_000 : 250_000;
+            case POSITIONS -> isSmall ? 50_000 : 1_000_000;
+            case BALANCES -> isSmall ? 100_000 : 1_000_000;
+            case API_KEYS -> isSmall ? 50_000 : 500_000;
+            case SPENDING_LIMITS -> isSmall ? 4_000 : 50_000;
+            case CONNECTIONS -> isSmall ? 10_000 : 50_000;
+            case WITHDRAWALS -> isSmall ? 4_000 : resource.maximum();
+            case REQUESTS -> isSmall ? 400_000 : resource.maximum();
+            case DEPOSIT_IDS -> isSmall ? 100_000 : 1_000_000;
+        });
+    }
+
+    /**
+     * Returns the limits for an exchange that is already in use. Where it has outgrown a default, it starts at three
+     * quarters of its limit, which is below the alert and the reserve.
+     */
+    public Capacity limitsFor(final Capacity usage) {
+        return limits().max(Capacity.of(resource -> {
+            // The window of deposit ids is meant to be full.
+            final long room = resource == Resource.DEPOSIT_IDS ? 0 : usage.get(resource) / 3;
+            return Math.min(resource.maximum(), usage.get(resource) + room);
+        }));
+    }
+}

@@ -1,0 +1,54 @@
+package io.unidatum.exchange.cli.memory;
+
+import io.unidatum.exchange.node.service.CapacityFacts;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.heap.HeapMonitor;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Compares the heap of this process with the exchange's capacity, at start and whenever the capacity changes. It reads
+ * the nodes' health, so the warning does not depend on loading a state that may not fit. It never stops the process:
+ * an exchange that is far from its limits must be able to start, if only to have them lowered.
+ */
+public final class HeapCheck {
+    private static final long FIRST_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final HeapMonitor monitor;
+    private final HeapModel model;
+    private final List<MemberEndpoints> members;
+
+    private HeapCheck(final HeapMonitor monitor, final HeapModel model, final List<MemberEndpoints> members) {
+        this.monitor = monitor;
+        this.model = model;
+        this.members = members;
+    }
+
+    /** Starts a check that runs until the monitor is closed. */
+    public static HeapCheck start(
+            final HeapMonitor monitor, final HeapModel model, final List<MemberEndpoints> members) {
+        monitor.describe("profile", CapacityProfile.ofProcess());
+        monitor.describe("model", model);
+        final HeapCheck check = new HeapCheck(monitor, model, members);
+        Daemons.start("heap-check", check::run);
+        return check;
+    }
+
+    /** Checks the heap against a capacity. May be called from any thread. */
+    public void onCapacity(final CapacityFacts facts) {
+        monitor.require(model.neededBytes(facts));
+    }
+
+    private void run() {
+        long intervalNs = FIRST_INTERVAL_NS;
+        while (HeapMonitor.ofProcess().equals(Optional.of(monitor))) {
+            ProcessReport.latestCapacity(ProcessReport.ofNodes(members)).ifPresent(this::onCapacity);
+            LockSupport.parkNanos(intervalNs);
+            intervalNs = Math.min(INTERVAL_NS, intervalNs + FIRST_INTERVAL_NS);
+        }
+    }
+}

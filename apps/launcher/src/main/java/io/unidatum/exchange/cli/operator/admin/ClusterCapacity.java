@@ -1,0 +1,67 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.memory.CapacityProfile;
+import io.unidatum.exchange.cli.memory.ProcessReport;
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.node.service.CapacityFacts;
+import io.unidatum.exchange.protocol.Capacity;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** The capacity of the exchange and the heaps of its nodes, as the nodes report them. */
+record ClusterCapacity(CapacityFacts facts, List<ProcessReport> nodes) {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /**
+     * Reads the reports, once a node's report includes the given journal sequence.
+     *
+     * @throws UserError if none does in time.
+     */
+    static ClusterCapacity read(final List<MemberEndpoints> members, final long minSequence) {
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        do {
+            final List<ProcessReport> nodes = ProcessReport.ofNodes(members);
+            final Optional<CapacityFacts> facts = ProcessReport.latestCapacity(nodes.stream()
+                    .filter(node -> node.health().path("lastSequence").asLong() >= minSequence)
+                    .toList());
+            if (facts.isPresent()) {
+                return new ClusterCapacity(facts.get(), nodes);
+            }
+            LockSupport.parkNanos(PARK_NS);
+        } while (System.nanoTime() - deadlineNs < 0);
+        throw new UserError(
+                "no node reports the exchange's capacity: check with 'exchange status' that they run this build");
+    }
+
+    /**
+     * Sets the default limits, unless the exchange has limits already.
+     *
+     * @param sequence the journal sequence at which encoding version 10 or later was switched on.
+     * @return the new capacity, or empty if nothing was changed.
+     */
+    static Optional<ClusterCapacity> setDefaults(
+            final OperatorClient client, final List<MemberEndpoints> members, final long sequence) {
+        final ClusterCapacity before = read(members, sequence);
+        if (before.facts.isLimited()) {
+            return Optional.empty();
+        }
+        final Capacity limits = before.profile().limitsFor(before.facts.usage());
+        final CommandResult result = AdminAction.apply(client, Requests.setCapacity(limits, "default limits"));
+        return Optional.of(read(members, result.lastSequence()));
+    }
+
+    /** The nodes decide the profile, because an operator's command may run with a different one. */
+    CapacityProfile profile() {
+        final CapacityFacts large = facts.withLimits(CapacityProfile.SERVER.limits());
+        final List<ProcessReport> known =
+                nodes.stream().filter(ProcessReport::isHeapKnown).toList();
+        final boolean isServer = !known.isEmpty()
+                && known.stream().allMatch(node -> node.hasProfile(CapacityProfile.SERVER) && node.canHold(large));
+        return isServer ? CapacityProfile.SERVER : CapacityProfile.SMALL;
+    }
+}

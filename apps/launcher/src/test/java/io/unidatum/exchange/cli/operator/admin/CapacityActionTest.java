@@ -1,0 +1,93 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.cli.CommandLines;
+import io.unidatum.exchange.cli.memory.HeapModels;
+import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.runtime.StatusServer;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Upgrades a real node to limits and changes them. One status server reports the heap of all other processes. */
+@Timeout(180)
+class CapacityActionTest {
+    private final Map<String, String> environment = new HashMap<>();
+    private volatile boolean isStarved;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldSetDefaultsOnceAndRefuseWhatAHeapCannotHold() throws IOException {
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1);
+                StatusServer others = StatusServer.launch("127.0.0.1", 0, "market-data", this::health)) {
+            cluster.bootstrap(1, EncodingVersions.LASTING_STOPS);
+            configure(cluster, others);
+            assertThat(exchange(0, "admin capacity")).contains("No limits are set");
+
+            assertThat(exchange(0, "admin encoding-version 10")).containsPattern("orders +0 +200000 ");
+            assertThat(exchange(1, "admin capacity --orders 4000000"))
+                    .contains("the limits are unchanged", "market-data needs MARKET_DATA_HEAP_MB=");
+            assertThat(exchange(1, "admin capacity --orders 0")).contains("--orders must be from 1 to 4194304");
+            assertThat(exchange(0, "admin capacity --orders 7 --dry-run")).containsPattern("orders +0 +7 ");
+            assertThat(exchange(0, "admin capacity")).containsPattern("orders +0 +200000 ");
+
+            exchange(0, "admin capacity --orders 4000000 --force");
+            exchange(0, "admin capacity --orders 3000000");
+            exchange(0, "admin encoding-version 10");
+            assertThat(exchange(0, "admin capacity")).containsPattern("orders +0 +3000000 ");
+            assertThat(Health.metrics(cluster.members().get(0).status())).contains("resource=\"orders\"} 3000000.0");
+
+            exchange(0, "status");
+            isStarved = true;
+            assertThat(exchange(1, "status")).contains("not healthy");
+        }
+    }
+
+    private Map<String, Object> health() {
+        final Map<String, Object> heap = Map.of(
+                "maxBytes",
+                256L << 20,
+                "starved",
+                isStarved,
+                "setting",
+                "MARKET_DATA_HEAP_MB",
+                "model",
+                HeapModels.marketData());
+        return Map.of("status", isStarved ? "DEGRADED" : "UP", "heap", heap);
+    }
+
+    private void configure(final ExchangeTestCluster cluster, final StatusServer others) throws IOException {
+        cluster.operatorKey().save(folder.resolve("operator.key"));
+        environment.put("CLUSTER_HOSTS", "127.0.0.1");
+        environment.put(
+                "CLUSTER_BASE_PORT", Integer.toString(cluster.members().get(0).firstPort()));
+        environment.put("OPERATOR_KEY_FILE", folder.resolve("operator.key").toString());
+        environment.put("DATA_DIR", folder.toString());
+        for (final String name : List.of("GATEWAY_STATUS", "MARKET_DATA_STATUS", "LEDGER_STATUS")) {
+            environment.put(name, "127.0.0.1:" + others.port());
+        }
+    }
+
+    private String exchange(final int expectedExitCode, final String command) {
+        final String[] arguments = command.split(" ");
+        final StringWriter out = new StringWriter();
+        final CommandLine commandLine = CommandLines.of(environment, arguments)
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(out, true));
+        assertThat(commandLine.execute(arguments)).as(out.toString()).isEqualTo(expectedExitCode);
+        return out.toString();
+    }
+}
