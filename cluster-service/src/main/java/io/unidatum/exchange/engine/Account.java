@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.FeeSchedule;
+import java.util.Arrays;
 import org.agrona.collections.ArrayUtil;
 import org.agrona.collections.MutableLong;
 
@@ -9,6 +10,7 @@ final class Account extends Balances implements Timed {
     static final long RATE_WINDOW_NS = 1_000_000_000L;
 
     private static final Account[] NO_ACCOUNTS = {};
+    private static final long[] NO_IDS = {};
 
     final long id;
     /** A dense index that is local to this process and not part of the replicated state. */
@@ -38,6 +40,9 @@ final class Account extends Balances implements Timed {
     int openWithdrawals;
     int positionCount;
     int apiKeyCount;
+
+    /** The ids of its API keys, in no particular order. Only the first {@link #apiKeyCount} are valid. */
+    long[] apiKeyIds = NO_IDS;
 
     /** The number of spending limits of all of this account's API keys. */
     int spendingLimitCount;
@@ -121,6 +126,13 @@ final class Account extends Balances implements Timed {
     void adopt(final Account subAccount) {
         subAccount.master = this;
         subAccounts = ArrayUtil.add(subAccounts, subAccount);
+    }
+
+    void addApiKey(final long apiKeyId) {
+        if (apiKeyCount == apiKeyIds.length) {
+            apiKeyIds = Arrays.copyOf(apiKeyIds, Math.max(1, 2 * apiKeyCount));
+        }
+        apiKeyIds[apiKeyCount++] = apiKeyId;
     }
 
     long nextSequence() {

@@ -18,6 +18,7 @@ final class AccountRegistry {
     private static final int PAGE_SIZE = 1 << PAGE_BITS;
     private static final int PAGES = 1 << 12;
     private static final long PAGED_IDS = (long) PAGES * PAGE_SIZE;
+    private static final Comparator<Account> BY_ID = Comparator.comparingLong(account -> account.id);
 
     private final Account[][] pages = new Account[PAGES][];
     private final Long2ObjectHashMap<Account> others = new Long2ObjectHashMap<>();
@@ -25,7 +26,9 @@ final class AccountRegistry {
     private final List<Account> bySlot = new ArrayList<>();
     private final MutableLong balanceCount = new MutableLong();
     private final SnapshotBarrier barrier;
-    private boolean isSorted = true;
+
+    /** The length of the sorted prefix of {@link #all}. */
+    private int sortedCount;
 
     /** All sub-account ids below this one are in use. A search hint that is not part of the replicated state. */
     private long searchedId = ReservedAccounts.FIRST_SUB_ACCOUNT;
@@ -67,7 +70,9 @@ final class AccountRegistry {
             }
             pages[page][(int) id & PAGE_SIZE - 1] = account;
         }
-        isSorted &= all.isEmpty() || all.get(all.size() - 1).id < id;
+        if (sortedCount == all.size() && (all.isEmpty() || all.get(sortedCount - 1).id < id)) {
+            sortedCount++;
+        }
         all.add(account);
         bySlot.add(account);
         return account;
@@ -122,10 +127,25 @@ final class AccountRegistry {
         return Collections.unmodifiableList(all);
     }
 
+    /**
+     * Merges the accounts that were created out of order into the sorted prefix. This only moves references, whereas
+     * sorting the whole list would read every account and delay trading.
+     */
     private void sort() {
-        if (!isSorted) {
-            all.sort(Comparator.comparingLong(account -> account.id));
-            isSorted = true;
+        if (sortedCount == all.size()) {
+            return;
         }
+        final List<Account> added = new ArrayList<>(all.subList(sortedCount, all.size()));
+        added.sort(BY_ID);
+        int end = sortedCount;
+        for (int i = added.size() - 1; i >= 0; i--) {
+            final int start = -Collections.binarySearch(all.subList(0, end), added.get(i), BY_ID) - 1;
+            for (int from = end - 1; from >= start; from--) {
+                all.set(from + i + 1, all.get(from));
+            }
+            all.set(start + i, added.get(i));
+            end = start;
+        }
+        sortedCount = all.size();
     }
 }

@@ -42,7 +42,7 @@ final class ApiKeys {
     void set(final Account owner, final ApiKey key) {
         barrier.preserveApiKey(key.id());
         if (keys.put(key.id(), key) == null) {
-            owner.apiKeyCount++;
+            owner.addApiKey(key.id());
         }
     }
 

@@ -4,6 +4,8 @@ import io.unidatum.exchange.engine.RequestAdmission.Verdict;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.RejectMemory;
 import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.protocol.StateExtract;
+import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
@@ -384,6 +386,11 @@ public final class ExchangeStateMachine {
             throw new IllegalStateException("a snapshot can only be restored into a fresh state machine");
         }
         snapshotReader.onMessage(buffer, offset, length);
+    }
+
+    /** Returns one page of the state, without changing it. Call this only between commands. */
+    public StateExtract extract(final StateQuery query) {
+        return new StateExtractor(state, snapshotWriter, query).extract();
     }
 
     /** Whether a whole snapshot has been restored and its checksum verified. */

@@ -27,10 +27,13 @@ import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.node.service.OperatorKeys;
 import io.unidatum.exchange.node.service.ServiceContext;
 import io.unidatum.exchange.node.service.ServiceFacts;
+import io.unidatum.exchange.node.service.StateQueries;
+import io.unidatum.exchange.node.service.StateQueryEndpoint;
 import io.unidatum.exchange.node.snapshot.SnapshotContext;
 import io.unidatum.exchange.node.snapshot.SnapshotTracker;
 import io.unidatum.exchange.node.threads.NodeErrors;
 import io.unidatum.exchange.node.threads.NodeThreads;
+import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
@@ -71,6 +74,8 @@ public final class ExchangeNode implements AutoCloseable {
     private final NodeErrors errors = new NodeErrors(this::onFailure);
     private final ElectionTrace electionTrace = new ElectionTrace();
     private final LeaderChange leaderChange = new LeaderChange(this::hurry);
+    private final OperatorKeys operators = new OperatorKeys();
+    private final StateQueries queries = new StateQueries();
     private final NodeHealth health;
     private final ExchangeNodeContext ctx;
     private final ComponentContexts contexts;
@@ -235,6 +240,7 @@ public final class ExchangeNode implements AutoCloseable {
                             + "another one",
                     ex);
         }
+        statusServer.serve(StateQuery.PATH, new StateQueryEndpoint(queries, operators, System::nanoTime));
         if (ctx.election.peerWatch && ctx.members.size() > 1) {
             peerWatch = PeerWatch.launch(ctx.endpoints(), ctx.members, leaderChange::onProcessEnded);
         }
@@ -282,7 +288,6 @@ public final class ExchangeNode implements AutoCloseable {
                     new PositionFlush(positions));
             AgentRunner.startOnThread(positionFlush);
         }
-        final OperatorKeys operators = new OperatorKeys();
         final SnapshotTracker snapshots = new SnapshotTracker();
         final ConsensusModule.Context consensus = contexts.consensusModule(
                         operators, snapshots, () -> health.housekeeping().snapshotRoom())
@@ -293,6 +298,7 @@ public final class ExchangeNode implements AutoCloseable {
         }
         final ClusteredService service = ctx.service.apply(new ServiceContext(
                 operators,
+                queries,
                 this::onNewTerm,
                 new SnapshotContext(
                         snapshots,

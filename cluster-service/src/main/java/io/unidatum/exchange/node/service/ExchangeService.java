@@ -74,6 +74,9 @@ public final class ExchangeService implements BackgroundSnapshotService {
     private final TradingCount trading = new TradingCount();
     private long nextFactsNs = System.nanoTime();
 
+    /** False while the state is changing: Aeron also runs background work when a command waits for the journal. */
+    private boolean isQueryable;
+
     public ExchangeService(final ServiceContext ctx) {
         this.ctx = ctx;
     }
@@ -106,6 +109,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
             journal.open(machine.lastSequence(), machine.journalPosition(), machine.chainHash());
             cluster.forEachClientSession(this::register);
             ctx.operators().update(machine);
+            isQueryable = true;
         } catch (final RuntimeException ex) {
             throw failed(ex);
         }
@@ -123,6 +127,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
         principals.remove(session.id());
         egress.onSessionClose(session.id());
         try {
+            isQueryable = false;
             machine.onSessionClosed(timestamp, session.id());
             recordExecuted();
             timer.update();
@@ -149,6 +154,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
                 lookahead.onCommand(buffer, header.offset());
             }
             final PrincipalKey principal = principals.get(session.id());
+            isQueryable = false;
             final int responseLength = machine.onCommand(
                     timestamp, session.id(), principal == null ? PrincipalKey.NONE : principal, buffer, offset, length);
             versions.check(buffer, offset, length, machine.response(), responseLength);
@@ -172,6 +178,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
             return;
         }
         try {
+            isQueryable = false;
             machine.onTimer(timestamp);
             recordExecuted();
             timer.onFired();
@@ -264,6 +271,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
         leaderId = leaderMemberId;
         term = leadershipTermId;
         try {
+            isQueryable = false;
             ctx.terms().onNewTerm(leadershipTermId, termBaseLogPosition, machine.lastSequence(), machine.time());
             if (appVersion == APP_VERSION_AFTER_RESTORE) {
                 machine.onRestored(timestamp);
@@ -282,7 +290,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
     public int doBackgroundWork(final long nowNs) {
         checkNotFailed();
         try {
-            final int workCount = journal.doWork(nowNs);
+            final int workCount = journal.doWork(nowNs) + pollQueries();
             if (nowNs - nextFactsNs >= 0) {
                 nextFactsNs = nowNs + FACTS_INTERVAL_NS;
                 ctx.onFacts().accept(facts());
@@ -308,7 +316,19 @@ public final class ExchangeService implements BackgroundSnapshotService {
         }
     }
 
+    private int pollQueries() {
+        if (!isQueryable) {
+            return 0;
+        }
+        isQueryable = false;
+        final int workCount = ctx.queries().poll(machine);
+        isQueryable = true;
+        return workCount;
+    }
+
+    /** Marks the end of a log entry, after which the state is consistent again. */
     private void recordExecuted() {
+        isQueryable = true;
         executedPosition = cluster.logPosition();
         ctx.positions().onExecuted(executedPosition);
     }

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
  */
 public record ServiceContext(
         OperatorKeys operators,
+        StateQueries queries,
         TermListener terms,
         SnapshotContext snapshots,
         Consumer<ServiceFacts> onFacts,

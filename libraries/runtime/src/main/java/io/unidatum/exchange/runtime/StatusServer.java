@@ -36,6 +36,11 @@ public final class StatusServer implements AutoCloseable {
     private static final int ENDPOINT_THREADS = 4;
     private static final int ENDPOINT_QUEUE = 64;
 
+    static {
+        // The JDK writes headers and body separately, so Nagle's algorithm would delay each page of a listing by 40 ms.
+        System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
+    }
+
     private final HttpServer server;
     private final ExecutorService executor;
     private final ThreadPoolExecutor endpoints;

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.cli.operator.state.StatePage;
+import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -11,15 +13,16 @@ import io.unidatum.exchange.client.view.WithdrawalRulesView;
 import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.protocol.StateQuery;
+import io.unidatum.exchange.protocol.StateQuery.Detail;
+import io.unidatum.exchange.protocol.StateQuery.Scope;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 
 /** Builds the JSON views of markets, accounts and withdrawals for the operators' page. Stateless. */
 final class AdminViews {
@@ -30,7 +33,10 @@ final class AdminViews {
 
     private AdminViews() {}
 
-    static Map<String, Object> markets(final ExchangeView view) {
+    static Map<String, Object> markets(final StateSource state) {
+        // Self-registered users get account numbers from a separate range.
+        final StatePage page = state.read(StateQuery.of(Scope.LAST_BELOW, FIRST_USER_ACCOUNT));
+        final ExchangeView view = page.view();
         final Map<String, Object> response = new LinkedHashMap<>();
         response.put(
                 "markets", view.instruments().stream().map(AdminViews::market).toList());
@@ -38,10 +44,9 @@ final class AdminViews {
                 "assets",
                 view.assets().stream().map(asset -> asset(view, asset)).toList());
         FirmViews.putFees(response, view);
-        // Self-registered users get account numbers from a separate range.
-        final LongStream accounts =
-                view.accounts().stream().mapToLong(AccountView::account).filter(number -> number < FIRST_USER_ACCOUNT);
-        response.put("next_account", Math.max(FIRST_ACCOUNT, accounts.max().orElse(0) + 1));
+        final long lastAccount =
+                page.accounts().isEmpty() ? 0 : page.accounts().get(0).account();
+        response.put("next_account", Math.max(FIRST_ACCOUNT, lastAccount + 1));
         return response;
     }
 
@@ -83,18 +88,24 @@ final class AdminViews {
     }
 
     /** Finds the account and the open order with this id, followed by accounts whose numbers have it as a prefix. */
-    static List<Map<String, Object>> search(final ExchangeView view, final String text) {
+    static List<Map<String, Object>> search(final StateSource state, final String text) {
         final List<Map<String, Object>> hits = new ArrayList<>();
         final long number = number(text);
-        if (view.account(number) != null) {
+        if (number < 0 && !text.isEmpty()) {
+            return hits;
+        }
+        final StateQuery query =
+                text.isEmpty() ? StateQuery.of(Scope.ALL, FIRST_ACCOUNT) : StateQuery.of(Scope.PREFIX, number);
+        final StatePage page = state.read(query.limitedTo(MAX_HITS + 1));
+        if (page.view().account(number) != null) {
             hits.add(Map.of("account", Long.toString(number), "what", "account"));
         }
-        final OrderView order = view.order(number);
+        final OrderView order =
+                state.read(StateQuery.of(Scope.OWNER_OF_ORDER, number)).view().order(number);
         if (order != null) {
             hits.add(Map.of("account", Long.toString(order.account()), "what", "order", "id", Long.toString(number)));
         }
-        view.accounts().stream()
-                .filter(account -> !text.isEmpty() || account.account() >= FIRST_ACCOUNT)
+        page.accounts().stream()
                 .map(account -> Long.toString(account.account()))
                 .filter(account -> account.startsWith(text) && !account.equals(text))
                 .limit(MAX_HITS)
@@ -103,33 +114,36 @@ final class AdminViews {
     }
 
     /** Returns the distinct accounts that the search hits refer to. */
-    static List<Map<String, Object>> accounts(final ExchangeView view, final List<Map<String, Object>> hits) {
-        return hits.stream()
-                .map(hit -> view.account(number(String.valueOf(hit.get("account")))))
-                .filter(Objects::nonNull)
-                .distinct()
-                .map(AdminViews::account)
+    static List<Map<String, Object>> accounts(final StateSource state, final List<Map<String, Object>> hits) {
+        final List<Long> numbers = hits.stream()
+                .map(hit -> number(String.valueOf(hit.get("account"))))
                 .toList();
+        final StatePage page = state.read(StateQuery.accounts(numbers));
+        return page.accounts().stream().map(account -> account(page, account)).toList();
     }
 
-    static Map<String, Object> account(final AccountView account) {
+    static Map<String, Object> account(final StatePage page, final AccountView account) {
         final Map<String, Object> row = new LinkedHashMap<>();
         row.put("account", Long.toString(account.account()));
         row.put("name", account.isSubAccount() ? account.name() : null);
         row.put("status", word(account.status()));
         row.put("fee_tier", account.feeTier());
-        row.put("open_orders", account.openOrders().size());
+        row.put("open_orders", page.openOrderCount(account));
         row.put("max_open_orders", account.maxOpenOrders());
         row.put("max_orders_per_second", account.maxOrdersPerSecond());
         return row;
     }
 
-    static Map<String, Object> details(final ExchangeView view, final long number) {
+    static Map<String, Object> details(final StateSource state, final long number) {
+        final StateQuery query =
+                StateQuery.account(number, Detail.BALANCES, Detail.POSITIONS, Detail.API_KEYS, Detail.ORDERS);
+        final StatePage page = state.read(query.limitedTo(MAX_ROWS));
+        final ExchangeView view = page.view();
         final AccountView account = view.account(number);
         if (account == null) {
             throw new Refusal(404, "NOT_FOUND", "there is no such account");
         }
-        final Map<String, Object> details = account(account);
+        final Map<String, Object> details = account(page, account);
         details.put(
                 "balances",
                 account.balances().stream()
@@ -159,7 +173,7 @@ final class AdminViews {
         account.instrumentLimits()
                 .forEach((id, own) -> limits.add(limits(view.instrument(id).symbol(), own)));
         details.put("limits", limits);
-        FirmViews.putFirm(details, view, account);
+        FirmViews.putFirm(details, state.read(StateQuery.of(Scope.FIRM, number, Detail.BALANCES, Detail.VOLUME)));
         return details;
     }
 
@@ -187,11 +201,12 @@ final class AdminViews {
         return row;
     }
 
-    static List<Map<String, Object>> withdrawals(final ExchangeView view) {
-        return view.accounts().stream()
-                .flatMap(account -> account.openWithdrawals().stream())
+    static List<Map<String, Object>> withdrawals(final StateSource state) {
+        final StatePage page = state.read(
+                StateQuery.of(Scope.WITHDRAWING, 0, Detail.WITHDRAWALS).limitedTo(MAX_ROWS));
+        return page.withdrawals()
                 .limit(MAX_ROWS)
-                .map(withdrawal -> withdrawal(view, withdrawal))
+                .map(withdrawal -> withdrawal(page.view(), withdrawal))
                 .toList();
     }
 

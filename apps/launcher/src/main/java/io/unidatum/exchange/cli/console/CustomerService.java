@@ -49,7 +49,7 @@ final class CustomerService {
     /** Searches by every kind of identifier. Without PostgreSQL, only account numbers and open order ids are found. */
     Map<String, Object> search(final Call call) {
         final String text = plain(call.text("find", ""));
-        final List<Map<String, Object>> hits = new ArrayList<>(console.read(view -> AdminViews.search(view, text)));
+        final List<Map<String, Object>> hits = new ArrayList<>(console.read(state -> AdminViews.search(state, text)));
         final Map<String, Object> response = new HashMap<>(Map.of("hits", hits));
         auditAccess(call.person(), text.isEmpty() ? "listed the customers" : AuditLog.SEARCH + text);
         try {
@@ -62,7 +62,7 @@ final class CustomerService {
         } catch (final Refusal | UserError ex) {
             response.put("problem", ex.getMessage());
         }
-        response.put("accounts", console.read(view -> AdminViews.accounts(view, hits)));
+        response.put("accounts", console.read(state -> AdminViews.accounts(state, hits)));
         return response;
     }
 
@@ -93,7 +93,7 @@ final class CustomerService {
 
     /** Returns the account's current state in the cluster. */
     Map<String, Object> account(final Call call) {
-        return console.read(view -> AdminViews.details(view, numberOf(call)));
+        return console.read(state -> AdminViews.details(state, numberOf(call)));
     }
 
     /** Returns the requested lists of account history and owner details. */

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
+import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.FeeTierView;
@@ -46,9 +47,11 @@ final class FirmViews {
     }
 
     /** Adds the accounts of the firm, starting with the master, and the firm's trading volume. */
-    static void putFirm(final Map<String, Object> details, final ExchangeView view, final AccountView account) {
-        final AccountView master = account.master();
-        details.put("firm", master.firm().map(each -> member(view, each)).toList());
+    static void putFirm(final Map<String, Object> details, final StatePage firm) {
+        final ExchangeView view = firm.view();
+        final AccountView master = firm.accounts().get(0);
+        details.put(
+                "firm", firm.accounts().stream().map(each -> member(firm, each)).toList());
         if (volumeAsset(view) != null) {
             final long today = TradingVolume.day(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
             details.put("volume", Decimal8.format(master.volumeBefore(today + 1)));
@@ -57,8 +60,9 @@ final class FirmViews {
         }
     }
 
-    private static Map<String, Object> member(final ExchangeView view, final AccountView account) {
-        final Map<String, Object> row = AdminViews.account(account);
+    private static Map<String, Object> member(final StatePage firm, final AccountView account) {
+        final ExchangeView view = firm.view();
+        final Map<String, Object> row = AdminViews.account(firm, account);
         row.put(
                 "balances",
                 account.balances().stream()

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /** Fetches the health and metrics of processes over HTTP. Stateless and thread safe. */
 public final class Health {
@@ -17,6 +18,7 @@ public final class Health {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
     private static final BoundedHttpClient HTTP = client();
+    private static final Answer NO_RESPONSE = new Answer(0, MissingNode.getInstance());
 
     private Health() {}
 
@@ -48,13 +50,23 @@ public final class Health {
         return health.has("heap") ? health.path("heap") : health.at("/components/gateway/heap");
     }
 
+    /** As {@link #of}, but without blocking. The result never completes exceptionally. */
+    public static CompletableFuture<Answer> ofAsync(final String endpoint) {
+        try {
+            return HTTP.sendAsync(Requests.to("http://" + endpoint + "/health").build())
+                    .thenApply(Health::parse)
+                    .exceptionally(failure -> NO_RESPONSE);
+        } catch (final IOException ex) {
+            return CompletableFuture.completedFuture(NO_RESPONSE);
+        }
+    }
+
     /** Fetches JSON from a URL, without retrying. */
     public static Answer get(final String url) {
         try {
-            final HttpResponse<String> response = HTTP.send(Requests.to(url).build());
-            return new Answer(response.statusCode(), MAPPER.readTree(response.body()));
+            return parse(HTTP.send(Requests.to(url).build()));
         } catch (final IOException ex) {
-            return new Answer(0, MissingNode.getInstance());
+            return NO_RESPONSE;
         }
     }
 
@@ -66,6 +78,14 @@ public final class Health {
             return response.statusCode() == HttpURLConnection.HTTP_OK ? response.body() : "";
         } catch (final IOException ex) {
             return "";
+        }
+    }
+
+    private static Answer parse(final HttpResponse<String> response) {
+        try {
+            return new Answer(response.statusCode(), MAPPER.readTree(response.body()));
+        } catch (final IOException ex) {
+            return NO_RESPONSE;
         }
     }
 

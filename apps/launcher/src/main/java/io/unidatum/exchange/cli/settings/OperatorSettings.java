@@ -1,8 +1,10 @@
 package io.unidatum.exchange.cli.settings;
 
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Settings for the operator's key and for the name and fees of a new exchange. Read-only after parsing. */
 public final class OperatorSettings extends SettingGroup {
@@ -32,5 +34,14 @@ public final class OperatorSettings extends SettingGroup {
 
     public Ed25519Key key(final DataSettings data) {
         return KeyFile.load(data.resolve(keyFile), "OPERATOR_KEY_FILE");
+    }
+
+    /** Returns the key for a command that also works without one; empty if the file is missing or unusable. */
+    public Optional<Ed25519Key> optionalKey(final DataSettings data) {
+        try {
+            return Optional.of(key(data));
+        } catch (final UserError ex) {
+            return Optional.empty();
+        }
     }
 }

@@ -21,7 +21,7 @@ public final class RunSettings extends SettingGroup {
 
     @Setting(
             name = "START_TIMEOUT_S",
-            text = "How long `run` waits for everything to be ready before it gives up; `up` and `prod` wait 300 by "
+            text = "How long `run` waits for progress at start-up before it gives up; `up` and `prod` wait 300 by "
                     + "default")
     public int startTimeoutSeconds = 120;
 

@@ -12,6 +12,7 @@ import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Daemons;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class StartSequence {
     private final Supervisor supervisor;
     private final Console console;
     private final long beginNs = System.nanoTime();
-    private final long deadlineNs;
+    private final StartDeadline deadline;
 
     StartSequence(
             final RunOptions options,
@@ -51,7 +52,8 @@ final class StartSequence {
         this.folder = folder;
         this.supervisor = supervisor;
         this.console = console;
-        this.deadlineNs = beginNs + TimeUnit.SECONDS.toNanos(options.run.startTimeoutSeconds);
+        this.deadline = new StartDeadline(
+                Duration.ofSeconds(options.run.startTimeoutSeconds), this::replayedSequence, System::nanoTime);
     }
 
     /**
@@ -142,7 +144,7 @@ final class StartSequence {
                 return null;
             }
             awaitLeader();
-            final long timeoutNs = Math.max(1, deadlineNs - System.nanoTime());
+            final long timeoutNs = TimeUnit.SECONDS.toNanos(options.run.startTimeoutSeconds);
             new Bootstrap(secrets.operator(), options.operator, exchange.members(), exchange.host())
                     .withdrawing(exchange.ethereum().isPresent() ? Set.of("DEC", "ETH", "USD") : Set.of("DEC"))
                     .bulkImport(options.run.bulkImport)
@@ -201,14 +203,14 @@ final class StartSequence {
     }
 
     private void pause(final String late) throws InterruptedException {
-        if (System.nanoTime() > deadlineNs) {
+        if (deadline.hasPassed()) {
             throw new UserError(late);
         }
         Thread.sleep(POLL_MS);
     }
 
     private Void awaitReady(final String name) throws InterruptedException {
-        supervisor.awaitReady(name, deadlineNs);
+        supervisor.awaitReady(name, deadline::hasPassed);
         progress(name, "ready");
         return null;
     }
@@ -222,7 +224,18 @@ final class StartSequence {
         }
     }
 
+    private long replayedSequence() {
+        return exchange.members().stream()
+                .map(member -> Health.of(member.status()).body())
+                .filter(health -> health.path("election").asBoolean()
+                        || !health.path("journalLive").asBoolean())
+                .mapToLong(health -> health.path("lastSequence").asLong())
+                .max()
+                .orElse(0);
+    }
+
     private void progress(final String what, final String state) {
+        deadline.onProgress();
         console.line(String.format("  %-44s %-7s %5.1f s", what, state, elapsed()));
     }
 

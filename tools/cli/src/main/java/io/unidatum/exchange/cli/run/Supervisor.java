@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -74,10 +75,10 @@ public final class Supervisor implements AutoCloseable {
     /**
      * Waits until a process is ready.
      *
-     * @param deadlineNs of {@link System#nanoTime()}.
+     * @param isLate whether the time to wait has run out.
      * @throws UserError if it is not ready by then, or keeps dying; the message names its log.
      */
-    public void awaitReady(final String name, final long deadlineNs) throws InterruptedException {
+    public void awaitReady(final String name, final BooleanSupplier isLate) throws InterruptedException {
         final ManagedProcess managed;
         synchronized (this) {
             managed = processes.get(name);
@@ -92,7 +93,7 @@ public final class Supervisor implements AutoCloseable {
                             name + " does not start: see " + managed.spec().log());
                 }
             }
-            if (System.nanoTime() > deadlineNs) {
+            if (isLate.getAsBoolean()) {
                 throw new UserError(name + " was not ready in time: see "
                         + managed.spec().log() + "; START_TIMEOUT_S sets how long to wait");
             }

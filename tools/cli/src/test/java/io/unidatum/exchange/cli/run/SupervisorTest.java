@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,7 +102,8 @@ class SupervisorTest {
                 spec("second", 2, "trap 'echo second >> " + order + "; exit 0' TERM; " + busy("second"), up("second")));
         supervisor.start(spec("stubborn", 1, "trap '' TERM; " + busy("stubborn"), up("stubborn")));
         for (final String name : List.of("first", "second", "stubborn")) {
-            supervisor.awaitReady(name, deadline());
+            final long deadlineNs = deadline();
+            supervisor.awaitReady(name, () -> System.nanoTime() > deadlineNs);
         }
         final Map<String, ProcessIdentity> processes = pids.entries();
 
@@ -144,7 +144,7 @@ class SupervisorTest {
     void shouldSayThatAProcessIsNotReadyInTimeAndNameItsLog() {
         supervisor.start(spec("slow", 1, "echo I am slow; sleep 600", () -> false));
 
-        assertThatThrownBy(() -> supervisor.awaitReady("slow", System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200)))
+        assertThatThrownBy(() -> supervisor.awaitReady("slow", () -> true))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("slow was not ready in time")
                 .hasMessageContaining(folder.resolve("slow.log").toString());

@@ -10,6 +10,8 @@ import io.unidatum.exchange.gateway.core.auth.ApiSecrets;
 import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.SpendingLimit;
+import io.unidatum.exchange.protocol.StateQuery;
+import io.unidatum.exchange.protocol.StateQuery.Detail;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -103,7 +105,7 @@ final class AccountActions {
 
         @Override
         void run(final OperatorClient client) {
-            final AccountView now = view().account(account);
+            final AccountView now = state().account(account);
             if (now == null) {
                 throw new UserError("there is no account " + account + ": see 'exchange admin show accounts'");
             }
@@ -279,9 +281,12 @@ final class AccountActions {
 
         /** Returns the existing key, or null if there is none. */
         private ApiKeyView present(final long keyId) {
-            final ApiKeyView present = view().apiKey(keyId);
+            final ApiKeyView present = state().read(StateQuery.account(account, Detail.API_KEYS))
+                    .view()
+                    .apiKey(keyId);
             if (present == null && disable) {
-                throw new UserError("there is no API key " + id + ": see 'exchange admin show api-keys'");
+                throw new UserError("there is no API key " + id + " of account " + account
+                        + ": see 'exchange admin show api-keys'");
             }
             return present;
         }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.client.CommandResult;
@@ -12,6 +13,7 @@ import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
+import java.util.function.LongSupplier;
 import picocli.CommandLine.Mixin;
 
 /**
@@ -21,8 +23,7 @@ abstract class AdminAction extends ClusterCommand {
     @Mixin
     private OperatorSettings operator;
 
-    /** The shared view of a long-running process, or null to load the state on each use. */
-    private LiveView liveView;
+    private StateSource state;
 
     /** The acting operator, by default the operating system user. */
     private String by = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name"));
@@ -46,15 +47,19 @@ abstract class AdminAction extends ClusterCommand {
     public final Integer call() {
         try (OperatorClient client =
                 sendsCommands() ? OperatorClient.connect(data, operator, cluster, network) : null) {
+            final LongSupplier sequence =
+                    () -> client == null ? 0 : client.status().lastSequence();
+            state = new StateSource(
+                    cluster.members(), network.ownHost(), () -> operator.optionalKey(data), sequence, null);
             run(client);
         }
         out().flush();
         return 0;
     }
 
-    /** Makes the action read the given live view instead of loading the state. */
-    final AdminAction withView(final LiveView view) {
-        liveView = view;
+    /** Makes the action read the state through the source of a long-running process. */
+    final AdminAction withState(final StateSource source) {
+        state = source;
         return this;
     }
 
@@ -119,12 +124,17 @@ abstract class AdminAction extends ClusterCommand {
         return result;
     }
 
+    final StateSource state() {
+        return state;
+    }
+
+    /** Returns the reference data. Accounts and their contents must be read from {@link #state()}. */
     final ExchangeView view() {
-        return liveView == null ? ViewLoader.load(cluster.members(), network.ownHost()) : liveView.hold();
+        return state.reference();
     }
 
     final RetentionView retention() {
-        return ViewLoader.load(cluster.members(), network.ownHost(), new RetentionView());
+        return state.reference(RetentionView::new);
     }
 
     /** Looks up an asset by id or name. */

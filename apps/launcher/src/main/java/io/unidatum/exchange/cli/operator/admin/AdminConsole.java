@@ -1,9 +1,11 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.state.LiveView;
+import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.client.ClusterClientStatus;
-import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -25,7 +28,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Runs {@code exchange admin} actions in a long-running process, sharing one cluster session and one live view of the
+ * Runs {@code exchange admin} actions in a long-running process, sharing one cluster session and one source of the
  * state. Thread safe.
  */
 public final class AdminConsole implements AutoCloseable {
@@ -42,6 +45,7 @@ public final class AdminConsole implements AutoCloseable {
     private final ChecksAction checks;
     private final OperatorClient client;
     private final LiveView view;
+    private final StateSource state;
 
     /** Creates the console, which connects in the background once the cluster is reachable. */
     public AdminConsole(
@@ -54,8 +58,9 @@ public final class AdminConsole implements AutoCloseable {
         checks = (ChecksAction)
                 parse(words("checks", Map.of()), new StringWriter()).userObject();
         client = OperatorClient.open(key, members, ownHost);
-        view = new LiveView(members, client.aeronDirectoryName(), ownHost, () -> client.status()
-                .lastSequence());
+        view = new LiveView(new JournalAccess(members, client.aeronDirectoryName(), ownHost));
+        state = new StateSource(
+                members, ownHost, () -> Optional.of(key), () -> client.status().lastSequence(), view);
         // Release the view before sending, so that other threads are not blocked while the command is in flight.
         client.beforeSending(view::release);
     }
@@ -95,7 +100,7 @@ public final class AdminConsole implements AutoCloseable {
         final DryRunClient dryRun = new DryRunClient();
         final StringWriter out = new StringWriter();
         final CommandSpec spec = parse(words, out);
-        final AdminAction action = ((AdminAction) spec.userObject()).withView(view);
+        final AdminAction action = ((AdminAction) spec.userObject()).withState(state);
         try {
             action.run(dryRun);
         } catch (final DryRunClient.Ended ex) {
@@ -115,7 +120,7 @@ public final class AdminConsole implements AutoCloseable {
     }
 
     private Movement movement(final DryRunClient dryRun) {
-        return Movement.of(dryRun.command(), view.hold());
+        return Movement.of(dryRun.command(), state);
     }
 
     /**
@@ -130,7 +135,7 @@ public final class AdminConsole implements AutoCloseable {
         final CommandSpec spec = parse(words(name, values), out);
         try {
             ((AdminAction) spec.userObject())
-                    .withView(view)
+                    .withState(state)
                     .onBehalfOf(by, second)
                     .run(client);
         } finally {
@@ -140,13 +145,13 @@ public final class AdminConsole implements AutoCloseable {
     }
 
     /**
-     * Applies a function to the current state of the exchange while holding its lock.
+     * Applies a function to the current state of the exchange. It must not keep or return the views that it reads.
      *
      * @throws UserError if the state is unavailable.
      */
-    public <T> T read(final Function<ExchangeView, T> reader) {
+    public <T> T read(final Function<StateSource, T> reader) {
         try {
-            return reader.apply(view.hold());
+            return reader.apply(state);
         } finally {
             view.release();
         }

@@ -4,6 +4,8 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.StateQuery;
+import io.unidatum.exchange.protocol.StateQuery.Scope;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -16,7 +18,8 @@ final class CancelOrderAction extends AdminAction {
 
     @Override
     void run(final OperatorClient client) {
-        final ExchangeView view = view();
+        final ExchangeView view =
+                state().read(StateQuery.of(Scope.OWNER_OF_ORDER, orderId)).view();
         if (view.encodingVersion() < EncodingVersions.LASTING_STOPS) {
             throw new UserError("this needs encoding version " + EncodingVersions.LASTING_STOPS
                     + ": see 'exchange admin encoding-version'");

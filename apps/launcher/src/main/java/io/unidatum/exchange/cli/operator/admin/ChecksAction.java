@@ -4,7 +4,6 @@ import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
-import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -69,15 +68,12 @@ final class ChecksAction extends AdminAction implements UsesRunningSettings {
         if (!what.equals("withdrawal") || !verdict.accept) {
             return null;
         }
-        final ExchangeView view = view();
         // Normalise the id in the same way as CheckRecords.decide.
         final String id = SupportRequests.keyOf(which);
-        return view.accounts().stream()
-                .flatMap(account -> account.openWithdrawals().stream())
-                .filter(open -> Long.toString(open.withdrawalId()).equals(id))
-                .findFirst()
-                .map(open -> Movement.of(open, view))
-                .orElseThrow(() -> new UserError("there is no open withdrawal " + which));
+        if (!id.matches("[1-9][0-9]{0,17}")) {
+            throw new UserError("there is no open withdrawal " + which);
+        }
+        return Movement.ofWithdrawal(Long.parseLong(id), state());
     }
 
     List<Check> checks() {

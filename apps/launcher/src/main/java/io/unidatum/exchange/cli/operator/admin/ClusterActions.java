@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.state.ViewLoader;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.protocol.CommandEncoder;
@@ -77,12 +78,11 @@ final class ClusterActions {
         void run(final OperatorClient client) {
             final CommandResult result = apply(client, CommandEncoder::recordStateHash);
             final AtomicReference<Long> hash = new AtomicReference<>();
-            ViewLoader.replayRange(
-                    cluster.members(),
-                    network.ownHost(),
-                    result.firstSequence() - 1,
-                    result.lastSequence(),
-                    new HashHandler(result.lastSequence(), hash));
+            new ViewLoader(cluster.members(), network.ownHost())
+                    .replayRange(
+                            result.firstSequence() - 1,
+                            result.lastSequence(),
+                            new HashHandler(result.lastSequence(), hash));
             if (hash.get() != null) {
                 out().printf("%016x (sequence %d)%n", hash.get(), result.lastSequence());
                 return;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.FeeTierView;
@@ -8,19 +9,18 @@ import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.TradingVolume;
 import java.io.PrintWriter;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 
 /** Prints tables of sub-accounts and fees. */
 final class FirmTables {
+    static final String SUB_ACCOUNT_COLUMNS = "FIRM -10, ACCOUNT -10, STATUS -8, NAME";
+
     private FirmTables() {}
 
-    static void subAccounts(final Collection<AccountView> accounts, final PrintWriter out) {
-        final Table table = new Table(out, "FIRM -10, ACCOUNT -10, STATUS -8, NAME");
-        accounts.stream()
-                .map(AccountView::master)
-                .distinct()
-                .flatMap(master -> master.subAccounts().stream())
+    static void subAccounts(final StatePage page, final Table table) {
+        page.accounts().stream()
+                .flatMap(master -> master.subAccounts().stream().sorted(Comparator.comparingLong(AccountView::account)))
                 .forEach(sub -> table.row(
                         sub.master().account(), sub.account(), sub.isActive() ? "ACTIVE" : "BLOCKED", sub.name()));
     }

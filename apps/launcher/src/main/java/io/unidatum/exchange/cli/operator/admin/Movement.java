@@ -1,5 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -11,23 +13,21 @@ import org.agrona.DirectBuffer;
 /** The absolute amount of an asset that a command moves, in units of 10<sup>-8</sup>. */
 public record Movement(String asset, long amount) {
     /** Reads the movement from an encoded command; null if it moves no money. */
-    static Movement of(final DirectBuffer command, final ExchangeView view) {
+    static Movement of(final DirectBuffer command, final StateSource state) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(command, 0);
         switch (header.templateId()) {
             case AdjustBalanceDecoder.TEMPLATE_ID -> {
                 final AdjustBalanceDecoder adjustment =
                         new AdjustBalanceDecoder().wrapAndApplyHeader(command, 0, header);
-                return of(view, adjustment.assetId(), adjustment.amount());
+                return of(state.reference(), adjustment.assetId(), adjustment.amount());
             }
             case DepositDecoder.TEMPLATE_ID -> {
                 final DepositDecoder deposit = new DepositDecoder().wrapAndApplyHeader(command, 0, header);
-                return of(view, deposit.assetId(), deposit.amount());
+                return of(state.reference(), deposit.assetId(), deposit.amount());
             }
             case EndWithdrawalDecoder.TEMPLATE_ID -> {
                 final EndWithdrawalDecoder end = new EndWithdrawalDecoder().wrapAndApplyHeader(command, 0, header);
-                final WithdrawalView withdrawal =
-                        view.account(end.header().account()).withdrawal(end.withdrawalId());
-                return of(withdrawal, view);
+                return ofWithdrawal(end.withdrawalId(), state);
             }
             default -> {
                 return null;
@@ -36,8 +36,10 @@ public record Movement(String asset, long amount) {
     }
 
     /** Returns the total that a withdrawal debits, including its fee. */
-    static Movement of(final WithdrawalView withdrawal, final ExchangeView view) {
-        return of(view, withdrawal.assetId(), withdrawal.amount() + withdrawal.fee());
+    static Movement ofWithdrawal(final long withdrawalId, final StateSource state) {
+        final WithdrawalView withdrawal = state.withdrawal(withdrawalId)
+                .orElseThrow(() -> new UserError("there is no open withdrawal " + withdrawalId));
+        return of(state.reference(), withdrawal.assetId(), withdrawal.amount() + withdrawal.fee());
     }
 
     private static Movement of(final ExchangeView view, final int assetId, final long amount) {

@@ -14,8 +14,15 @@ import io.unidatum.exchange.client.ClusterClientStatus;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
+import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
+import io.unidatum.exchange.sbe.order.MassCancelDecoder;
+import io.unidatum.exchange.sbe.order.RecordStateHashDecoder;
+import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +32,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 class OperatorClient implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long POLL_MS = 10;
+
+    /** The time allowed for a command whose work grows with the exchange, such as cancelling millions of orders. */
+    private static final long BULK_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
+
+    private static final Set<Integer> BULK_COMMANDS = Set.of(
+            MassCancelDecoder.TEMPLATE_ID,
+            FirmMassCancelDecoder.TEMPLATE_ID,
+            KillSwitchDecoder.TEMPLATE_ID,
+            SetInstrumentStatusDecoder.TEMPLATE_ID,
+            RecordStateHashDecoder.TEMPLATE_ID);
 
     /** Maximum length of an encoded command in bytes. */
     static final int MAX_LENGTH = 256;
@@ -110,7 +127,9 @@ class OperatorClient implements AutoCloseable {
         final long validUntil = client.clusterTimeNs() + TIMEOUT_NS;
         final int length = request.encode(buffer, random.nextLong(), random.nextLong(), validUntil);
         beforeSending.run();
-        return client.send(buffer, 0, length, TIMEOUT_NS);
+        final boolean isBulk = BULK_COMMANDS.contains(
+                new MessageHeaderDecoder().wrap(buffer, 0).templateId());
+        return client.send(buffer, 0, length, isBulk && status().connected() ? BULK_TIMEOUT_NS : TIMEOUT_NS);
     }
 
     /**

@@ -1,33 +1,31 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.client.view.AccountView;
-import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
-import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
 /** Prints open orders, including their triggers and other special terms. */
 final class OrderTable {
+    static final String COLUMNS =
+            "ORDER -10, ACCOUNT -10, SYMBOL -12, SIDE -4, TYPE -17, TIF -4, PRICE 18, QUANTITY 18, OPEN 18,"
+                    + " CLIENT ORDER ID -36, TERMS";
+
     private OrderTable() {}
 
-    static void print(final ExchangeView view, final Collection<AccountView> accounts, final PrintWriter out) {
-        final Table table = new Table(
-                out,
-                "ORDER -10, ACCOUNT -10, SYMBOL -12, SIDE -4, TYPE -17, TIF -4, PRICE 18, QUANTITY 18, OPEN 18,"
-                        + " CLIENT ORDER ID -36, TERMS");
-        for (final AccountView account : accounts) {
+    static void print(final StatePage page, final Table table) {
+        for (final AccountView account : page.accounts()) {
             for (final OrderView order : account.openOrders()) {
                 table.row(
                         Long.toUnsignedString(order.orderId()),
                         order.account(),
-                        view.instrument(order.instrumentId()).symbol(),
+                        page.view().instrument(order.instrumentId()).symbol(),
                         order.side(),
                         order.orderType().name().toLowerCase(Locale.ROOT),
                         order.timeInForce(),

@@ -8,6 +8,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.protocol.StateQuery.Detail;
 import java.sql.SQLException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -164,7 +165,7 @@ final class PeopleActions implements Runnable, UsesRunningSettings {
         }
 
         final AccountView account() {
-            return view().account(account);
+            return state().account(account, Detail.BALANCES);
         }
     }
 

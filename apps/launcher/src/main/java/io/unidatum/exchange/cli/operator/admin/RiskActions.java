@@ -1,12 +1,15 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.LimitsView;
+import io.unidatum.exchange.protocol.StateQuery;
+import io.unidatum.exchange.protocol.StateQuery.Detail;
+import io.unidatum.exchange.protocol.StateQuery.Scope;
 import io.unidatum.exchange.sbe.common.Side;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -64,7 +67,8 @@ final class RiskActions {
             if (remove && symbol == null) {
                 throw new UserError("give the instrument whose limits to remove with --instrument");
             }
-            final ExchangeView view = view();
+            final ExchangeView view =
+                    state().read(StateQuery.account(account, Detail.POSITIONS)).view();
             final AccountView owner = view.account(account);
             if (owner == null) {
                 throw new UserError("there is no account " + account + ": see 'exchange admin show accounts'");
@@ -141,12 +145,15 @@ final class RiskActions {
         private void reportSubAccounts(final long number, final int instrumentId, final Side sides) {
             out().flush();
             try {
-                final long left = Stream.ofNullable(view().account(number))
-                        .flatMap(master -> master.subAccounts().stream())
-                        .flatMap(sub -> sub.openOrders().stream())
-                        .filter(order -> instrumentId == 0 || order.instrumentId() == instrumentId)
-                        .filter(order -> sides == Side.NULL_VAL || order.side() == sides)
-                        .count();
+                long left = 0;
+                for (final StatePage page : state().pages(StateQuery.of(Scope.FIRM, number, Detail.ORDERS))) {
+                    left += page.accounts().stream()
+                            .filter(sub -> sub.isSubAccount() && sub.master().account() == number)
+                            .flatMap(sub -> sub.openOrders().stream())
+                            .filter(order -> instrumentId == 0 || order.instrumentId() == instrumentId)
+                            .filter(order -> sides == Side.NULL_VAL || order.side() == sides)
+                            .count();
+                }
                 if (left != 0) {
                     out().println(left + " orders of its sub-accounts are still open: add --firm to cancel them");
                 }

@@ -1,27 +1,29 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ConnectionView;
-import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.LimitsView;
 import io.unidatum.exchange.client.view.PositionView;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.Position;
-import java.io.PrintWriter;
 import java.time.Instant;
-import java.util.Collection;
 
 /** Prints accounts' positions and limits, and the connections and timers that their orders depend on. */
 final class RiskTables {
+    static final String POSITION_COLUMNS =
+            "ACCOUNT -10, SYMBOL -12, QUANTITY 20, AVERAGE PRICE 18, REALISED 22, UNREALISED 22";
+    static final String LIMIT_COLUMNS =
+            "ACCOUNT -10, INSTRUMENT -12, MAX ORDER QUANTITY 20, MAX ORDER NOTIONAL 20, MAX POSITION 20";
+    static final String CONNECTION_COLUMNS = "ACCOUNT -10, CONNECTION -20, SESSION -20, STATE -5, GRACE 8, CANCELS AT";
+
     private RiskTables() {}
 
-    static void positions(final ExchangeView view, final Collection<AccountView> accounts, final PrintWriter out) {
-        final Table table =
-                new Table(out, "ACCOUNT -10, SYMBOL -12, QUANTITY 20, AVERAGE PRICE 18, REALISED 22, UNREALISED 22");
-        for (final AccountView account : accounts) {
+    static void positions(final StatePage page, final Table table) {
+        for (final AccountView account : page.accounts()) {
             for (final PositionView held : account.positions()) {
-                final InstrumentView instrument = view.instrument(held.instrumentId());
+                final InstrumentView instrument = page.view().instrument(held.instrumentId());
                 final Position position = held.position();
                 final boolean open = position.quantity() != 0;
                 table.row(
@@ -38,16 +40,14 @@ final class RiskTables {
     }
 
     /** Prints the risk limits, omitting accounts that have none. */
-    static void limits(final ExchangeView view, final Collection<AccountView> accounts, final PrintWriter out) {
-        final Table table = new Table(
-                out, "ACCOUNT -10, INSTRUMENT -12, MAX ORDER QUANTITY 20, MAX ORDER NOTIONAL 20, MAX POSITION 20");
-        for (final AccountView account : accounts) {
+    static void limits(final StatePage page, final Table table) {
+        for (final AccountView account : page.accounts()) {
             if (!account.limits().equals(LimitsView.NONE)) {
                 limits(table, account, "any other", account.limits());
             }
             account.instrumentLimits()
                     .forEach((id, limits) ->
-                            limits(table, account, view.instrument(id).symbol(), limits));
+                            limits(table, account, page.view().instrument(id).symbol(), limits));
         }
     }
 
@@ -65,9 +65,8 @@ final class RiskTables {
         return value == 0 ? "-" : Decimal8.format(value);
     }
 
-    static void connections(final Collection<AccountView> accounts, final PrintWriter out) {
-        final Table table = new Table(out, "ACCOUNT -10, CONNECTION -20, SESSION -20, STATE -5, GRACE 8, CANCELS AT");
-        for (final AccountView account : accounts) {
+    static void connections(final StatePage page, final Table table) {
+        for (final AccountView account : page.accounts()) {
             for (final ConnectionView connection : account.connections()) {
                 table.row(
                         account.account(),

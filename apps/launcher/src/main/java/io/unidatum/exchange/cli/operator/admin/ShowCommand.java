@@ -1,33 +1,40 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.cli.running.Health;
-import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.client.view.BalanceView;
 import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.FeeTierView;
 import io.unidatum.exchange.client.view.InstrumentView;
+import io.unidatum.exchange.client.view.PrincipalView;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.protocol.SpendingLimit;
+import io.unidatum.exchange.protocol.StateQuery;
+import io.unidatum.exchange.protocol.StateQuery.Detail;
+import io.unidatum.exchange.protocol.StateQuery.Scope;
 import java.io.PrintWriter;
 import java.time.Instant;
-import java.util.Collection;
-import java.util.List;
+import java.util.Comparator;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange admin show}: prints the state of the exchange, read from a snapshot and the journal. */
+/** {@code exchange admin show}: prints the state of the exchange. */
 @Command(
         name = "show",
-        description = {
-            "Shows the current state of the exchange, read from a node's snapshot and journal.",
-            "Needs access to the nodes' archive ports, but no key."
-        })
-final class ShowCommand extends ClusterCommand {
+        description = {"Shows the current state of the exchange.", ListingCommand.ACCESS})
+final class ShowCommand extends ListingCommand {
+    private static final String ACCOUNT_COLUMNS = "ACCOUNT -10, STATUS -8, TIER 4, OPEN ORDERS 11, LIMITS -46, FIRM";
+    private static final String BALANCE_COLUMNS = "ACCOUNT -10, ASSET -8, AVAILABLE 26, HELD 26";
+
     @Parameters(
             index = "0",
             paramLabel = "WHAT",
@@ -44,55 +51,76 @@ final class ShowCommand extends ClusterCommand {
     @Override
     public Integer call() {
         final PrintWriter out = out();
-        if (what.equals("members")) {
-            members(out);
-            return 0;
-        }
-        final ExchangeView view = ViewLoader.load(cluster.members(), network.ownHost());
-        if (account != null && view.account(account) == null) {
-            throw new UserError("there is no account " + account);
-        }
-        final Collection<AccountView> accounts = chosen(view);
         switch (what) {
-            case "accounts" -> accounts(view, out);
-            case "sub-accounts" -> FirmTables.subAccounts(accounts, out);
-            case "balances" -> balances(view, accounts, out);
-            case "positions" -> RiskTables.positions(view, accounts, out);
-            case "limits" -> RiskTables.limits(view, accounts, out);
-            case "connections" -> RiskTables.connections(accounts, out);
-            case "assets" -> view.assets().forEach(asset -> out.printf("%5d %s%n", asset.assetId(), asset.name()));
-            case "instruments" -> instruments(view, out);
-            case "orders" -> OrderTable.print(view, accounts, out);
-            case "api-keys" -> apiKeys(view, out);
-            case "fees" -> {
-                if (account == null) {
-                    FirmTables.schedule(view, out);
-                } else {
-                    FirmTables.feesOf(view, view.account(account), out);
-                }
-            }
-            case "fee-tiers" ->
-                view.feeTiers()
-                        .forEach(tier -> out.printf(
-                                "%3d maker %d ppm taker %d ppm%n", tier.feeTier(), tier.makerRate(), tier.takerRate()));
-            case "principals" ->
-                view.principals()
-                        .forEach(principal -> out.printf(
-                                "%s %-8s %s%n",
-                                principal.publicKeyHex(),
-                                principal.role(),
-                                principal.enabled() ? "enabled" : "disabled"));
+            case "members" -> members(out);
+            case "accounts" -> printTable(query(), ACCOUNT_COLUMNS, (page, table) -> accounts(chosen(page), table));
+            case "sub-accounts" ->
+                printTable(
+                        account == null ? query(Detail.SUB_ACCOUNTS) : StateQuery.of(Scope.FIRM, account),
+                        FirmTables.SUB_ACCOUNT_COLUMNS,
+                        FirmTables::subAccounts);
+            case "balances" -> list(Detail.BALANCES, BALANCE_COLUMNS, ShowCommand::balances);
+            case "positions" -> list(Detail.POSITIONS, RiskTables.POSITION_COLUMNS, RiskTables::positions);
+            case "limits" -> list(Detail.POSITIONS, RiskTables.LIMIT_COLUMNS, RiskTables::limits);
+            case "connections" -> list(Detail.CONNECTIONS, RiskTables.CONNECTION_COLUMNS, RiskTables::connections);
+            case "orders" -> list(Detail.ORDERS, OrderTable.COLUMNS, OrderTable::print);
+            case "api-keys" -> print(query(Detail.API_KEYS), page -> apiKeys(chosen(page), out));
+            case "fees" -> fees(out);
+            case "assets" -> printReference(ShowCommand::assets);
+            case "instruments" -> printReference(ShowCommand::instruments);
+            case "fee-tiers" -> printReference(ShowCommand::feeTiers);
+            case "principals" -> printReference(ShowCommand::principals);
             default -> throw new UserError(what + " is unknown: see 'exchange admin show --help'");
         }
-        out.println("(sequence " + view.sequence() + ")");
         return 0;
     }
 
-    private Collection<AccountView> chosen(final ExchangeView view) {
+    private StateQuery query(final Detail... details) {
+        return account == null
+                ? StateQuery.of(Scope.ALL, 0, details)
+                : StateQuery.of(firm ? Scope.FIRM : Scope.LISTED, account, details);
+    }
+
+    /** Leaves out the rest of the firm if {@code --firm} is given with a sub-account. */
+    private StatePage chosen(final StatePage page) {
+        return page.filter(each ->
+                account == null || each.account() == account || each.master().account() == account);
+    }
+
+    private void list(final Detail detail, final String columns, final BiConsumer<StatePage, Table> rows) {
+        printTable(query(detail), columns, (page, table) -> rows.accept(chosen(page), table));
+    }
+
+    private void printReference(final BiConsumer<ExchangeView, PrintWriter> printer) {
+        print(StateQuery.REFERENCE_DATA, page -> printer.accept(page.view(), out()));
+    }
+
+    private void fees(final PrintWriter out) {
         if (account == null) {
-            return view.accounts();
+            printReference(FirmTables::schedule);
+        } else {
+            print(
+                    StateQuery.of(Scope.FIRM, account, Detail.VOLUME),
+                    page -> FirmTables.feesOf(page.view(), page.view().account(account), out));
         }
-        return firm ? view.account(account).withSubAccounts().toList() : List.of(view.account(account));
+    }
+
+    private static void assets(final ExchangeView view, final PrintWriter out) {
+        view.assets().forEach(asset -> out.printf("%5d %s%n", asset.assetId(), asset.name()));
+    }
+
+    private static void feeTiers(final ExchangeView view, final PrintWriter out) {
+        for (final FeeTierView tier : view.feeTiers()) {
+            out.printf("%3d maker %d ppm taker %d ppm%n", tier.feeTier(), tier.makerRate(), tier.takerRate());
+        }
+    }
+
+    private static void principals(final ExchangeView view, final PrintWriter out) {
+        for (final PrincipalView principal : view.principals()) {
+            out.printf(
+                    "%s %-8s %s%n",
+                    principal.publicKeyHex(), principal.role(), principal.enabled() ? "enabled" : "disabled");
+        }
     }
 
     private void members(final PrintWriter out) {
@@ -109,27 +137,24 @@ final class ShowCommand extends ClusterCommand {
         }
     }
 
-    private static void accounts(final ExchangeView view, final PrintWriter out) {
-        final Table table = new Table(out, "ACCOUNT -10, STATUS -8, TIER 4, OPEN ORDERS 11, LIMITS -46, FIRM");
-        for (final AccountView entry : view.accounts()) {
+    private static void accounts(final StatePage page, final Table table) {
+        for (final AccountView entry : page.accounts()) {
             table.row(
                     entry.account(),
                     entry.status(),
                     entry.feeTier(),
-                    entry.openOrders().size(),
+                    page.openOrderCount(entry),
                     "max " + limit(entry.maxOpenOrders()) + " open, " + limit(entry.maxOrdersPerSecond()) + " a second",
                     entry.isSubAccount() ? entry.master().account() + " (" + entry.name() + ")" : "-");
         }
     }
 
-    private static void balances(
-            final ExchangeView view, final Collection<AccountView> accounts, final PrintWriter out) {
-        final Table table = new Table(out, "ACCOUNT -10, ASSET -8, AVAILABLE 26, HELD 26");
-        for (final AccountView entry : accounts) {
+    private static void balances(final StatePage page, final Table table) {
+        for (final AccountView entry : page.accounts()) {
             for (final BalanceView balance : entry.balances()) {
                 table.row(
                         entry.account(),
-                        view.asset(balance.assetId()).name(),
+                        page.view().asset(balance.assetId()).name(),
                         Decimal8.format(balance.available()),
                         Decimal8.format(balance.held()));
             }
@@ -160,9 +185,13 @@ final class ShowCommand extends ClusterCommand {
         }
     }
 
-    private void apiKeys(final ExchangeView view, final PrintWriter out) {
+    private static void apiKeys(final StatePage page, final PrintWriter out) {
+        final ExchangeView view = page.view();
+        final Set<Long> owners =
+                page.accounts().stream().map(AccountView::account).collect(Collectors.toSet());
         view.apiKeys().stream()
-                .filter(key -> account == null || chosen(view).contains(view.account(key.account())))
+                .filter(key -> owners.contains(key.account()))
+                .sorted(Comparator.comparingLong(ApiKeyView::account))
                 .forEach(key -> out.printf(
                         "%-20s account %d generation %d %s %s%s%n",
                         Long.toUnsignedString(key.apiKeyId()),

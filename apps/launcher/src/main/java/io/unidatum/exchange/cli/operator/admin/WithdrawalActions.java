@@ -1,14 +1,15 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.ClusterCommand;
-import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.WithdrawalRulesView;
 import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.protocol.Decimal8;
-import java.io.PrintWriter;
+import io.unidatum.exchange.protocol.StateQuery;
+import io.unidatum.exchange.protocol.StateQuery.Detail;
+import io.unidatum.exchange.protocol.StateQuery.Scope;
 import java.time.Instant;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -92,39 +93,32 @@ final class WithdrawalActions {
 
     @Command(
             name = "withdrawals",
-            description = {
-                "Lists open withdrawals, which are held until they are paid.",
-                "Needs access to the nodes' archive ports, but no key."
-            })
-    static final class Listing extends ClusterCommand {
+            description = {"Lists open withdrawals, which are held until they are paid.", ListingCommand.ACCESS})
+    static final class Listing extends ListingCommand {
         @Parameters(arity = "0..1", paramLabel = "ACCOUNT", description = "Only of this account")
         private Long account;
 
         @Override
         public Integer call() {
-            final PrintWriter out = out();
-            final ExchangeView view = ViewLoader.load(cluster.members(), network.ownHost());
-            if (account != null && view.account(account) == null) {
-                throw new UserError("there is no account " + account);
-            }
-            final Table table =
-                    new Table(out, "WITHDRAWAL -12, ACCOUNT -10, ASSET -6, AMOUNT 20, FEE 14, REQUESTED -27, ADDRESS");
-            for (final AccountView entry : view.accounts()) {
-                if (account == null || entry.account() == account) {
-                    entry.openWithdrawals()
-                            .forEach(withdrawal -> table.row(
-                                    withdrawal.withdrawalId(),
-                                    withdrawal.account(),
-                                    view.asset(withdrawal.assetId()).name(),
-                                    Decimal8.format(withdrawal.amount()),
-                                    Decimal8.format(withdrawal.fee()),
-                                    Instant.ofEpochSecond(0, withdrawal.requestedTime()),
-                                    withdrawal.address()));
-                }
-            }
-            out.println("(sequence " + view.sequence() + ")");
-            out.flush();
+            printTable(
+                    account == null
+                            ? StateQuery.of(Scope.WITHDRAWING, 0, Detail.WITHDRAWALS)
+                            : StateQuery.account(account, Detail.WITHDRAWALS),
+                    "WITHDRAWAL -12, ACCOUNT -10, ASSET -6, AMOUNT 20, FEE 14, REQUESTED -27, ADDRESS",
+                    Listing::rows);
             return 0;
+        }
+
+        private static void rows(final StatePage page, final Table table) {
+            page.withdrawals()
+                    .forEach(withdrawal -> table.row(
+                            withdrawal.withdrawalId(),
+                            withdrawal.account(),
+                            page.view().asset(withdrawal.assetId()).name(),
+                            Decimal8.format(withdrawal.amount()),
+                            Decimal8.format(withdrawal.fee()),
+                            Instant.ofEpochSecond(0, withdrawal.requestedTime()),
+                            withdrawal.address()));
         }
     }
 
@@ -178,10 +172,7 @@ final class WithdrawalActions {
                 throw new UserError("a failed withdrawal has no network fee: leave out --network-fee");
             }
             final ExchangeView view = view();
-            final WithdrawalView withdrawal = view.accounts().stream()
-                    .flatMap(account -> account.openWithdrawals().stream())
-                    .filter(open -> open.withdrawalId() == id)
-                    .findFirst()
+            final WithdrawalView withdrawal = state().withdrawal(id)
                     .orElseThrow(() ->
                             new UserError("there is no open withdrawal " + id + ": see 'exchange admin withdrawals'"));
             final String what = "Withdrawal " + id + " of " + Decimal8.format(withdrawal.amount()) + " "

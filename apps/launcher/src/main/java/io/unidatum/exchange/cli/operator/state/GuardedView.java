@@ -1,0 +1,108 @@
+package io.unidatum.exchange.cli.operator.state;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.client.journal.FollowedState;
+import io.unidatum.exchange.client.journal.JournalFault;
+import io.unidatum.exchange.client.journal.JournalHandler;
+import io.unidatum.exchange.client.journal.JournalPoint;
+import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
+import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
+import java.lang.ref.SoftReference;
+import java.util.function.Supplier;
+import org.agrona.DirectBuffer;
+
+/**
+ * Rebuilds a view from the archives, and gives up with advice if it outgrows the heap. The size is not known in
+ * advance, so this class holds a reserve through a soft reference, which the JVM clears before it runs out of memory.
+ * Not thread safe.
+ */
+final class GuardedView<T extends JournalHandler & SnapshotMessageHandler> implements FollowedState, JournalHandler {
+    private static final int RESERVE_BYTES = 16 * 1024 * 1024;
+
+    private final Supplier<T> emptyView;
+    private SoftReference<byte[]> reserve;
+    private T view;
+    private long sequence;
+    private boolean isBetweenCommands;
+
+    GuardedView(final Supplier<T> emptyView) {
+        this.emptyView = emptyView;
+    }
+
+    T view() {
+        return view;
+    }
+
+    /** Whether the view includes the given sequence, and no partly applied command. */
+    boolean hasReached(final long minSequence) {
+        return sequence >= minSequence && isBetweenCommands;
+    }
+
+    @Override
+    public SnapshotMessageHandler reset() {
+        view = emptyView.get();
+        reserve = new SoftReference<>(new byte[RESERVE_BYTES]);
+        return (templateId, buffer, offset, blockLength, version) -> {
+            if (templateId == SnapshotHeaderDecoder.TEMPLATE_ID) {
+                view = emptyView.get();
+            }
+            requireHeap();
+            view.onSnapshotMessage(templateId, buffer, offset, blockLength, version);
+        };
+    }
+
+    @Override
+    public JournalPoint onLoaded(final JournalPoint snapshot) {
+        sequence = snapshot.sequence();
+        isBetweenCommands = true;
+        return snapshot;
+    }
+
+    @Override
+    public JournalHandler journalHandler() {
+        return this;
+    }
+
+    @Override
+    public void onFault(final JournalFault fault, final boolean willReload) {
+        view = null;
+    }
+
+    @Override
+    public void onEvent(
+            final long eventSequence,
+            final long time,
+            final int templateId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int blockLength,
+            final int version) {
+        view.onEvent(eventSequence, time, templateId, buffer, offset, blockLength, version);
+    }
+
+    @Override
+    public void onFrameEnd(
+            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+        requireHeap();
+        view.onFrameEnd(lastSequence, position, chainHash, lastOfCommand);
+        sequence = lastSequence;
+        isBetweenCommands = lastOfCommand;
+    }
+
+    private void requireHeap() {
+        if (reserve.get() != null) {
+            return;
+        }
+        final Runtime runtime = Runtime.getRuntime();
+        final long usedBytes = runtime.totalMemory() - runtime.freeMemory();
+        if (usedBytes < runtime.maxMemory() / 2) {
+            // The JVM also clears soft references that have merely not been used for a while.
+            reserve = new SoftReference<>(new byte[RESERVE_BYTES]);
+            return;
+        }
+        view = null;
+        throw new UserError("the whole state does not fit into this process's heap. With an operator's key"
+                + " (OPERATOR_KEY_FILE) and upgraded nodes, only the required part is read. Otherwise, set"
+                + " EXCHANGE_JAVA_OPTS=-Xmx to the size of a gateway's heap");
+    }
+}

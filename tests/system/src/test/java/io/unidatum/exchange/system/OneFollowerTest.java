@@ -1,0 +1,42 @@
+package io.unidatum.exchange.system;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import io.unidatum.exchange.client.journal.FaultPolicy;
+import io.unidatum.exchange.client.journal.JournalReader;
+import io.unidatum.exchange.client.journal.StateFollower;
+import io.unidatum.exchange.client.journal.StateImage;
+
+/** Every copy of the state is built by {@link StateFollower}, so that each has an explicit policy for faults. */
+@AnalyzeClasses(
+        packages = "io.unidatum.exchange",
+        importOptions = {ImportOption.DoNotIncludeTests.class, WithoutBenchmarks.class})
+class OneFollowerTest {
+    @ArchTest
+    static final ArchRule ONLY_THE_FOLLOWER_LOADS_SNAPSHOTS = noClasses()
+            .that()
+            .doNotBelongToAnyOf(StateFollower.class, StateImage.class)
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(StateImage.class);
+
+    /** The ledger resumes at its stored position, and operators' commands print ranges of events. */
+    @ArchTest
+    static final ArchRule ONLY_CONSUMERS_WITH_A_POSITION_READ_THE_JOURNAL_DIRECTLY = noClasses()
+            .that()
+            .resideOutsideOfPackages("..client.journal", "..exchange.ledger..", "..cli.operator..")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(JournalReader.class);
+
+    @ArchTest
+    static final ArchRule ONLY_OPERATORS_DISPLAYS_RELOAD_AFTER_ANY_FAULT = noClasses()
+            .that()
+            .resideOutsideOfPackages("..client.journal", "..cli.operator.state")
+            .should()
+            .accessField(FaultPolicy.class, "ALWAYS_RELOAD");
+}
