@@ -38,6 +38,8 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
 
     final List<String> heard = new CopyOnWriteArrayList<>();
 
+    volatile String lastRejectText;
+
     private final BinaryClient client;
 
     /**
@@ -182,7 +184,7 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
         client.close();
     }
 
-    private static final class Future implements BinaryOutcomeListener {
+    private final class Future implements BinaryOutcomeListener {
         private final CompletableFuture<Result> future = new CompletableFuture<>();
 
         @Override
@@ -196,6 +198,12 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
                     outcome.lastSequence(),
                     null,
                     null));
+        }
+
+        @Override
+        public void onReject(final BinaryFailure failure, final RejectCode code, final String text) {
+            lastRejectText = text;
+            BinaryOutcomeListener.super.onReject(failure, code, text);
         }
 
         @Override

@@ -2,17 +2,14 @@ package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.client.binary.BinaryClientContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Resource;
-import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.session.RejectCode;
-import io.unidatum.exchange.sbe.session.RejectDecoder;
-import java.io.IOException;
 import java.sql.SQLException;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +24,7 @@ abstract class PeopleCapacityCases extends PeopleExchange {
     }
 
     @Test
-    void shouldNameTheLimitInEveryProtocolAndStillCancel() throws IOException {
+    void shouldNameTheLimitInEveryProtocolAndStillCancel() throws Exception {
         try (EdgeGateway allPorts = gateway(ctx -> {
             ctx.testAccounts = true;
             ctx.binary.port = 0;
@@ -101,17 +98,12 @@ abstract class PeopleCapacityCases extends PeopleExchange {
         }
     }
 
-    private static void assertRefusedOverBinaryPort(final int port) throws IOException {
-        try (RawBinaryClient client = new RawBinaryClient(port)) {
-            client.write(client.logon(0, null, ACCOUNT)).next();
-            final UnsafeBuffer order = BinaryTrader.order(1, Side.BUY, UNIT, "");
-            final RawBinaryClient.Message response = client.write(RawBinaryClient.framed(order, order.capacity()))
-                    .next();
-            assertThat(RawBinaryClient.code(response)).isEqualTo(RejectCode.OVERLOADED);
-            assertThat(new RejectDecoder()
-                            .wrapAndApplyHeader(response.buffer(), 0, new MessageHeaderDecoder())
-                            .text())
-                    .startsWith("ORDER_CAPACITY: ");
+    private static void assertRefusedOverBinaryPort(final int port) throws Exception {
+        try (BinaryTrader trader = new BinaryTrader(new BinaryClientContext().testAccount(ACCOUNT), port)) {
+            trader.loggedOn();
+            assertThat(trader.call(BinaryTrader.order(1, Side.BUY, UNIT, "")).code())
+                    .isEqualTo(RejectCode.OVERLOADED);
+            assertThat(trader.lastRejectText).startsWith("ORDER_CAPACITY: ");
         }
     }
 

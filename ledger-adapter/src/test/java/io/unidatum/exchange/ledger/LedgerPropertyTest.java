@@ -38,6 +38,19 @@ class LedgerPropertyTest {
         });
     }
 
+    @Test
+    void shouldAuditChangesOfCapacity() throws SQLException {
+        final RandomExchange exchange = new RandomExchange(3, EncodingVersions.CAPACITY);
+        exchange.run(400);
+        final String database = write(exchange, 300, 20);
+
+        assertSameState(exchange, database);
+        assertRows(
+                database,
+                "SELECT DISTINCT details ->> 'withdrawals' FROM admin_audit WHERE event = 'CapacityChanged'",
+                List.of("65536"));
+    }
+
     /** The seed is one whose history has all that is asserted here. */
     @Test
     void shouldKeepTheBooksOfFirms() throws SQLException {

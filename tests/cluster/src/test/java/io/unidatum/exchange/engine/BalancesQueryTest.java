@@ -22,6 +22,18 @@ class BalancesQueryTest {
     private final Exchange exchange = Exchange.openedWithEverything();
 
     @Test
+    void shouldGiveAllBalancesOfAnAccountThatHoldsEveryAsset() {
+        exchange.fund(1001, "1", "1");
+        exchange.deposit(1001, Exchange.BTC, "1");
+        for (int id = Exchange.BTC + 1; id <= EngineLimits.MAX_ASSETS; id++) {
+            final int asset = id;
+            Exchange.accept(exchange.operate(c -> c.createAsset(asset, "A" + asset)));
+            exchange.deposit(1001, asset, "1");
+        }
+        assertThat(ask(Exchange.ADAPTER, 0).entries()).hasSize(EngineLimits.MAX_ASSETS);
+    }
+
+    @Test
     void shouldGiveEveryBalanceOnceByPages() {
         final List<Entry> expected = new ArrayList<>();
         for (long account = 1100; account > 1000; account--) {

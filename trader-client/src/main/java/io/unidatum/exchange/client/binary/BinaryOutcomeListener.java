@@ -22,4 +22,15 @@ public interface BinaryOutcomeListener {
      * @param code the gateway's reject code; NULL_VAL if the command timed out or the client was closed.
      */
     void onFailure(BinaryFailure failure, RejectCode code);
+
+    /**
+     * Called when the gateway rejects the command. By default it calls {@link #onFailure}.
+     *
+     * @param failure indicates whether the command may have been executed.
+     * @param code the gateway's reject code.
+     * @param text the explanation. If the exchange has no room, it begins with a reason such as ORDER_CAPACITY.
+     */
+    default void onReject(final BinaryFailure failure, final RejectCode code, final String text) {
+        onFailure(failure, code);
+    }
 }

@@ -182,8 +182,10 @@ final class SessionLoop implements Inbound.Target {
             lock.unlock();
         }
         if (verdict != InFlightCommands.Verdict.RETRY) {
-            flight.listener.onFailure(
-                    verdict == InFlightCommands.Verdict.FINAL ? BinaryFailure.NO_EFFECT : BinaryFailure.IN_DOUBT, code);
+            flight.listener.onReject(
+                    verdict == InFlightCommands.Verdict.FINAL ? BinaryFailure.NO_EFFECT : BinaryFailure.IN_DOUBT,
+                    code,
+                    reject.text());
         }
     }
 
