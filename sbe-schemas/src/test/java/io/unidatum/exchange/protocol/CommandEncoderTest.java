@@ -90,6 +90,7 @@ class CommandEncoderTest {
                             case 21, 50 -> 5;
                             case 22, 23, 24, 51, 52 -> 6;
                             case 25, 26, 27, 28 -> 7;
+                            case 38, 53 -> 8;
                             default -> 4;
                         });
         for (long field = 1; field <= 6; field++) {
