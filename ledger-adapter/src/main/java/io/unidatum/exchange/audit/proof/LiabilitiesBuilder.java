@@ -48,7 +48,7 @@ final class LiabilitiesBuilder {
 
     private record Balance(long account, long amount) {}
 
-    /** Starts at the ledger's position. The ledger commits only complete commands, so that is a consistent state. */
+    /** Starts at the ledger's position. Every commit leaves the ledger balanced, so that is a consistent state. */
     LiabilitiesBuilder(final Database database, final int sliceRows) throws SQLException {
         this.database = database;
         this.sliceRows = sliceRows;
