@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -177,6 +178,14 @@ public final class AccountFacts {
         return account().openOrders().stream()
                 .map(order -> OrderRecord.of(
                         order, view.instrument(order.instrumentId()).symbol()));
+    }
+
+    /** Returns the id of the oldest open order whose list has this client list id. */
+    public Optional<Long> openOrderOfList(final String clientListId) {
+        return account().openOrders().stream()
+                .filter(order -> order.specialTerms().list().clientId().equals(clientListId))
+                .map(OrderView::orderId)
+                .findFirst();
     }
 
     public int openOrderCount() {

@@ -10,7 +10,6 @@ import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
-import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -138,17 +137,9 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
             return CompletableFuture.completedFuture(name);
         }
         final long known = json.names().find(account, name.clientOrderId());
-        return core.readModel()
-                .query(
-                        account,
-                        0,
-                        core.readWait(),
-                        view -> ReadModel.requireAccount(view, account).openOrders().stream()
-                                .filter(order ->
-                                        order.specialTerms().list().clientId().equals(name.clientOrderId()))
-                                .map(order -> OrderRef.of(order.orderId()))
-                                .findFirst()
-                                .orElse(known == 0 ? name : OrderRef.of(known)));
+        return core.account(account, 0, facts -> facts.openOrderOfList(name.clientOrderId())
+                .map(OrderRef::of)
+                .orElse(known == 0 ? name : OrderRef.of(known)));
     }
 
     private CompletableFuture<JsonNode> lists(final List<OrderRecord> found) {
