@@ -107,6 +107,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
                     machine.lastSequence(),
                     Long.toHexString(machine.chainHash()));
             journal.open(machine.lastSequence(), machine.journalPosition(), machine.chainHash());
+            BackgroundSnapshot.warmUp(ctx.snapshots(), cluster, machine);
             cluster.forEachClientSession(this::register);
             ctx.operators().update(machine);
             isQueryable = true;
@@ -198,10 +199,13 @@ public final class ExchangeService implements BackgroundSnapshotService {
             return false;
         }
         final long journalPosition = journal.position();
-        final BackgroundSnapshot next =
-                new BackgroundSnapshot(ctx.snapshots(), cluster, machine, () -> journal.isDurable(journalPosition));
-        next.begin(containerState);
-        snapshot = next;
+        try {
+            snapshot =
+                    new BackgroundSnapshot(ctx.snapshots(), cluster, machine, () -> journal.isDurable(journalPosition));
+            snapshot.begin(containerState);
+        } catch (final RuntimeException | Error ex) {
+            throw failed(ex);
+        }
         return true;
     }
 

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
@@ -28,12 +29,14 @@ public final class BackgroundSnapshot {
     private static final int CHUNK_LENGTH = 2 * 1024 * 1024;
     private static final int SLICE_MESSAGES = 512;
     private static final long MAX_STALL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SHRINK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long STOP_TIMEOUT_S = 4;
 
     private final CompletableFuture<Recordings> result = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final ChunkQueue chunks = new ChunkQueue(result, CHUNK_LENGTH, MAX_STALL_NS);
     private final long beginNs = System.nanoTime();
+    private final Throttle throttle = new Throttle(beginNs);
     private final SnapshotContext ctx;
     private final SnapshotWait wait;
     private final AeronArchive.Context archiveContext;
@@ -65,11 +68,17 @@ public final class BackgroundSnapshot {
         sequence = machine.lastSequence();
     }
 
+    /** Loads and links the code that {@link #begin} needs, which would otherwise lengthen the first pause. */
+    public static void warmUp(final SnapshotContext ctx, final Cluster cluster, final ExchangeStateMachine machine) {
+        machine.beginSnapshot((key, buffer, offset, length) -> {});
+        new BackgroundSnapshot(ctx, cluster, machine, () -> true).stopCopying();
+    }
+
     /** Fixes the state that the snapshot will hold, and starts its thread. */
     public void begin(final List<DirectBuffer> containerState) {
-        machine.beginSnapshot(chunks);
         ctx.tracker().onStarted(this);
         Daemons.named("snapshot").newThread(() -> run(containerState)).start();
+        machine.beginSnapshot(chunks);
     }
 
     /** Copies the next slice of the state, if the snapshot's thread has room for it. Call this between commands. */
@@ -81,7 +90,8 @@ public final class BackgroundSnapshot {
         if (!isJournalDurable) {
             isJournalDurable = journalCheck.getAsBoolean();
         }
-        if (!isCopying || !chunks.hasRoomForScan()) {
+        final long nowNs = System.nanoTime();
+        if (!isCopying || !chunks.hasRoomForScan() || !throttle.isDue(nowNs)) {
             return 0;
         }
         try {
@@ -92,6 +102,7 @@ public final class BackgroundSnapshot {
         } catch (final IllegalStateException ex) {
             result.completeExceptionally(ex);
         }
+        throttle.onWork(nowNs, System.nanoTime());
         return 1;
     }
 
@@ -138,6 +149,7 @@ public final class BackgroundSnapshot {
     }
 
     private Recordings write(final List<DirectBuffer> containerState) throws IOException {
+        chunks.allocate();
         try (SnapshotSorter sorter = new SnapshotSorter(ctx.temporaryFile(), CHUNK_LENGTH)) {
             while (!chunks.isDrained()) {
                 wait.checkRunning();
@@ -166,6 +178,12 @@ public final class BackgroundSnapshot {
             service.start(containerState);
             final SnapshotTrailer trailer = new SnapshotTrailer(service);
             sorter.merge(trailer);
+            // Freeing a large file at once would delay the flushes of the Raft log.
+            while (sorter.shrink()) {
+                LockSupport.parkNanos(SHRINK_INTERVAL_NS);
+                wait.checkRunning();
+                archive.checkForErrorResponse();
+            }
             while (ctx.isHeld().getAsBoolean()) {
                 wait.park();
             }

@@ -11,7 +11,10 @@ import org.agrona.DirectBuffer;
 
 /** Passes messages from the service's thread to the snapshot's thread in a fixed number of chunks. */
 final class ChunkQueue implements KeyedSnapshotSink {
-    private static final int CHUNKS = 4;
+    private static final int CHUNKS = 5;
+
+    /** The service's thread allocates only this much, because a large allocation can wait for the heap to grow. */
+    private static final int FIRST_CHUNK_LENGTH = 192 * 1024;
 
     /** The scan leaves these to commands, which cannot put off copying what they are about to change. */
     private static final int RESERVED_CHUNKS = 2;
@@ -22,7 +25,6 @@ final class ChunkQueue implements KeyedSnapshotSink {
     private final int chunkLength;
     private final long maxStallNs;
     private ByteBuffer current;
-    private int unallocated = CHUNKS;
     private volatile boolean isEnded;
 
     /**
@@ -35,7 +37,7 @@ final class ChunkQueue implements KeyedSnapshotSink {
         this.snapshot = snapshot;
         this.chunkLength = chunkLength;
         this.maxStallNs = maxStallNs;
-        current = acquire();
+        current = ByteBuffer.allocate(Math.min(chunkLength, FIRST_CHUNK_LENGTH));
     }
 
     @Override
@@ -50,7 +52,7 @@ final class ChunkQueue implements KeyedSnapshotSink {
     }
 
     boolean hasRoomForScan() {
-        return unallocated + free.size() >= RESERVED_CHUNKS;
+        return free.size() >= RESERVED_CHUNKS;
     }
 
     /** Passes on the last chunk. */
@@ -59,6 +61,13 @@ final class ChunkQueue implements KeyedSnapshotSink {
             filled.add(current.flip());
             current = null;
             isEnded = true;
+        }
+    }
+
+    /** Adds the remaining chunks. This method and those below belong to the snapshot's thread. */
+    void allocate() {
+        for (int i = 1; i < CHUNKS; i++) {
+            free.add(ByteBuffer.allocate(chunkLength));
         }
     }
 
@@ -77,10 +86,6 @@ final class ChunkQueue implements KeyedSnapshotSink {
     }
 
     private ByteBuffer acquire() {
-        if (free.isEmpty() && unallocated > 0) {
-            unallocated--;
-            return ByteBuffer.allocate(chunkLength);
-        }
         try {
             final ByteBuffer chunk = free.poll(maxStallNs, TimeUnit.NANOSECONDS);
             if (chunk == null) {

@@ -10,6 +10,8 @@ import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.unidatum.exchange.engine.SnapshotSink;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.status.CountersReader;
@@ -18,12 +20,21 @@ import org.agrona.concurrent.status.CountersReader;
 final class SnapshotRecording implements SnapshotSink, AutoCloseable {
     private static final String CHANNEL = ClusteredServiceContainer.Configuration.SNAPSHOT_CHANNEL_DEFAULT;
 
+    /** The archive records the Raft log on the same thread, so it must never have much of a snapshot to flush. */
+    private static final int BURST_LENGTH = 256 * 1024;
+
+    /** Limits a snapshot to about 33 MB a second, which leaves disk and processor to commands. */
+    private static final long BURST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(8);
+
     private final AeronArchive archive;
     private final CountersReader counters;
     private final ExclusivePublication publication;
     private final SnapshotWait wait;
     private long recordingId = Aeron.NULL_VALUE;
     private boolean isKept;
+    private int counterId;
+    private long recordedPosition;
+    private long burstBeginNs = System.nanoTime();
 
     SnapshotRecording(final AeronArchive archive, final int streamId, final SnapshotWait wait) {
         this.archive = archive;
@@ -41,8 +52,9 @@ final class SnapshotRecording implements SnapshotSink, AutoCloseable {
                 true);
         await(
                 "the recording to start",
-                () -> counterId() != CountersReader.NULL_COUNTER_ID && publication.isConnected());
-        recordingId = RecordingPos.getRecordingId(counters, counterId());
+                () -> findCounterId() != CountersReader.NULL_COUNTER_ID && publication.isConnected());
+        counterId = findCounterId();
+        recordingId = RecordingPos.getRecordingId(counters, counterId);
         messages.forEach(message -> onMessage(message, 0, message.capacity()));
     }
 
@@ -52,19 +64,16 @@ final class SnapshotRecording implements SnapshotSink, AutoCloseable {
         if (!offer(buffer, offset, length)) {
             await("the archive to record", () -> offer(buffer, offset, length));
         }
+        if (publication.position() - recordedPosition >= BURST_LENGTH) {
+            awaitRecorded();
+            LockSupport.parkNanos(burstBeginNs + BURST_INTERVAL_NS - System.nanoTime());
+            burstBeginNs = System.nanoTime();
+        }
     }
 
     /** Waits until the archive has recorded all messages, at its sync level, and has stopped the recording. */
     void finish() {
-        final long end = publication.position();
-        final int counterId = counterId();
-        await("the archive to record", () -> {
-            if (counterId == CountersReader.NULL_COUNTER_ID
-                    || !RecordingPos.isActive(counters, counterId, recordingId)) {
-                throw new IllegalStateException("the archive no longer records it");
-            }
-            return counters.getCounterValue(counterId) >= end;
-        });
+        awaitRecorded();
         stop();
     }
 
@@ -85,6 +94,17 @@ final class SnapshotRecording implements SnapshotSink, AutoCloseable {
         }
     }
 
+    private void awaitRecorded() {
+        final long end = publication.position();
+        await("the archive to record", () -> {
+            if (!RecordingPos.isActive(counters, counterId, recordingId)) {
+                throw new IllegalStateException("the archive no longer records it");
+            }
+            return counters.getCounterValue(counterId) >= end;
+        });
+        recordedPosition = end;
+    }
+
     private void stop() {
         archive.tryStopRecordingByIdentity(recordingId);
         await("the recording to stop", () -> archive.getStopPosition(recordingId) != AeronArchive.NULL_POSITION);
@@ -98,7 +118,7 @@ final class SnapshotRecording implements SnapshotSink, AutoCloseable {
         return result > 0;
     }
 
-    private int counterId() {
+    private int findCounterId() {
         return RecordingPos.findCounterIdBySession(counters, publication.sessionId(), archive.archiveId());
     }
 

@@ -77,6 +77,15 @@ final class SnapshotSorter implements AutoCloseable {
         }
     }
 
+    /** Frees one chunk of the temporary file after the merge, and returns whether any is left. */
+    boolean shrink() throws IOException {
+        if (fileLength > 0) {
+            fileLength = Math.max(0, fileLength - sorted.capacity());
+            file.truncate(fileLength);
+        }
+        return fileLength > 0;
+    }
+
     @Override
     public void close() throws IOException {
         if (file != null) {

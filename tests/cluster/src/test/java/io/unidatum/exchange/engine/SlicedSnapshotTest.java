@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import com.sun.management.ThreadMXBean;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.common.SpendingPeriod;
 import io.unidatum.exchange.testing.property.Property;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -63,6 +64,22 @@ class SlicedSnapshotTest {
 
             snapshot.finish();
         }
+    }
+
+    @Test
+    void shouldKeepTheChargesOfASpendingLimitThatIsLifted() {
+        final Exchange exchange = withBids(0);
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LAST)));
+        accept(exchange.operate(BUYER, c -> c.setApiKey(1, 1, true)));
+        accept(exchange.operate(BUYER, c -> c.setSpendingLimit(1, "USD", Exchange.d("100"), SpendingPeriod.TOTAL)));
+        exchange.commands.actor = 1;
+        accept(exchange.limit(BUYER, Side.BUY, "1", "10"));
+        exchange.commands.actor = 0;
+        final SlicedSnapshot snapshot = new SlicedSnapshot(exchange.machine);
+
+        accept(exchange.operate(BUYER, c -> c.setSpendingLimit(1, "", 0, SpendingPeriod.TOTAL)));
+
+        snapshot.finish();
     }
 
     @Test

@@ -66,6 +66,7 @@ class SnapshotSorterTest {
     @Test
     void shouldGiveUpTheSnapshotRatherThanHoldUpCommandsWhenTheDiskHangs() {
         final ChunkQueue chunks = new ChunkQueue(snapshot, CHUNK_LENGTH, 0);
+        chunks.allocate();
         final UnsafeBuffer message = new UnsafeBuffer(new byte[500]);
         while (chunks.hasRoomForScan()) {
             chunks.onMessage(key(0), message, 0, message.capacity());
@@ -88,6 +89,7 @@ class SnapshotSorterTest {
     private List<ByteBuffer> fill(final SnapshotSorter sorter, final Random random, final int count)
             throws IOException {
         final ChunkQueue chunks = new ChunkQueue(snapshot, CHUNK_LENGTH, 0);
+        chunks.allocate();
         final List<ByteBuffer> messages = new ArrayList<>();
         while (!chunks.isDrained()) {
             if (messages.size() < count) {

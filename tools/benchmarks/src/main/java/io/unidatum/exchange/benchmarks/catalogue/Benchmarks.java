@@ -110,7 +110,7 @@ public final class Benchmarks implements TaskCatalogue {
                         ORDERS    numbers of open orders, separated by commas; default: 100000,1000000
                         MEMBERS   nodes in the cluster; default: 3
                         TURNS     snapshots of each kind; default: 3
-                        WARMUP_S  seconds of trading before the measurements; default: 4
+                        WARMUP_S  seconds of trading before the measurements; default: 8
                         FOLDER    folder for the nodes' data; default: a temporary one
                         FILE_SYNC_LEVEL, JVM_PROFILE: as for the exchange; defaults: 0 and server
                         """,

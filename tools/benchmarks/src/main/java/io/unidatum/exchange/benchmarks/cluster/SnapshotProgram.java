@@ -64,7 +64,7 @@ public final class SnapshotProgram {
             } else {
                 print("restart", System.nanoTime() - beginNs);
             }
-            tradeFor(settings.number("WARMUP_S", 4, 0));
+            tradeFor(settings.number("WARMUP_S", 8, 0));
             print(name + ".longest_wait_without", tradeFor(2));
             measure(name);
             cluster.check();

@@ -40,11 +40,21 @@ final class SnapshotPauses {
         return new SnapshotPauses(members);
     }
 
-    /** Waits for each node to complete a new snapshot, and prints one line per node. */
+    /**
+     * Waits for each node to complete a new snapshot, and prints one line per node.
+     *
+     * @throws UserError if a node that responds has not completed it.
+     */
     void print(final PrintWriter out) {
+        boolean isMissing = false;
         for (int i = 0; i < before.length; i++) {
-            out.println("  node " + members.get(i).memberId() + ": " + text(awaitSnapshot(i), before[i]));
+            final Health.Answer health = awaitSnapshot(i);
+            out.println("  node " + members.get(i).memberId() + ": " + text(health, before[i]));
             out.flush();
+            isMissing |= health.code() != 0 && count(health) <= before[i];
+        }
+        if (isMissing) {
+            throw new UserError("not every running node has completed the snapshot: check their logs");
         }
     }
 
@@ -53,7 +63,7 @@ final class SnapshotPauses {
         final List<JsonNode> nodes = new ArrayList<>();
         for (int i = 0; i < before.length; i++) {
             final Health.Answer health = awaitSnapshot(i);
-            if (count(health) > before[i]) {
+            if (count(health) > Math.max(0, before[i])) {
                 nodes.add(health.body());
             }
         }
