@@ -15,6 +15,10 @@ import org.postgresql.PGConnection;
 
 /** The orders that a batch creates or changes, with one row per order. Not thread safe. */
 final class OrderRows {
+    /**
+     * The time bounds select the partition. ANY keeps the planner from seeing them as a range, which it assumes to
+     * match very few rows of a partition without statistics. It would then compare every order with every change.
+     */
     private static final String UPDATE = """
         UPDATE orders o SET
           price = CASE WHEN d.price = 0 THEN o.price ELSE d.price END,
@@ -35,7 +39,8 @@ final class OrderRows {
           (order_id, price, quantity, taken_off, reduced_quantity, stop_price, triggered_at, filled_quantity,
            filled_notional, fee, status, cancel_reason, sequence, updated_at, cleared_flags, stopped_waiting,
            awaits_book)
-        WHERE o.order_id = d.order_id AND o.created_at >= time_of_micros(?) AND o.created_at < time_of_micros(?)
+        WHERE o.order_id = d.order_id AND o.created_at >= time_of_micros(?)
+            AND o.created_at < ANY (ARRAY[time_of_micros(?)])
         """;
 
     private static final int CHANGED_COLUMNS = 17;

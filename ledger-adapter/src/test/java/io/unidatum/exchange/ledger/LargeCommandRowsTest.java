@@ -1,6 +1,7 @@
 package io.unidatum.exchange.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -16,6 +17,8 @@ class LargeCommandRowsTest {
     private static final long ACCOUNT = 1001;
     private static final long MARKET = 1;
     private static final int EVENTS_PER_FRAME = 40;
+    private static final String ORDER_LOOKUPS =
+            "SELECT sum(idx_scan) FROM pg_stat_user_tables WHERE relname LIKE 'orders%'";
 
     private final TestPostgres postgres = TestPostgres.shared();
     private final TestJournal journal = new TestJournal();
@@ -39,7 +42,9 @@ class LargeCommandRowsTest {
         }
         final long before = journal.end().sequence();
         try (StepwiseLedger ledger = start()) {
+            journal.framesPerPoll(orders);
             ledger.catchUp(journal);
+            journal.framesPerPoll(1);
             for (int id = 1; id <= orders; id++) {
                 script.cancelled(id, ACCOUNT, MARKET, Side.SELL, CancelReason.OPERATOR, id, orders - id);
                 if (id % EVENTS_PER_FRAME == 0) {
@@ -60,6 +65,8 @@ class LargeCommandRowsTest {
                 .isZero();
         assertThat(number("SELECT count(*) FROM order_status_changes")).isEqualTo(orders);
         assertThat(number("SELECT available FROM balances")).isEqualTo(orders);
+        // PostgreSQL publishes a session's statistics after it has ended.
+        await("each order to have been looked up by its key").until(() -> number(ORDER_LOOKUPS) >= orders);
     }
 
     @Test
