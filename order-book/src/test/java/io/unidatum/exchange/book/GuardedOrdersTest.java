@@ -102,6 +102,19 @@ class GuardedOrdersTest {
                 .isEqualTo(30));
     }
 
+    @Test
+    void shouldEstimateAgainAfterReleasingALargeWorkingSpace() {
+        final MatchingBook<BookOrder> book = new MatchingBook<>(new Positions(List.of(0L, 8_000L, 0L, 0L)));
+        for (int i = 0; i < 3_000; i++) {
+            book.rest(order(new Maker(100, 3, 1, 1, true, BookSide.SELL), BookSide.SELL));
+        }
+        final BookOrder taker = new BookOrder();
+        taker.open(BookSide.BUY, 100, 9_000, 2);
+
+        assertThat(book.fillable(taker, 100, 9_000)).isEqualTo(8_000);
+        assertThat(book.fillable(taker, 100, 7_000)).isEqualTo(7_000);
+    }
+
     private static Generator<List<Maker>> makers() {
         return taker().list(0, 25);
     }
