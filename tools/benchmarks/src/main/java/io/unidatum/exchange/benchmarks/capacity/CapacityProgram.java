@@ -32,10 +32,10 @@ public final class CapacityProgram {
     private static final Map<String, String> SMALL = Map.of("JVM_PROFILE", "small");
     private static final Map<String, String> LARGE = Map.of(
             "JVM_PROFILE", "server",
-            "NODE_HEAP_MB", "3328",
-            "GATEWAY_HEAP_MB", "3584",
-            "MARKET_DATA_HEAP_MB", "896",
-            "LEDGER_HEAP_MB", "768",
+            "NODE_HEAP_MB", "3392",
+            "GATEWAY_HEAP_MB", "3776",
+            "MARKET_DATA_HEAP_MB", "1088",
+            "LEDGER_HEAP_MB", "512",
             "OTHER_HEAP_MB", "192");
 
     private final Settings settings = Settings.ofEnvironment();
@@ -122,6 +122,7 @@ public final class CapacityProgram {
         final Path launcher = Path.of(System.getenv("EXCHANGE_HOME"), "bin", "exchange");
         final RunningExchange exchange = cleanup.add(
                 new RunningExchange(launcher, folder.toAbsolutePath().resolve("data"), environment));
+        exchange.commandTimeout(Observer.TIMEOUT);
         exchange.start();
         return exchange;
     }

@@ -57,7 +57,7 @@ record Overload(
                 .requestWithdrawal()
                 .assetId(Population.CASH)
                 .amount(Decimal8.ONE)
-                .address("bank-account-" + i));
+                .address("BankAccount" + i));
     }
 
     /** Places orders for one firm until it is refused, and returns their ids. */
@@ -107,7 +107,7 @@ record Overload(
                 .objectNode()
                 .put("asset", Population.CASH_NAME)
                 .put("amount", "1")
-                .put("address", "bank-account");
+                .put("address", "BankAccount");
         results.expect(
                 "reads work at the limits",
                 200,

@@ -48,6 +48,7 @@ public final class RunningExchange implements AutoCloseable {
     private final Map<String, String> environment = new HashMap<>();
     private Process launcher;
     private int silentGateway;
+    private Duration commandTimeout = Duration.ofMinutes(3);
 
     /**
      * Configures an exchange without starting it.
@@ -85,6 +86,11 @@ public final class RunningExchange implements AutoCloseable {
      */
     public void operateBy(final Path other) {
         operatorsFile = other;
+    }
+
+    /** Sets how long an operator's command may take. */
+    public void commandTimeout(final Duration timeout) {
+        commandTimeout = timeout;
     }
 
     /** Returns the settings for the given instance counts. */
@@ -258,7 +264,7 @@ public final class RunningExchange implements AutoCloseable {
             builder.environment().putAll(environment);
             final Process process = builder.redirectOutput(output.toFile()).start();
             process.getOutputStream().close();
-            if (!process.waitFor(START_TIMEOUT_S, TimeUnit.SECONDS)) {
+            if (!process.waitFor(commandTimeout.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new IllegalStateException(
                         String.join(" ", arguments) + " did not end: " + Files.readString(output));
