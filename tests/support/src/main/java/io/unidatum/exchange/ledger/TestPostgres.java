@@ -23,8 +23,10 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.flywaydb.core.Flyway;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A real PostgreSQL. Tests take a database of their own on the {@link #shared()} server. Those that kill a server or
@@ -246,6 +248,13 @@ public final class TestPostgres implements AutoCloseable {
         config.setMinimumIdle(0);
         config.setConnectionTimeout(30_000);
         return new HikariDataSource(config);
+    }
+
+    /** Returns a source of unpooled connections, which needs no closing. */
+    public DataSource connections(final String database) {
+        final PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(url(database));
+        return source;
     }
 
     public String url(final String database) {

@@ -1,0 +1,33 @@
+package io.unidatum.exchange.ledger;
+
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** Counts the table rows and index entries that PostgreSQL reads for some work, which does not depend on its speed. */
+public final class RowsRead {
+    private static final String COUNT = """
+            SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class
+            WHERE relnamespace <> 'pg_catalog'::regnamespace""";
+
+    private RowsRead() {}
+
+    /** Work on the measured connection. */
+    public interface Work {
+        void run() throws SQLException;
+    }
+
+    /** Runs the work in one transaction, since PostgreSQL resets a session's counters between transactions. */
+    public static long by(final Connection connection, final Work work) throws SQLException {
+        connection.setAutoCommit(false);
+        try {
+            // Parallel workers have counters of their own.
+            Sql.execute(connection, "SET LOCAL max_parallel_workers_per_gather = 0");
+            final long before = Sql.number(connection, COUNT);
+            work.run();
+            return Sql.number(connection, COUNT) - before;
+        } finally {
+            connection.setAutoCommit(true);
+        }
+    }
+}
