@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
 
 /** The configuration of a {@link LedgerAdapter}. Not thread safe; it must not be modified after launch. */
 public final class LedgerContext extends ComponentContext {
@@ -65,6 +66,11 @@ public final class LedgerContext extends ComponentContext {
      * in {@code /health}. The process should then exit with an error, but the handler must not close the adapter.
      */
     public Consumer<LedgerFault> faultHandler = fault -> {};
+
+    /** Returns unpooled connections without a call timeout, for a companion whose statements may take hours. */
+    public DataSource connectionsWithoutTimeout() {
+        return PostgresAccess.withoutTimeout(this);
+    }
 
     void conclude() {
         checkSettings();

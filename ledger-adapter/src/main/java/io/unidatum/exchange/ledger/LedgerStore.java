@@ -118,6 +118,7 @@ final class LedgerStore implements AutoCloseable {
     void open(final Consumer<String> onMigration) throws SQLException {
         Flyway.configure()
                 .dataSource(migrations)
+                .outputQueryResults(false)
                 .callbacks(new MigrationWatch(onMigration))
                 .load()
                 .migrate();

@@ -13,6 +13,7 @@ import io.unidatum.exchange.cli.operator.backup.RestoreCommand;
 import io.unidatum.exchange.cli.operator.deploy.ClassArchiveCommand;
 import io.unidatum.exchange.cli.operator.deploy.PrepareClassesCommand;
 import io.unidatum.exchange.cli.operator.deploy.SecretsCommand;
+import io.unidatum.exchange.cli.operator.history.HistoryCommand;
 import io.unidatum.exchange.cli.operator.journal.JournalCommand;
 import io.unidatum.exchange.cli.operator.monitor.MonitorCommand;
 import io.unidatum.exchange.cli.operator.preflight.PreflightCommand;
@@ -80,6 +81,7 @@ public final class ExchangeCommand implements Runnable {
             DeskCommand.class,
             ReconcileCommand.class,
             JournalCommand.class,
+            HistoryCommand.class,
             BackupCommand.class,
             BackupsCommand.class,
             RestoreCommand.class,

@@ -4,6 +4,7 @@ import io.unidatum.exchange.audit.proof.Proofs;
 import io.unidatum.exchange.audit.reconciliation.Reconciliation;
 import io.unidatum.exchange.cli.memory.HeapModel;
 import io.unidatum.exchange.cli.memory.HeapModels;
+import io.unidatum.exchange.cli.settings.ArchiveSettings;
 import io.unidatum.exchange.cli.settings.CheckSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
@@ -26,6 +27,7 @@ import io.unidatum.exchange.decoin.funds.FundsContext;
 import io.unidatum.exchange.decoin.recovery.Adoption;
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
+import io.unidatum.exchange.ledger.archive.HistoryMaintenance;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -49,6 +51,9 @@ public final class LedgerCommand extends InstanceCommand implements ProcessComma
     private LedgerSettings ledger;
 
     @Mixin
+    private ArchiveSettings archive;
+
+    @Mixin
     private GateSecretSettings gateSecret;
 
     @Mixin
@@ -69,6 +74,7 @@ public final class LedgerCommand extends InstanceCommand implements ProcessComma
     @Override
     public void checkSettings(final Predicate<String> isGiven) {
         site.check();
+        archive.check();
         networks.load(data);
     }
 
@@ -111,6 +117,7 @@ public final class LedgerCommand extends InstanceCommand implements ProcessComma
         ledger.proof.adapterKey = ctx.adapterKey;
         ledger.proof.decoinSeedFile = decoin.isOn() ? data.resolve(ledger.custodySeedFile) : null;
         ctx.companions.add(new Proofs(ledger.proof));
+        ctx.companions.add(new HistoryMaintenance(archive.resolved(data), ctx::connectionsWithoutTimeout));
         return ctx;
     }
 

@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.run;
 import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.cli.devnet.EthereumSettings;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
+import io.unidatum.exchange.cli.settings.ArchiveSettings;
 import io.unidatum.exchange.cli.settings.CheckSettings;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
@@ -75,6 +76,9 @@ final class RunOptions {
 
     @Mixin
     LedgerSettings ledger;
+
+    @Mixin
+    ArchiveSettings archive;
 
     @Mixin
     final ComponentSettings<AccountsContext> accounts = new ComponentSettings<>(new AccountsContext());

@@ -1,0 +1,57 @@
+package io.unidatum.exchange.ledger.archive;
+
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** Refuses to archive a period whose rows another part of the exchange still needs. Stateless. */
+final class ArchiveGuard {
+    private static final String IS_RECONCILED = """
+            SELECT coalesce((SELECT differences = 0 AND sequence >= ? FROM reconciliation_runs
+              WHERE problem IS NULL ORDER BY run_id DESC LIMIT 1), false)""";
+    private static final String IS_UNSETTLED = """
+            SELECT EXISTS (
+                SELECT FROM settlement_control c, instruments i JOIN assets a ON a.asset_id IN (base_asset, quote_asset)
+                WHERE a.name = 'DEC' AND EXISTS (SELECT FROM trades t
+                  WHERE t.instrument_id = i.instrument_id AND t.trade_id > c.last_trade_id AND t.trade_id <= ?))
+              OR EXISTS (
+                SELECT FROM settlement_batches
+                WHERE state IN ('prepared', 'pending') AND trades > 0 AND after_trade_id < ?)""";
+    /** Paused and disabled endpoints do not count, or any customer could prevent archiving for good. */
+    private static final String LAGGING_WEBHOOK = """
+            SELECT webhook_id FROM webhooks.endpoint e
+            WHERE status = 'active' AND 'fill' = ANY (events) AND position < greatest(
+              (SELECT 2 * sequence FROM trades WHERE maker_account = ANY (ARRAY[e.account_id]) AND trade_id <= ?
+                ORDER BY maker_account DESC, trade_id DESC LIMIT 1),
+              (SELECT 2 * sequence + 1 FROM trades WHERE taker_account = ANY (ARRAY[e.account_id]) AND trade_id <= ?
+                ORDER BY taker_account DESC, trade_id DESC LIMIT 1))
+            LIMIT 1""";
+
+    private static final String IS_OUT_OF_ORDER =
+            "SELECT coalesce(min(sequence) <= ?, false) FROM ledger_entries WHERE booked_at >= ?";
+
+    private ArchiveGuard() {}
+
+    static void check(final Connection connection, final ArchivePeriod period) throws SQLException {
+        final long lastTrade = period.lastTradeId();
+        if (!Sql.is(connection, IS_RECONCILED, period.lastSequence())) {
+            throw refusal(period, "the ledger adapter's latest reconciliation must cover it and be clean");
+        }
+        if (Sql.is(connection, IS_UNSETTLED, lastTrade, lastTrade)) {
+            throw refusal(period, "some of its trades are not settled on DeCoin");
+        }
+        if (Sql.is(connection, "SELECT to_regclass('webhooks.endpoint') IS NOT NULL")) {
+            final long webhook = Sql.number(connection, LAGGING_WEBHOOK, lastTrade, lastTrade);
+            if (webhook != 0) {
+                throw refusal(period, "webhook " + webhook + " is still being sent its fills");
+            }
+        }
+        if (Sql.is(connection, IS_OUT_OF_ORDER, period.lastSequence(), period.to())) {
+            throw refusal(period, "some of its events have entries in a later partition");
+        }
+    }
+
+    private static ArchiveException refusal(final ArchivePeriod period, final String reason) {
+        return new ArchiveException("the period " + period + " cannot be archived yet: " + reason);
+    }
+}

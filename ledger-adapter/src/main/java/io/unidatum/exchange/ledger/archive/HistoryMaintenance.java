@@ -1,0 +1,121 @@
+package io.unidatum.exchange.ledger.archive;
+
+import io.unidatum.exchange.ledger.LedgerCompanion;
+import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Builds pending indexes and archives old periods on the operator's schedule, while this adapter is the active one. A
+ * standby that takes over terminates this process's connections, and with them its work. Thread safe.
+ */
+public final class HistoryMaintenance implements LedgerCompanion {
+    private static final Logger LOGGER = LoggerFactory.getLogger(HistoryMaintenance.class);
+    private static final long TICK_S = 60;
+    private static final int MAX_SKIPPED_TICKS = 60;
+    /** Single failures are normal: a backup may be running, or the first reconciliation may not have finished. */
+    private static final int DEGRADED_AFTER_FAILURES = 8;
+
+    private final ArchiveContext context;
+    private final Supplier<DataSource> source;
+    private final ScheduledExecutorService thread = Executors.newScheduledThreadPool(1, Daemons.named("history"));
+    private volatile Terms terms = Terms.always();
+    private volatile String problem = "";
+    private volatile int failures;
+    private int pauseTicks;
+    private int ticksToSkip;
+
+    /** The source must supply unpooled connections without a call timeout. */
+    public HistoryMaintenance(final ArchiveContext context, final Supplier<DataSource> source) {
+        this.context = context;
+        this.source = source;
+    }
+
+    @Override
+    public String name() {
+        return "history";
+    }
+
+    @Override
+    public void terms(final Terms newTerms) {
+        terms = newTerms;
+    }
+
+    @Override
+    public void start(final DataSource pool) {
+        thread.scheduleWithFixedDelay(this::tick, 0, TICK_S, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public Map<String, Object> health() {
+        final Map<String, Object> facts = new LinkedHashMap<>();
+        facts.put("status", failures < DEGRADED_AFTER_FAILURES ? "UP" : "DEGRADED");
+        if (failures > 0) {
+            facts.put("message", problem);
+        }
+        return facts;
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+
+    void tick() {
+        if (ticksToSkip > 0) {
+            ticksToSkip--;
+            return;
+        }
+        try {
+            if (terms.current().isPresent()) {
+                maintain();
+            }
+            failures = 0;
+            pauseTicks = 0;
+        } catch (final SQLException | IOException | RuntimeException ex) {
+            problem = ex instanceof ArchiveException ? ex.getMessage() : ex.toString();
+            failures++;
+            pauseTicks = Math.min(2 * pauseTicks + 1, MAX_SKIPPED_TICKS);
+            ticksToSkip = pauseTicks;
+            if (!thread.isShutdown()) {
+                LOGGER.warn("event=history_maintenance_failed reason=\"{}\"", problem);
+            }
+        }
+    }
+
+    private void maintain() throws SQLException, IOException {
+        try (MaintenanceSession session = MaintenanceSession.tryOpen(source.get())) {
+            if (session == null) {
+                return;
+            }
+            new PendingIndexes(session, this::onProgress).build();
+            final OffsetDateTime now = Sql.find(
+                    session.connection(),
+                    "SELECT journal_time FROM journal_position WHERE consumer = 'ledger'",
+                    row -> row.getObject(1, OffsetDateTime.class));
+            if (context.afterDays > 0 && now != null) {
+                new HistoryArchive(session, context.folder, this::onProgress)
+                        .archiveOnSchedule(now.minusDays(context.afterDays).toInstant());
+            }
+        }
+    }
+
+    private void onProgress(final String step) {
+        if (thread.isShutdown()) {
+            throw new ArchiveException("the process is stopping");
+        }
+        LOGGER.info("event=history_maintenance step=\"{}\"", step);
+    }
+}

@@ -1,0 +1,46 @@
+package io.unidatum.exchange.ledger.archive;
+
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** Sums a period file by file, and then adds it to the opening balances in one step. Stateless. */
+final class OpeningBalances {
+    private static final String ENTRIES = """
+            INSERT INTO archive_sums SELECT 'ledger_entries', account_id, asset_id, sum(amount) %s
+            GROUP BY account_id, asset_id""";
+    private static final String TRADES = """
+            INSERT INTO archive_sums
+            SELECT 'trades', account_id, instrument_id,
+              sum(CASE taker_side WHEN buys_if THEN quantity ELSE -quantity END)
+            FROM (SELECT * %s AND sequence > (SELECT encoding_2_sequence())) t
+              CROSS JOIN LATERAL (VALUES (maker_account, 2), (taker_account, 1)) AS leg (account_id, buys_if)
+            GROUP BY account_id, instrument_id""";
+    private static final String ADVANCE = """
+            INSERT INTO opening_balances AS o
+            SELECT account_id, item_id, sum(amount) FROM archive_sums WHERE table_name = 'ledger_entries' GROUP BY 1, 2
+            ON CONFLICT (account_id, asset_id) DO UPDATE SET amount = o.amount + excluded.amount;
+            INSERT INTO opening_quantities AS o
+            SELECT account_id, item_id, sum(amount) FROM archive_sums WHERE table_name = 'trades' GROUP BY 1, 2
+            ON CONFLICT (account_id, instrument_id) DO UPDATE SET quantity = o.quantity + excluded.quantity;
+            DELETE FROM archive_sums;
+            UPDATE opening_position SET sequence = ?, opened_at = ?;
+            ANALYZE opening_balances""";
+
+    private OpeningBalances() {}
+
+    /** Sums the rows in a file's range, including kept ones. Call in the transaction that records the file. */
+    static void add(final Connection connection, final ArchiveFile file) throws SQLException {
+        final String rows = file.partition().rows(file.afterKey(), file.lastKey());
+        if (file.partition().table().equals("ledger_entries")) {
+            Sql.execute(connection, ENTRIES.formatted(rows));
+        } else if (file.partition().table().equals("trades")) {
+            Sql.execute(connection, TRADES.formatted(rows));
+        }
+    }
+
+    /** Moves the opening balances to the period's end. Call in the transaction that ends its export. */
+    static void advance(final Connection connection, final ArchivePeriod period) throws SQLException {
+        Sql.execute(connection, ADVANCE, period.lastSequence(), period.to());
+    }
+}

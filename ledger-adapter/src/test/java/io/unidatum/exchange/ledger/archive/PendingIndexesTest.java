@@ -1,0 +1,79 @@
+package io.unidatum.exchange.ledger.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.unidatum.exchange.ledger.GeneratedLedger;
+import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+
+/** The upgrade of a database that is in use. */
+class PendingIndexesTest {
+    private static final String WAITING_BUILD = " FROM pg_stat_activity WHERE datname = current_database()"
+            + " AND query LIKE 'CREATE INDEX CONCURRENTLY%' AND wait_event = 'virtualxid'";
+    private static final String INVALID = "SELECT indexrelid::regclass FROM pg_index WHERE NOT indisvalid";
+
+    private final TestPostgres postgres = TestPostgres.shared();
+    private final String database = postgres.createEmptyDatabase();
+    private final DataSource source = postgres.connections(database);
+
+    @Test
+    void shouldBuildIndexesBesideTheWriterAndResumeAnInterruptedBuild() throws Exception {
+        postgres.migrate(database, "117");
+        new GeneratedLedger(source, 2).addMonths(2, 8);
+        postgres.migrate(database, "latest");
+        assertThat(postgres.query(database, "SELECT to_regclass('orders_closed')"))
+                .containsExactly("-");
+
+        try (Connection reader = source.getConnection()) {
+            // An older snapshot keeps a concurrent build from finishing, as a large table would.
+            final FutureTask<Void> interrupted = new FutureTask<>(() -> build(step -> {
+                if (step.contains("orders_closed")) {
+                    takeSnapshot(reader);
+                }
+            }));
+            Daemons.start("indexes", interrupted);
+            await().until(() -> !postgres.query(
+                            database, "SELECT" + WAITING_BUILD + " AND query LIKE '%orders_closed%'")
+                    .isEmpty());
+
+            postgres.execute(
+                    database,
+                    "SET lock_timeout = '30s'; UPDATE orders SET status = 4; SELECT ensure_partitions(now())");
+            await().until(() -> !postgres.query(database, "SELECT pg_cancel_backend(pid)" + WAITING_BUILD)
+                    .isEmpty());
+            assertThatThrownBy(interrupted::get).hasCauseInstanceOf(SQLException.class);
+        }
+        assertThat(postgres.query(database, INVALID)).contains("orders_closed", "orders_closed_2024_01_01");
+
+        build(step -> {});
+        assertThat(postgres.query(database, INVALID)).isEmpty();
+        assertThat(postgres.query(database, "TABLE pending_indexes")).isEmpty();
+        assertThat(postgres.query(database, "SELECT FROM pg_partition_tree('orders_closed') WHERE isleaf"))
+                .hasSize(5);
+    }
+
+    private Void build(final Consumer<String> progress) throws SQLException, IOException {
+        try (MaintenanceSession session = MaintenanceSession.tryOpen(source)) {
+            new PendingIndexes(session, progress).build();
+            return null;
+        }
+    }
+
+    private static void takeSnapshot(final Connection reader) {
+        try {
+            Sql.execute(reader, "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+        } catch (final SQLException ex) {
+            throw new IllegalStateException(ex);
+        }
+    }
+}
