@@ -1,6 +1,8 @@
 package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -11,6 +13,17 @@ import java.time.Instant;
 record Devices(Database database) {
     /** The maximum cookie lifetime that browsers allow. */
     static final Duration LIFETIME = Duration.ofDays(400);
+
+    /**
+     * Examines a few rows from a random point of the primary key. A log-in adds at most one row, so this keeps up
+     * without scanning the table or indexing a column that every log-in changes.
+     */
+    private static final String FORGET_EXPIRED = """
+            DELETE FROM device WHERE ctid = ANY (ARRAY(
+              SELECT ctid FROM device WHERE used_at < ? AND ctid = ANY (ARRAY(
+                (SELECT ctid FROM device WHERE token_hash >= ? ORDER BY token_hash LIMIT 50)
+                UNION ALL (SELECT ctid FROM device ORDER BY token_hash LIMIT 50) LIMIT 50))
+              FOR UPDATE SKIP LOCKED))""";
 
     /** Whether this person has logged in with this device. */
     boolean knows(final Person person, final String token) {
@@ -26,13 +39,13 @@ record Devices(Database database) {
     /** Records a device and returns its token. An existing token is reused only if this exchange issued it. */
     String remember(final Person person, final String token) {
         return database.run(connection -> {
-            Sql.change(
-                    connection,
-                    "DELETE FROM device WHERE used_at < ?",
-                    Instant.now().minus(LIFETIME));
+            forgetExpired(connection);
             final boolean isOurs = token != null
                     && Sql.is(
-                            connection, "SELECT EXISTS (SELECT FROM device WHERE token_hash = ?)", Tokens.hash(token));
+                            connection,
+                            "SELECT EXISTS (SELECT FROM device WHERE token_hash = ? AND used_at > ?)",
+                            Tokens.hash(token),
+                            Instant.now().minus(LIFETIME));
             final String kept = isOurs ? token : Tokens.random();
             Sql.change(
                     connection,
@@ -42,5 +55,9 @@ record Devices(Database database) {
                     person.id());
             return kept;
         });
+    }
+
+    static void forgetExpired(final Connection connection) throws SQLException {
+        Sql.change(connection, FORGET_EXPIRED, Instant.now().minus(LIFETIME), Tokens.hash(Tokens.random()));
     }
 }
