@@ -126,6 +126,7 @@ paths:
                   orders: {type: array, items: {$ref: "#/components/schemas/Order"}}
                   next_before: {$ref: "#/components/schemas/NextBefore"}
                   next_after: {$ref: "#/components/schemas/NextAfter"}
+                  archived: {$ref: "#/components/schemas/Archived"}
                   warning: {$ref: "#/components/schemas/Warning"}
                   sequence: {type: integer, format: int64}
         default: {$ref: "#/components/responses/Error"}
@@ -536,6 +537,7 @@ paths:
                   fills: {type: array, items: {$ref: "#/components/schemas/OwnFill"}}
                   next_before: {$ref: "#/components/schemas/NextBefore"}
                   next_after: {$ref: "#/components/schemas/NextAfter"}
+                  archived: {$ref: "#/components/schemas/Archived"}
                   warning: {$ref: "#/components/schemas/Warning"}
                   sequence: {type: integer, format: int64}
         default: {$ref: "#/components/responses/Error"}
@@ -567,6 +569,7 @@ paths:
                   entries: {type: array, items: {$ref: "#/components/schemas/LedgerEntry"}}
                   next_before: {$ref: "#/components/schemas/NextBefore"}
                   next_after: {$ref: "#/components/schemas/NextAfter"}
+                  archived: {$ref: "#/components/schemas/Archived"}
                   warning: {$ref: "#/components/schemas/Warning"}
                   sequence: {type: integer, format: int64}
         default: {$ref: "#/components/responses/Error"}
@@ -841,6 +844,7 @@ paths:
                   trades: {type: array, items: {$ref: "#/components/schemas/Trade"}}
                   next_before: {$ref: "#/components/schemas/NextBefore"}
                   next_after: {$ref: "#/components/schemas/NextAfter"}
+                  archived: {$ref: "#/components/schemas/Archived"}
                   warning: {$ref: "#/components/schemas/Warning"}
                   stale: {$ref: "#/components/schemas/Stale"}
                   sequence: {type: integer, format: int64, description: Market data sequence; only with the latest trades}
@@ -1547,6 +1551,13 @@ components:
         sequence: {type: integer, format: int64}
     NextBefore: {type: string, description: Pass it as before to get the next page; absent on the last page}
     NextAfter: {type: string, description: Pass it as after to get the next page; absent on the last page}
+    Archived:
+      type: object
+      description: Rows of this period that belong on the page may be missing, because the operator has archived them
+      required: [from, to]
+      properties:
+        from: {type: string, format: date-time}
+        to: {type: string, format: date-time}
     Warning: {type: string, description: What may be missing or outdated and why; absent if nothing is}
     Stale: {type: boolean, description: True if market data has stopped arriving; the response shows the last known state}
     Trade:

@@ -13,6 +13,7 @@ import { accountLink, amount, button, capital, copyable, facts, hint, label, men
 import { requests, verdicts } from './waiting.js';
 
 const PAGE = 50;
+const ARCHIVABLE = ['orders', 'fills'];
 const CHANGES = { AccountChanged: 'State or terms', BalanceChanged: 'Balance corrected', AccountLimitsChanged: 'Risk limits', SubAccountChanged: 'Name of the sub-account' };
 
 const now = (account, draw) => live(`account?account=${account}`, draw);
@@ -24,9 +25,10 @@ const spaced = (word) => word?.replaceAll('_', ' ');
 /** A list that goes back page by page, from the row `first` on if that is given. */
 function paged(account, name, draw, first) {
   const box = h('div', { tabindex: -1 });
-  const show = (from) => box.replaceChildren(lists(account, name, ({ [name]: rows }) => {
+  const show = (from) => box.replaceChildren(lists(account, ARCHIVABLE.includes(name) ? `${name},archived` : name, ({ [name]: rows, archived: [gap] = [] }) => {
     const turn = (text, to) => button({ text, id: `${text.toLowerCase()}-${name}`, run: () => { show(to); box.focus(); } }, 'small');
-    return [draw(rows.slice(0, PAGE)), (from || rows.length > PAGE) && h('div', { class: 'buttons' }, from ? turn('Newest') : null, rows.length > PAGE && turn('Older', rows[PAGE].id))];
+    const note = gap && hint(`Those from ${timeOf(gap.since)} to ${timeOf(gap.until)} are archived. Use "exchange history restore" to see them.`);
+    return [draw(rows.slice(0, PAGE)), note, (from || rows.length > PAGE) && h('div', { class: 'buttons' }, from ? turn('Newest') : null, rows.length > PAGE && turn('Older', rows[PAGE].id))];
   }, from && BigInt(from) + 1n));
   show(/^\d+$/.test(first) ? first : undefined);
   return box;

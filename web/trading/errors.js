@@ -10,6 +10,7 @@ const EXPLANATIONS = [
     t`The exchange did not respond in time. It may have executed your request: check your orders before you try again.`,
   ],
   [['INTERNAL'], t`The exchange had an internal error. Check the result before you try again.`],
+  [['HISTORY_ARCHIVED'], t`Some of these days are archived. Choose later ones, or ask support.`],
   [['RATE_LIMITED'], t`Too many requests. Wait a moment.`],
   [['ORDER_ENTRY_SUSPENDED', 'INSTRUMENT_CANCEL_ONLY'], t`This market takes no new orders at the moment.`],
   [['INSTRUMENT_HALTED'], t`Trading is halted: you can only cancel orders.`],

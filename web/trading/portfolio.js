@@ -132,6 +132,10 @@ async function askEntries(api, from, sequence) {
   for (let page = 0; before && page < MAX_PAGES; page++) {
     const answer = await api.get(`/api/v1/account/ledger?from=${from}&before=${before}&limit=1000`);
     entries.push(...answer.entries);
+    if (answer.archived) {
+      const knownFrom = Date.parse(answer.archived.to);
+      return { entries: entries.filter(({ time }) => Date.parse(time) >= knownFrom), knownFrom };
+    }
     before = answer.entries.length > 0 && answer.next_before;
   }
   return { entries, knownFrom: before ? Date.parse(entries.at(-1).time) : from };

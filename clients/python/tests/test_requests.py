@@ -99,6 +99,12 @@ class RequestTest(RelayedTest):
         self.assert_fails("SEQUENCE_NOT_REACHED", reader.get_balance)
         self.assertEqual(reader.sequence, 9)
 
+    def test_fails_when_a_requested_period_is_archived(self) -> None:
+        page = {"fills": [], "archived": {"from": "2024-01-01T00:00:00Z", "to": "2024-02-01T00:00:00Z"}}
+        reader = Client(self.enterContext(scripted(lambda request: (200, page))))
+        self.assertEqual(list(reader.iter_fills(after="0")), [])
+        self.assert_fails("HISTORY_ARCHIVED", lambda: list(reader.iter_fills(from_="2024-01-01")))
+
     def test_works_in_forked_processes(self) -> None:
         client.get_time()
         names = [f"fork-{i}" for i in range(24)]

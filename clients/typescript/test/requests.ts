@@ -88,6 +88,14 @@ describe("a request", () => {
     assert.equal(cutOff.sequence, 2 ** 52);
   });
 
+  it("fails when a requested period is archived", async (test) => {
+    const archived = { from: "2024-01-01T00:00:00Z", to: "2024-02-01T00:00:00Z" };
+    const url = await scripted(test, (_, response) => sendJson(response, 200, { fills: [], archived }));
+    const reader = new Client({ url });
+    assert.ok((await reader.iterFills({ after: "0" }).next()).done);
+    await assert.rejects(reader.iterFills({ from: new Date(0) }).next(), { code: "HISTORY_ARCHIVED" });
+  });
+
   it("times out on silence, but not on a steady download", async (test) => {
     const url = await scripted(test, async ({ pathname }, response) => {
       response.write("header\n");

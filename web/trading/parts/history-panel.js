@@ -23,6 +23,9 @@ const LISTS = {
     file: 'statement' },
 };
 
+/** @param {{ to: string }} archived */
+const archiveNote = ({ to }) => t`History before ${to.slice(0, 10)} is archived. Support can restore it.`;
+
 export class HistoryPanel extends Part {
   items = [];
 
@@ -38,7 +41,8 @@ export class HistoryPanel extends Part {
     this.file = h('button', { type: 'button', class: 'small file', onclick: () => this.save() }, t`Download CSV`);
     this.table = new Table(list.label, list.columns(market), list.keyOf);
     this.more = h('button', { type: 'button', class: 'small older', onclick: () => this.ask(this.next) }, t`Show older ones`);
-    this.table.element.append(this.more);
+    this.note = h('p', { class: 'hint' });
+    this.table.element.append(this.more, this.note);
     this.filters = h('div', { class: 'filters' }, this.of, this.by, this.from, '–', this.to, this.file);
     this.append(this.filters, this.table.element);
     market.on('symbols', () => this.offer());
@@ -79,13 +83,15 @@ export class HistoryPanel extends Part {
     const filters = { ...this.bounds, [list.of]: this.of.value, limit: by || wanted > ROWS ? list.most : ROWS };
     const items = [];
     let next = before;
+    let archived;
     for (let page = 0; page === 0 || (next && page < pages && items.length < wanted); page++) {
       const answer = await this.api.get(list.path + new URLSearchParams(Object.entries({ ...filters, before: next }).filter(([, value]) => value)));
       const found = answer[this.dataset.list];
       items.push(...found.filter((item) => !by || item[list.by.field] === by));
       next = found.length >= filters.limit / 2 && answer.next_before;
+      archived ??= answer.archived;
     }
-    return { items, next };
+    return { items, next, archived };
   }
 
   /** Asks while somebody looks; older ones come behind those that are shown. */
@@ -94,9 +100,9 @@ export class HistoryPanel extends Part {
     const asked = this.offsetWidth > 0 && this.session.isOpen ? {} : null;
     Object.assign(this, { asked, timer: null, isBack: Boolean(before), isSeen: this.offsetWidth > 0 });
     if (asked) {
-      const { items = [], next = before, message } = await this.read(before, ROWS, MAX_PAGES).catch((error) => error);
+      const { items = [], next = before, archived, message } = await this.read(before, ROWS, MAX_PAGES).catch((error) => error);
       if (asked === this.asked) {
-        Object.assign(this, { items: before ? [...this.items, ...items] : items, next, problem: message, asked: null });
+        Object.assign(this, { items: before ? [...this.items, ...items] : items, next, archived, problem: message, asked: null });
       }
     }
     this.later();
@@ -112,7 +118,10 @@ export class HistoryPanel extends Part {
         const filters = [this.of, this.by].filter(({ value }) => value).map((select) => [select.name, select.value]);
         await download(this.session, list.file, { ...this.bounds, ...Object.fromEntries(filters) }, name);
       } else {
-        const { items, next } = await this.read(null, Infinity, MAX_FILE_PAGES);
+        const { items, next, archived } = await this.read(null, Infinity, MAX_FILE_PAGES);
+        if (archived) {
+          throw new Error(archiveNote(archived));
+        }
         if (next) {
           throw new Error(t`Choose fewer days.`);
         }
@@ -128,6 +137,7 @@ export class HistoryPanel extends Part {
     const { isOpen } = this.session;
     this.filters.hidden = !isOpen;
     this.more.hidden = !isOpen || !this.next;
+    this.note.textContent = isOpen && this.archived ? archiveNote(this.archived) : '';
     this.table.show(this.items, !isOpen ? t`Start trading to see yours here.` : this.problem ?? (this.asked ? t`Loading…` : t`Nothing in these days.`));
   }
 }

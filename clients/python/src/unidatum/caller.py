@@ -65,6 +65,10 @@ class Call:
             page = await self.page(session)
             for row in page[name]:
                 yield row
+            # Streams catch up from the id of their last row, which may be archived although nothing was missed.
+            if "archived" in page and self.query.get("from") is not None:
+                period = f"{page['archived']['from']} to {page['archived']['to']}"
+                raise ExchangeError("HISTORY_ARCHIVED", f"the history from {period} is archived", 410)
             if f"next_{cursor}" not in page:
                 return
             self.query[cursor] = page[f"next_{cursor}"]

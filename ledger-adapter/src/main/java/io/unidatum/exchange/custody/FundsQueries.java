@@ -3,6 +3,7 @@ package io.unidatum.exchange.custody;
 import io.unidatum.exchange.network.Confirmations;
 import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.runtime.postgres.PagePlans;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -11,6 +12,8 @@ import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,15 +71,29 @@ final class FundsQueries {
                   WHEN w.state = 1 AND t.transfer_id IS NULL AND p.withdrawal_id IS NULL THEN c.wait_reason
                   WHEN w.state = 1 AND taken.id IS NULL THEN 'waiting for the network to accept the payment'
                   ELSE w.reason END AS why
-              FROM withdrawals w JOIN assets a USING (asset_id)
+              FROM ($candidates) w JOIN assets a USING (asset_id)
                 LEFT JOIN settlement_transfers t ON t.withdrawal_id = w.withdrawal_id AND t.state <> 'failed'
                 LEFT JOIN network_payouts p ON p.withdrawal_id = w.withdrawal_id
                 CROSS JOIN LATERAL (SELECT CASE WHEN t.state <> 'prepared' THEN t.tx_id
                   ELSE p.transaction_ids[coalesce(p.sent_version, cardinality(p.transaction_ids))] END AS id) taken
-                LEFT JOIN withdrawal_checks c ON c.withdrawal_id = w.withdrawal_id
-              WHERE w.account_id = ? AND w.withdrawal_id < ? AND w.withdrawal_id > ?
-                AND (?::text IS NULL OR a.name = ?)) all_of_them
+                LEFT JOIN withdrawal_checks c ON c.withdrawal_id = w.withdrawal_id) all_of_them
             WHERE ?::text IS NULL OR status = ? ORDER BY withdrawal_id DESC LIMIT ?""";
+
+    private static final String LATEST = """
+            SELECT * FROM withdrawals WHERE account_id = ANY (ARRAY[?]) AND withdrawal_id < ? AND withdrawal_id > ?
+            ORDER BY account_id DESC, withdrawal_id DESC LIMIT ?""";
+
+    /**
+     * Reads a page for each state and asset that matches. Only other tables tell pending from sent, so all open
+     * withdrawals are candidates. NULLS LAST selects the index withdrawals_account_state.
+     */
+    private static final String FILTERED = """
+            SELECT w.* FROM (VALUES (1, '{pending,sent}'::text[]), (2, '{completed}'), (3, '{failed}')) s (state, names)
+              CROSS JOIN assets a CROSS JOIN LATERAL (
+                SELECT * FROM withdrawals WHERE account_id = ? AND withdrawal_id < ? AND withdrawal_id > ?
+                  AND state = s.state AND asset_id = a.asset_id
+                ORDER BY withdrawal_id DESC NULLS LAST LIMIT CASE WHEN s.state > 1 THEN ? END) w
+            WHERE coalesce(a.name = ?, true) AND coalesce(?::text = ANY (s.names), true)""";
 
     private FundsQueries() {}
 
@@ -87,21 +104,23 @@ final class FundsQueries {
             final int limit,
             final List<DepositRoute> routes)
             throws SQLException {
-        return Sql.list(
+        return PagePlans.read(
                 connection,
-                DEPOSITS,
-                row -> deposit(row, routes),
-                before,
-                account,
-                before,
-                account,
-                account,
-                before,
-                limit,
-                account,
-                before,
-                limit,
-                limit);
+                () -> Sql.list(
+                        connection,
+                        DEPOSITS,
+                        row -> deposit(row, routes),
+                        before,
+                        account,
+                        before,
+                        account,
+                        account,
+                        before,
+                        limit,
+                        account,
+                        before,
+                        limit,
+                        limit));
     }
 
     private static Map<String, Object> deposit(final ResultSet row, final List<DepositRoute> routes)
@@ -137,18 +156,16 @@ final class FundsQueries {
     static List<Map<String, Object>> withdrawals(
             final Connection connection, final WithdrawalFilter filter, final List<DepositRoute> routes)
             throws SQLException {
-        return Sql.list(
-                connection,
-                WITHDRAWALS,
-                row -> withdrawal(row, routes),
-                filter.account(),
-                filter.before(),
-                filter.after(),
-                filter.asset(),
-                filter.asset(),
-                filter.status(),
-                filter.status(),
-                filter.limit());
+        final boolean isFiltered = filter.asset() != null || filter.status() != null;
+        final List<Object> values =
+                new ArrayList<>(List.of(filter.account(), filter.before(), filter.after(), filter.limit()));
+        if (isFiltered) {
+            Collections.addAll(values, filter.asset(), filter.status());
+        }
+        Collections.addAll(values, filter.status(), filter.status(), filter.limit());
+        final String sql = WITHDRAWALS.replace("$candidates", isFiltered ? FILTERED : LATEST);
+        return PagePlans.read(
+                connection, () -> Sql.list(connection, sql, row -> withdrawal(row, routes), values.toArray()));
     }
 
     static long sequence(final Connection connection) throws SQLException {

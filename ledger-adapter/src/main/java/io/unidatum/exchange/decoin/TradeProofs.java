@@ -24,6 +24,7 @@ final class TradeProofs implements JsonEndpoint {
     static final String PATH = "/internal/settlement/trades";
 
     private static final int NOT_FOUND = 404;
+    private static final int GONE = 410;
     private static final int UNAVAILABLE = 503;
     private static final String BATCH = "SELECT batch_id, after_trade_id, last_trade_id, merkle_root, transfers, state"
             + " FROM settlement_batches WHERE last_trade_id >= ? AND trades > 0 ORDER BY last_trade_id LIMIT 1";
@@ -32,6 +33,17 @@ final class TradeProofs implements JsonEndpoint {
             + " LEFT JOIN settlement_wallets s ON s.wallet_id = t.sender_wallet"
             + " JOIN settlement_wallets r ON r.wallet_id = t.recipient_wallet"
             + " WHERE t.batch_id = ? ORDER BY t.transfer_id";
+
+    /** A proof needs all trades of its batch, which may begin or end in another period. */
+    private static final String IS_ARCHIVED = """
+            SELECT EXISTS (
+              SELECT FROM (SELECT ?::bigint AS id) trade
+                LEFT JOIN LATERAL (SELECT after_trade_id, last_trade_id FROM settlement_batches
+                  WHERE last_trade_id >= id AND trades > 0 ORDER BY last_trade_id LIMIT 1) b ON b.after_trade_id < id,
+                (SELECT state, last_trade_id, coalesce(lag(last_trade_id) OVER (ORDER BY to_time), 0) AS after_trade_id
+                  FROM archive_periods) p
+              WHERE p.state IN ('exported', 'archived', 'restoring') AND int8range(p.after_trade_id, p.last_trade_id)
+                && int8range(coalesce(b.after_trade_id, id - 1), coalesce(b.last_trade_id, id)))""";
 
     private final Supplier<DataSource> dataSource;
 
@@ -47,8 +59,17 @@ final class TradeProofs implements JsonEndpoint {
         if (source == null) {
             return JsonResponse.error(UNAVAILABLE, "LEDGER_UNAVAILABLE", "PostgreSQL is not available yet: try again");
         }
-        return new Database(source)
-                .transact(connection -> prove(connection, tradeId))
+        return new Database(source).transact(connection -> respond(connection, tradeId));
+    }
+
+    static JsonResponse respond(final Connection connection, final long tradeId) throws SQLException {
+        if (Sql.is(connection, IS_ARCHIVED, tradeId)) {
+            return JsonResponse.error(
+                    GONE,
+                    "HISTORY_ARCHIVED",
+                    "trade " + tradeId + " or its batch is archived: ask the exchange to restore it");
+        }
+        return prove(connection, tradeId)
                 .map(JsonResponse::ok)
                 .orElseGet(() -> JsonResponse.error(
                         NOT_FOUND,

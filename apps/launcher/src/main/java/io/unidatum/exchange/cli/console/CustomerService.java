@@ -20,6 +20,7 @@ final class CustomerService {
     private static final Set<String> LISTS = Set.of(
             "orders",
             "fills",
+            "archived",
             "deposits",
             "arriving",
             "withdrawals",

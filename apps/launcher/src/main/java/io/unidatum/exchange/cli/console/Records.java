@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.accounts.Refusal;
 import io.unidatum.exchange.gateway.ops.status.StatusRecords;
+import io.unidatum.exchange.runtime.postgres.PagePlans;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -19,7 +20,8 @@ import javax.sql.DataSource;
 
 /** Runs the named statements of {@code records.sql}, subject to the operator's roles. Thread safe. */
 final class Records {
-    private static final Pattern STATEMENT = Pattern.compile("(?ms)^-- ([a-z-]+)( personal)?( people)?\n(.*?);$");
+    private static final Pattern STATEMENT =
+            Pattern.compile("(?ms)^-- ([a-z-]+)( personal)?( people)?( paged)?\n(.*?);$");
     private static final Pattern VALUE = Pattern.compile("(?<!:):([a-z]+)");
     private static final String HAS_PEOPLE_SCHEMA = "SELECT to_regclass('people.support_request') IS NOT NULL";
     private static final int TIMEOUT_MS = 5_000;
@@ -33,10 +35,15 @@ final class Records {
                 .matcher(AlarmRule.resource("records.sql"))
                 .results()
                 .forEach(found -> statements.put(
-                        found.group(1), new Statement(found.group(4), found.group(2) != null, found.group(3) != null)));
+                        found.group(1),
+                        new Statement(
+                                found.group(5),
+                                found.group(2) != null,
+                                found.group(3) != null,
+                                found.group(4) != null)));
     }
 
-    private record Statement(String sql, boolean isPersonal, boolean needsPeople) {}
+    private record Statement(String sql, boolean isPersonal, boolean needsPeople, boolean isPaged) {}
 
     /**
      * Runs statements over one connection.
@@ -54,7 +61,7 @@ final class Records {
                 final Statement statement = statements.get(name);
                 final boolean isLeftOut =
                         statement.isPersonal && !person.seesCustomers() || statement.needsPeople && !hasPeopleSchema;
-                response.put(name, isLeftOut ? List.of() : run(connection, statement.sql, values));
+                response.put(name, isLeftOut ? List.of() : run(connection, name, values));
             }
             return response;
         } catch (final SQLException ex) {
@@ -75,7 +82,15 @@ final class Records {
         return new Refusal(503, "NO_POSTGRES", "PostgreSQL cannot be used: " + ex.getMessage());
     }
 
-    private static List<Map<String, Object>> run(
+    List<Map<String, Object>> run(final Connection connection, final String name, final Map<String, Object> values)
+            throws SQLException {
+        final Statement statement = statements.get(name);
+        return statement.isPaged
+                ? PagePlans.read(connection, () -> list(connection, statement.sql, values))
+                : list(connection, statement.sql, values);
+    }
+
+    private static List<Map<String, Object>> list(
             final Connection connection, final String sql, final Map<String, Object> values) throws SQLException {
         final Object[] inOrder = VALUE.matcher(sql)
                 .results()

@@ -1,6 +1,7 @@
 -- What the operators' page asks PostgreSQL. Each statement uses an index, and has a limit.
 -- Its heading has its name, and says whether it is personal (for support and treasury) and needs the schema people.
--- Lists of an account have the newest row first, and go on below :before.
+-- Lists of an account have the newest row first, and go on below :before. A paged one runs under PagePlans.
+-- "= ANY (ARRAY[:account])" with the account in ORDER BY keeps the planner from filtering the primary key instead.
 
 -- by-number
 SELECT account_id AS account, 'order' AS what, order_id AS id FROM orders WHERE order_id = :number
@@ -42,49 +43,58 @@ SELECT account_id AS account, name FROM desk.names WHERE account_id = ANY (:acco
 -- emails personal people
 SELECT account, email FROM people.person WHERE account = ANY (:accounts::bigint[]);
 
--- orders
+-- orders paged
 SELECT order_id AS id, created_at AS time, symbol, side, order_type AS type, stop_price,
   CASE WHEN order_type LIKE '%limit' THEN price END AS price,
   quantity, filled_quantity AS filled, average_price, status, cancel_reason, client_order_id
-FROM orders_decimal WHERE account_id = :account AND order_id < :before ORDER BY order_id DESC LIMIT 51;
+FROM orders_decimal WHERE account_id = ANY (ARRAY[:account]) AND order_id < :before
+ORDER BY account_id DESC, order_id DESC LIMIT 51;
 
--- fills
+-- fills paged
 (SELECT trade_id AS id, traded_at AS time, symbol, CASE taker_side WHEN 'buy' THEN 'sell' ELSE 'buy' END AS side,
   price, quantity, notional, maker_fee AS fee, 'maker' AS role, maker_order_id AS order_id
-  FROM trades_decimal WHERE maker_account = :account AND trade_id < :before ORDER BY trade_id DESC LIMIT 51)
+  FROM trades_decimal WHERE maker_account = ANY (ARRAY[:account]) AND trade_id < :before
+  ORDER BY maker_account DESC, trade_id DESC LIMIT 51)
 UNION ALL (SELECT trade_id, traded_at, symbol, taker_side, price, quantity, notional, taker_fee, 'taker', taker_order_id
-  FROM trades_decimal WHERE taker_account = :account AND trade_id < :before ORDER BY trade_id DESC LIMIT 51)
+  FROM trades_decimal WHERE taker_account = ANY (ARRAY[:account]) AND trade_id < :before
+  ORDER BY taker_account DESC, trade_id DESC LIMIT 51)
 ORDER BY id DESC LIMIT 51;
 
--- deposits
+-- archived
+SELECT min(from_time) AS since, max(to_time) AS until FROM archive_periods
+WHERE state IN ('archived', 'restoring') AND to_time > (SELECT created_at FROM accounts WHERE account_id = :account)
+HAVING count(*) > 0;
+
+-- deposits paged
 SELECT d.sequence AS id, credited_at AS time, a.name AS asset, decimal8(d.amount) AS amount, n.network,
   coalesce(n.transaction_id, encode(d.deposit_id, 'hex')) AS transaction
 FROM deposits d JOIN assets a USING (asset_id) LEFT JOIN network_deposits n USING (deposit_id)
 WHERE d.account_id = :account AND d.sequence < :before ORDER BY d.sequence DESC LIMIT 51;
 
--- arriving
-SELECT seen_at AS time, asset, decimal8(amount) AS amount, transaction_id AS transaction, state, reason
-FROM network_deposits WHERE account_id = :account AND state <> 'credited'
-UNION ALL SELECT seen_at, 'DEC', decimal8(amount), tx_id, state, reason
-FROM chain_deposits WHERE account_id = :account AND state <> 'credited'
+-- arriving paged
+(SELECT seen_at AS time, asset, decimal8(amount) AS amount, transaction_id AS transaction, state, reason
+  FROM network_deposits WHERE account_id = :account AND state <> 'credited' ORDER BY seen_at DESC LIMIT 50)
+UNION ALL (SELECT seen_at, 'DEC', decimal8(amount), tx_id, state, reason
+  FROM chain_deposits WHERE account_id = :account AND state <> 'credited' ORDER BY seen_at DESC LIMIT 50)
 ORDER BY 1 DESC LIMIT 50;
 
--- withdrawals
+-- withdrawals paged
 SELECT withdrawal_id AS id, requested_at AS time, asset, amount, fee, address, state, reason,
   CASE WHEN address LIKE '0x%' THEN '0x' ELSE '' END || transaction_id AS transaction
-FROM withdrawals_decimal WHERE account_id = :account AND withdrawal_id < :before ORDER BY withdrawal_id DESC LIMIT 51;
+FROM withdrawals_decimal WHERE account_id = ANY (ARRAY[:account]) AND withdrawal_id < :before
+ORDER BY account_id DESC, withdrawal_id DESC LIMIT 51;
 
 -- addresses
 SELECT 'DeCoin' AS network, address FROM deposit_addresses WHERE account_id = :account
 UNION ALL SELECT network, address FROM network_scans JOIN network_addresses USING (network) WHERE account_id = :account
 LIMIT 50;
 
--- changes personal
+-- changes personal paged
 SELECT u.sequence AS id, occurred_at AS time, event, details ->> 'status' AS status, a.name AS asset,
   decimal8((details ->> 'amount')::bigint) AS amount, details ->> 'reason' AS reason
 FROM admin_audit u LEFT JOIN assets a ON a.asset_id = (details ->> 'assetId')::integer
 WHERE account_id = :account AND u.sequence < :before AND event ~ '^(Account|Balance|Kill|SubAccount)'
-ORDER BY u.sequence DESC LIMIT 51;
+ORDER BY u.sequence DESC NULLS LAST LIMIT 51;
 
 -- person personal people
 SELECT email, created_at AS since, totp_secret IS NOT NULL AS app,
@@ -105,12 +115,16 @@ WHERE account = :account ORDER BY address_id DESC LIMIT 200;
 SELECT 'customer' AS what, email AS which, state, decided_by AS by, decided_at AS time, reason
 FROM people.customer_check JOIN people.person USING (person_id) WHERE account = :account;
 
--- money-checks personal
+-- money-checks personal paged
 (SELECT 'withdrawal' AS what, withdrawal_id::text AS which, c.state, decided_by AS by, decided_at AS time, c.reason
-  FROM withdrawals JOIN withdrawal_checks c USING (withdrawal_id) WHERE account_id = :account
+  FROM (SELECT withdrawal_id FROM withdrawals WHERE account_id = ANY (ARRAY[:account])
+    ORDER BY account_id DESC, withdrawal_id DESC LIMIT 1000) latest
+  CROSS JOIN LATERAL (SELECT state, decided_by, decided_at, reason FROM withdrawal_checks
+    WHERE withdrawal_id = latest.withdrawal_id LIMIT 1) c
   ORDER BY withdrawal_id DESC LIMIT 50)
-UNION ALL (SELECT 'deposit', encode(deposit_id, 'hex'), decision, decided_by, seen_at, reason FROM network_deposits
-  WHERE account_id = :account AND decision IS NOT NULL ORDER BY seen_at DESC LIMIT 50)
+UNION ALL (SELECT 'deposit', encode(deposit_id, 'hex'), decision, decided_by, seen_at, reason
+  FROM (SELECT * FROM network_deposits WHERE account_id = :account ORDER BY seen_at DESC LIMIT 1000) latest
+  WHERE decision IS NOT NULL ORDER BY seen_at DESC LIMIT 50)
 ORDER BY time DESC;
 
 -- requests personal people

@@ -19,23 +19,29 @@ record OrderSteps(List<Step> steps, long until) {
             SELECT a.account_id, s.* FROM unnest(?) AS a (account_id) CROSS JOIN LATERAL (
               (SELECT 1 AS kind, accepted_sequence AS sequence, order_id, created_at AS time, 0::bigint AS trade_id,
                   0::bigint AS price, 0::bigint AS quantity, 0::bigint AS notional, 0::bigint AS fee, false AS flag
-                FROM orders WHERE account_id = a.account_id AND order_id >= ? ORDER BY order_id LIMIT ?)
+                FROM orders WHERE account_id = ANY (ARRAY[a.account_id]) AND order_id >= ?
+                ORDER BY account_id, order_id LIMIT ?)
               UNION ALL
               (SELECT 2, sequence, maker_order_id, traded_at, trade_id, price, quantity, notional, maker_fee, kind = 2
-                FROM trades WHERE maker_account = a.account_id AND trade_id >= ? ORDER BY trade_id LIMIT ?)
+                FROM trades WHERE maker_account = ANY (ARRAY[a.account_id]) AND trade_id >= ?
+                ORDER BY maker_account, trade_id LIMIT ?)
               UNION ALL
               (SELECT 3, sequence, taker_order_id, traded_at, trade_id, price, quantity, notional, taker_fee, kind = 2
-                FROM trades WHERE taker_account = a.account_id AND trade_id >= ? ORDER BY trade_id LIMIT ?)
+                FROM trades WHERE taker_account = ANY (ARRAY[a.account_id]) AND trade_id >= ?
+                ORDER BY taker_account, trade_id LIMIT ?)
               UNION ALL
               (SELECT 4, sequence, order_id, amended_at, 0, new_price, new_quantity, coalesce(new_stop_price, 0), 0,
                   priority_kept
-                FROM order_amendments WHERE account_id = a.account_id AND sequence > ? ORDER BY sequence LIMIT ?)
+                FROM order_amendments WHERE account_id = ANY (ARRAY[a.account_id]) AND sequence > ?
+                ORDER BY account_id, sequence LIMIT ?)
               UNION ALL
               (SELECT 5, sequence, order_id, reduced_at, 0, 0, quantity, 0, 0, false
-                FROM order_reductions WHERE account_id = a.account_id AND sequence > ? ORDER BY sequence LIMIT ?)
+                FROM order_reductions WHERE account_id = ANY (ARRAY[a.account_id]) AND sequence > ?
+                ORDER BY account_id, sequence LIMIT ?)
               UNION ALL
               (SELECT 6, sequence, order_id, changed_at, 0, 0, 0, 0, 0, status = 1
-                FROM order_status_changes WHERE account_id = a.account_id AND sequence > ? ORDER BY sequence LIMIT ?)) s
+                FROM order_status_changes WHERE account_id = ANY (ARRAY[a.account_id]) AND sequence > ?
+                ORDER BY account_id, sequence LIMIT ?)) s
             """;
 
     private static final int ACCEPTED = 1;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.core.account;
 
+import io.unidatum.exchange.gateway.core.history.ArchivedPeriods;
 import io.unidatum.exchange.gateway.core.history.History;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import java.sql.Connection;
@@ -12,9 +13,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads account changes from PostgreSQL in pages, oldest first. Thread safe. */
 public final class StoredChanges {
+    private static final Logger LOGGER = LoggerFactory.getLogger(StoredChanges.class);
     private static final int STEPS_OF_EACH_KIND = 1_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -54,15 +58,25 @@ public final class StoredChanges {
 
     private Page read(final Connection connection, final Set<Long> accounts, final Cursor cursor, final long until)
             throws SQLException {
+        final long archived = ArchivedPeriods.read(connection, 0).lastSequence();
+        if (cursor.after() < archived) {
+            // Orders cannot be reconstructed from the few rows that an archived period leaves behind.
+            LOGGER.warn("event=replay_skips_archive accounts={} after={} until={}", accounts, cursor.after(), archived);
+            return new Page(List.of(), new Cursor(Math.min(archived, until)));
+        }
         final Cursor from = cursor.firstOrder() > 0
                 ? cursor
                 : new Cursor(
                         cursor.after(),
                         firstIdAfter(connection, "orders", "order_id", "accepted_sequence", cursor.after()),
                         firstIdAfter(connection, "trades", "trade_id", "sequence", cursor.after()));
-        final OrderSteps steps = OrderSteps.read(connection, accounts, from, until, STEPS_OF_EACH_KIND);
+        final List<Funding> funds = StoredFunds.read(connection, accounts, from.after(), STEPS_OF_EACH_KIND);
+        final long fundsUntil = funds.size() < STEPS_OF_EACH_KIND
+                ? until
+                : Math.min(until, funds.get(funds.size() - 1).sequence());
+        final OrderSteps steps = OrderSteps.read(connection, accounts, from, fundsUntil, STEPS_OF_EACH_KIND);
         final List<AccountChange> changes = new ArrayList<>(orders.replay(connection, steps.steps(), from.after()));
-        changes.addAll(StoredFunds.read(connection, accounts, from.after(), steps.until()));
+        funds.stream().filter(funding -> funding.sequence() <= steps.until()).forEach(changes::add);
         changes.sort(Comparator.comparingLong(AccountChange::position));
         return new Page(changes, steps.next(from));
     }

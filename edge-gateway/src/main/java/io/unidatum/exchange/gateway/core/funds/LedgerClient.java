@@ -154,7 +154,7 @@ public final class LedgerClient {
         if (status == 503 && NOT_YET.equals(code)) {
             throw ApiError.unavailable(NOT_REACHED, message);
         }
-        if ((status == 400 || status == 404 || status == 409) && !code.isEmpty()) {
+        if ((status == 400 || status == 404 || status == 409 || status == 410) && !code.isEmpty()) {
             throw new ApiException(status, code, message);
         }
         throw unavailable(message.isEmpty() ? "the ledger adapter returned an error" : message);

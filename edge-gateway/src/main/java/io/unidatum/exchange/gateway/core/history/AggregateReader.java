@@ -50,7 +50,7 @@ public final class AggregateReader {
     private CompletableFuture<List<AggregateTrade>> read(
             final Instrument instrument, final Span span, final int limit, final List<AggregateTrade> found) {
         return history.trades(instrument, span).thenCompose(page -> {
-            page.rows().forEach(trade -> add(found, trade));
+            page.rowsUnlessArchived(span).forEach(trade -> add(found, trade));
             if (found.size() <= limit && page.hasMore()) {
                 final long lastId = page.rows().get(page.rows().size() - 1).tradeId();
                 final Span next = span.oldestFirst()

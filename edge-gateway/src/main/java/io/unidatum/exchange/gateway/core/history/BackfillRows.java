@@ -16,10 +16,15 @@ final class BackfillRows {
             + " FROM orders WHERE order_id = ANY (?)";
 
     /** The limit matches the number of fills per order that the read model retains. */
-    private static final String FILLS = "SELECT o.order_id, t.* FROM unnest(?) AS o (order_id), LATERAL (SELECT "
-            + FillRows.COLUMNS + " FROM trades"
-            + " WHERE maker_order_id = o.order_id OR taker_order_id = o.order_id"
-            + " ORDER BY trade_id LIMIT 200) t ORDER BY t.trade_id";
+    private static final String FILLS = """
+            SELECT o.order_id, t.* FROM unnest(?) AS o (order_id), LATERAL (
+              (SELECT $columns FROM trades WHERE maker_order_id = ANY (ARRAY[o.order_id])
+                ORDER BY maker_order_id, trade_id LIMIT 200)
+              UNION ALL
+              (SELECT $columns FROM trades WHERE taker_order_id = ANY (ARRAY[o.order_id])
+                ORDER BY taker_order_id, trade_id LIMIT 200)
+              ORDER BY trade_id LIMIT 200) t
+            ORDER BY t.trade_id""".replace("$columns", FillRows.COLUMNS);
 
     private BackfillRows() {}
 

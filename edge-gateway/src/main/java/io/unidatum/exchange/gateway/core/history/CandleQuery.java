@@ -44,6 +44,9 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
 
     /** Reads the stored candles and adds the recent trades that are not stored yet. */
     List<Candle> read(final Connection connection, final List<FeedMessage.Trade> recent) throws SQLException {
+        if (interval == CandleInterval.SECOND) {
+            requireTrades(connection);
+        }
         final long firstTradeNs = firstTradeNs(connection, recent);
         if (firstTradeNs == Long.MAX_VALUE) {
             return List.of();
@@ -63,6 +66,13 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
         }
         series.add(recent);
         return series.toList(closeBefore(connection, window.firstNs(), recent));
+    }
+
+    /** One-second candles are computed from trades. Longer ones are stored, and never archived. */
+    private void requireTrades(final Connection connection) throws SQLException {
+        final CandleWindow requested = CandleWindow.of(interval, fromNs, beforeNs, limit, 0, nowNs);
+        ArchivedPeriods.read(connection, 0)
+                .requireNone(TimedTable.TRADES, Span.newest(0).during(requested.firstNs(), requested.endNs()));
     }
 
     private long firstTradeNs(final Connection connection, final List<FeedMessage.Trade> recent) throws SQLException {

@@ -71,9 +71,14 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
 
     @Override
     public CompletableFuture<Page<FeedMessage.Trade>> trades(final Instrument instrument, final Span span) {
-        return fromFeed(instrument)
-                .thenCompose(fromFeed -> history.query(fromFeed.need(), TradeRows.of(instrument.instrumentId(), span))
-                        .thenApply(written -> merge(span, written, fromFeed.trades())));
+        return fromFeed(instrument).thenCompose(fromFeed -> history.query(
+                        fromFeed.need(), Stored.of(0, TradeRows.of(instrument.instrumentId(), span)))
+                .thenApply(written -> written.archived()
+                        .mark(
+                                merge(span, written.value(), fromFeed.trades()),
+                                TimedTable.TRADES,
+                                span,
+                                FeedMessage.Trade::tradeId)));
     }
 
     @Override
@@ -99,9 +104,17 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
                         filter.withSubAccounts(),
                         minSequence,
                         ExchangeHistory::lastFill,
-                        accounts -> FillRows.of(accounts, filter))
-                .thenApply(result -> Page.ofWhole(
-                        result.value(), filter.span().limit(), Fill::tradeId, readModel.warning(), result.sequence()));
+                        accounts -> Stored.of(filter.account(), FillRows.of(accounts, filter)))
+                .thenApply(result -> {
+                    final Stored<List<Fill>> fills = result.value();
+                    final Page<Fill> page = Page.ofWhole(
+                            fills.value(),
+                            filter.span().limit(),
+                            Fill::tradeId,
+                            readModel.warning(),
+                            result.sequence());
+                    return fills.archived().mark(page, filter);
+                });
     }
 
     @Override
@@ -118,9 +131,17 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
                         withSubAccounts,
                         minSequence,
                         ExchangeHistory::lastChange,
-                        accounts -> LedgerRows.of(accounts, asset, span)))
-                .thenApply(result -> Page.ofWhole(
-                        result.value(), span.limit(), LedgerEntry::sequence, readModel.warning(), result.sequence()));
+                        accounts -> Stored.of(account, LedgerRows.of(accounts, asset, span))))
+                .thenApply(result -> {
+                    final Stored<List<LedgerEntry>> entries = result.value();
+                    final Page<LedgerEntry> page = Page.ofWhole(
+                            entries.value(),
+                            span.limit(),
+                            LedgerEntry::sequence,
+                            readModel.warning(),
+                            result.sequence());
+                    return entries.archived().mark(page, TimedTable.LEDGER_ENTRIES, span, LedgerEntry::sequence);
+                });
     }
 
     @Override
@@ -136,33 +157,31 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
 
     @Override
     public CompletableFuture<Page<OrderRecord>> orders(final OrderFilter filter, final long minSequence) {
-        return orders.orders(filter, minSequence).thenCompose(page -> orders.withEvictedFills(page.orders())
-                .thenApply(rows -> Page.of(rows, filter.limit(), page.warning(), page.sequence())));
+        return orders.orders(filter, minSequence).thenCompose(found -> orders.withEvictedFills(found.orders())
+                .thenApply(rows -> Page.of(rows, filter.limit(), found.warning(), found.sequence()))
+                .thenApply(
+                        page -> found.archived().mark(page, TimedTable.ORDERS, filter.span(), OrderRecord::orderId)));
     }
 
     @Override
     public CompletableFuture<Page<FundRow>> deposits(
             final long account, final boolean withSubAccounts, final Span span) {
-        return funds(account, withSubAccounts, span, FundRows.DEPOSITS, "d.credited_at");
+        return funds(account, withSubAccounts, span, AccountTable.DEPOSITS);
     }
 
     @Override
     public CompletableFuture<Page<FundRow>> withdrawals(final long account, final Span span) {
-        return funds(account, false, span, FundRows.WITHDRAWALS, "w.requested_at");
+        return funds(account, false, span, AccountTable.WITHDRAWALS);
     }
 
     private CompletableFuture<Page<FundRow>> funds(
-            final long account,
-            final boolean withSubAccounts,
-            final Span span,
-            final String sql,
-            final String timeColumn) {
+            final long account, final boolean withSubAccounts, final Span span, final AccountTable table) {
         return queryAccounts(
                         account,
                         withSubAccounts,
                         0,
                         AccountView::fundsSequence,
-                        accounts -> connection -> FundRows.read(connection, sql, timeColumn, accounts, span))
+                        accounts -> connection -> FundRows.read(connection, table, accounts, span))
                 .thenApply(result -> Page.of(result.value(), span.limit(), readModel.warning(), result.sequence()));
     }
 

@@ -5,12 +5,11 @@ import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TradeKind;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads trades as the fills of an account. Stateless. */
 public final class FillRows {
@@ -24,26 +23,44 @@ public final class FillRows {
     private FillRows() {}
 
     /** Creates a query for the accounts' fills in a span. Rows beyond the limit indicate a further page. */
-    static History.SqlQuery<List<Fill>> of(final List<Long> accounts, final FillFilter filter) {
+    public static History.SqlQuery<List<Fill>> of(final List<Long> accounts, final FillFilter filter) {
         return new AppendOnlyQuery<>(filter.span(), SPARE, connection -> read(connection, accounts, filter));
     }
 
-    private static List<Fill> read(final Connection connection, final List<Long> accounts, final FillFilter requested)
+    private static List<Fill> read(final Connection connection, final List<Long> accounts, final FillFilter filter)
             throws SQLException {
-        final Span span = TimedTable.TRADES.bounded(connection, requested.span());
-        final String direction = span.oldestFirst() ? "" : " DESC";
-        final List<FillFilter> filters = accounts.stream()
-                .map(account -> new FillFilter(account, false, requested.instrumentId(), requested.orderId(), span))
-                .toList();
-        final String sides = filters.stream()
-                .flatMap(filter -> Stream.of(side(filter, true, direction), side(filter, false, direction)))
-                .collect(Collectors.joining(") UNION ALL (", "(", ")"));
-        final Query query = new Query(connection, sides + " ORDER BY trade_id" + direction + ", maker LIMIT ?");
-        for (final FillFilter filter : filters) {
-            addSide(connection, query, filter);
-            addSide(connection, query, filter);
+        final Span span = TimedTable.TRADES.bounded(connection, filter.span());
+        final boolean byMarket = filter.instrumentId() != 0 && LedgerSchema.hasMarketIndexes(connection);
+        final String sql = "SELECT t.* FROM unnest(?) AS owner (id) CROSS JOIN LATERAL (("
+                + side(filter, "maker", byMarket) + ") UNION ALL (" + side(filter, "taker", byMarket)
+                + ")) t ORDER BY trade_id" + (span.oldestFirst() ? "" : " DESC") + ", maker LIMIT ?";
+        final Array owners = connection.createArrayOf(
+                "bigint", owners(connection, accounts, filter).toArray());
+        final int count = span.limit() + SPARE;
+        return MergedRanges.read(span, count, Fill::tradeId, (part, rowsPerRange) -> {
+            final Query query = new Query(connection, sql).with(owners);
+            for (int side = 0; side < 2; side++) {
+                query.with(part.fromId(), part.beforeId())
+                        .withTimes(part)
+                        .withIf(filter.instrumentId() != 0, Integer.toUnsignedLong(filter.instrumentId()))
+                        .withIf(filter.orderId() != 0, TradeRows.only(connection, filter.orderId()))
+                        .with(rowsPerRange);
+            }
+            return query.with(count).list(rows -> Fill.of(fill(rows, rows.getBoolean("maker"))));
+        });
+    }
+
+    /** Narrows the accounts to the owner of the selected order, so that no other searches through its fills. */
+    private static List<Long> owners(final Connection connection, final List<Long> accounts, final FillFilter filter)
+            throws SQLException {
+        if (filter.orderId() == 0) {
+            return accounts;
         }
-        return query.with(span.limit() + SPARE).list(rows -> Fill.of(fill(rows, rows.getBoolean("maker"))));
+        final String sql = "SELECT account_id FROM orders WHERE order_id = ? AND ? IN (0, instrument_id)";
+        final long owner = new Query(connection, sql)
+                .with(filter.orderId(), Integer.toUnsignedLong(filter.instrumentId()))
+                .first(row -> row.getLong(1), 0L);
+        return accounts.contains(owner) ? List.of(owner) : List.of();
     }
 
     /** Reads the maker or taker side of a trade from a row with {@link #COLUMNS}. */
@@ -65,24 +82,21 @@ public final class FillRows {
                 rows.getLong("sequence"));
     }
 
-    /** Builds the query for one side, in a form that forces use of the account index; see {@link TradeRows}. */
-    private static String side(final FillFilter filter, final boolean maker, final String direction) {
-        final String role = maker ? "maker" : "taker";
-        return "SELECT " + COLUMNS + ", " + maker + " AS maker FROM trades WHERE " + role + "_account = ANY (?)"
-                + " AND trade_id >= ? AND trade_id < ?"
+    /** Builds the query for one side, in a form that forces use of the filter's index; see {@link TradeRows}. */
+    private static String side(final FillFilter filter, final String role, final boolean byMarket) {
+        final String range;
+        if (filter.orderId() != 0) {
+            range = "$role_account = owner.id AND $role_order_id = ANY (?) ORDER BY $role_order_id$way, trade_id$way";
+        } else if (byMarket) {
+            range = "$role_account = owner.id ORDER BY trade_id" + LedgerSchema.nullsFirst(filter.span());
+        } else {
+            range = "$role_account = ANY (ARRAY[owner.id]) ORDER BY $role_account$way, trade_id$way";
+        }
+        final String sql = "SELECT " + COLUMNS + ", '$role' = 'maker' AS maker FROM trades"
+                + " WHERE trade_id >= ? AND trade_id < ?"
                 + TimeBounds.condition("traded_at", filter.span())
                 + (filter.instrumentId() == 0 ? "" : " AND instrument_id = ?")
-                + (filter.orderId() == 0 ? "" : " AND " + role + "_order_id = ?")
-                + " ORDER BY " + role + "_account" + direction + ", trade_id" + direction + " LIMIT ?";
-    }
-
-    private static void addSide(final Connection connection, final Query query, final FillFilter filter)
-            throws SQLException {
-        query.with(TradeRows.only(connection, filter.account()))
-                .with(filter.span().fromId(), filter.span().beforeId())
-                .withTimes(filter.span())
-                .withIf(filter.instrumentId() != 0, Integer.toUnsignedLong(filter.instrumentId()))
-                .withIf(filter.orderId() != 0, filter.orderId())
-                .with(filter.span().limit() + SPARE);
+                + " AND " + range + " LIMIT ?";
+        return sql.replace("$role", role).replace("$way", filter.span().oldestFirst() ? "" : " DESC");
     }
 }

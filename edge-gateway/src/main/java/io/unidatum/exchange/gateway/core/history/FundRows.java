@@ -7,34 +7,22 @@ import java.util.List;
 
 /** Reads deposits and withdrawals, oldest first. Stateless. */
 final class FundRows {
-    static final String DEPOSITS = """
-            SELECT d.sequence AS cursor, encode(d.deposit_id, 'hex') AS id, a.name AS asset, d.amount, 0::bigint AS fee,
-              NULL AS address, NULL AS status, NULL AS transaction_id, NULL AS reason, d.credited_at AS time,
-              NULL::timestamptz AS ended_at, d.account_id
-            FROM deposits d JOIN assets a USING (asset_id)
-            WHERE d.account_id = ANY (?) AND d.sequence >= ?$time ORDER BY d.sequence LIMIT ?
-            """;
-    static final String WITHDRAWALS = """
-            SELECT w.withdrawal_id AS cursor, w.withdrawal_id::text AS id, a.name AS asset, w.amount, w.fee, w.address,
-              withdrawal_state_name(w.state) AS status, encode(w.transaction_id, 'hex') AS transaction_id, w.reason,
-              w.requested_at AS time, w.ended_at, w.account_id
-            FROM withdrawals w JOIN assets a USING (asset_id)
-            WHERE w.account_id = ANY (?) AND w.withdrawal_id >= ?$time ORDER BY w.withdrawal_id LIMIT ?
-            """;
+    private static final String DEPOSITS = """
+            r.sequence AS cursor, encode(r.deposit_id, 'hex') AS id, a.name AS asset, r.amount, 0::bigint AS fee,
+            NULL AS address, NULL AS status, NULL AS transaction_id, NULL AS reason, r.credited_at AS time,
+            NULL::timestamptz AS ended_at, r.account_id""";
+    private static final String WITHDRAWALS = """
+            r.withdrawal_id AS cursor, r.withdrawal_id::text AS id, a.name AS asset, r.amount, r.fee, r.address,
+            withdrawal_state_name(r.state) AS status, encode(r.transaction_id, 'hex') AS transaction_id, r.reason,
+            r.requested_at AS time, r.ended_at, r.account_id""";
 
     private FundRows() {}
 
     static List<FundRow> read(
-            final Connection connection,
-            final String sql,
-            final String timeColumn,
-            final List<Long> accounts,
-            final Span span)
+            final Connection connection, final AccountTable table, final List<Long> accounts, final Span span)
             throws SQLException {
-        return new Query(connection, sql.replace("$time", TimeBounds.condition(timeColumn, span)))
-                .with(connection.createArrayOf("bigint", accounts.toArray()), span.fromId())
-                .withTimes(span)
-                .with(span.limit() + 1)
+        final String columns = table == AccountTable.DEPOSITS ? DEPOSITS : WITHDRAWALS;
+        return table.page(connection, columns, accounts, span.fromTheOldest())
                 .list(rows -> new FundRow(
                         rows.getLong("cursor"),
                         rows.getLong("account_id"),

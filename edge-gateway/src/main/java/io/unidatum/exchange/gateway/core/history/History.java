@@ -13,7 +13,7 @@ import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
-import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.runtime.postgres.PagePlans;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -60,8 +60,7 @@ public final class History implements AutoCloseable {
         final HikariConfig config = GatewayPostgres.pool(
                 "gateway-history", GatewayPostgres.connectTo(url, user, password, "edge-gateway"), THREADS);
         config.setReadOnly(true);
-        // A generic plan ignores selectivity, and can scan a whole table for an account or market with few trades.
-        config.setConnectionInitSql("SET plan_cache_mode = force_custom_plan");
+        config.setConnectionInitSql(PagePlans.SETTINGS);
         // Time out before the health probe does, so that it reports the actual connection error.
         config.setConnectionTimeout(1_000);
         config.setValidationTimeout(750);
@@ -87,13 +86,20 @@ public final class History implements AutoCloseable {
         return run(connection -> connection.isValid(1));
     }
 
-    /** An account's order; null if there is none. */
+    /** An account's order; null if there is none. Fails with 410 HISTORY_ARCHIVED if it may be in the archive. */
     public CompletableFuture<OrderRecord> order(final long account, final long orderId, final Need need) {
         return query(need, connection -> {
             final String sql = OrderRows.ORDERS + " WHERE order_id = ? AND account_id = ?";
-            final List<OrderRecord> found =
-                    orderRows.read(connection, new Query(connection, sql).with(orderId, account));
-            return found.isEmpty() ? null : found.get(0);
+            final Stored<List<OrderRecord>> found = Stored.read(
+                    connection, account, same -> orderRows.read(same, new Query(same, sql).with(orderId, account)));
+            if (found.value().isEmpty()) {
+                found.archived()
+                        .requireNone(
+                                TimedTable.ORDERS,
+                                Span.newest(1).startingAt(orderId).before(orderId + 1));
+                return null;
+            }
+            return found.value().get(0);
         });
     }
 
@@ -115,30 +121,10 @@ public final class History implements AutoCloseable {
      * @param asOf orders closed after this sequence are excluded, because the read model reported them as open.
      * @return the orders in the filter's sort order, with one extra if there is a further page.
      */
-    public CompletableFuture<List<OrderRecord>> closedOrders(
+    public CompletableFuture<Stored<List<OrderRecord>>> closedOrders(
             final OrderFilter filter, final Need need, final long asOf) {
         // Even a full page must wait: an order that the tables still show as open may belong within it.
-        return query(need, connection -> {
-            final Span span = TimedTable.ORDERS.bounded(connection, filter.span());
-            final String sql = OrderRows.ORDERS + " WHERE account_id = ? AND order_id >= ? AND order_id < ?"
-                    + " AND last_sequence <= ? AND status = ANY (?)"
-                    + TimeBounds.condition("created_at", span)
-                    + (filter.instrumentId() == 0 ? "" : " AND instrument_id = ?")
-                    + (filter.clientOrderId() == null ? "" : " AND client_order_id = ?")
-                    + (span.oldestFirst() ? " ORDER BY order_id LIMIT ?" : " ORDER BY order_id DESC LIMIT ?");
-            final Object[] statuses = filter.statuses().stream()
-                    .filter(OrderFilter.CLOSED::contains)
-                    .map(OrderStatus::value)
-                    .toArray();
-            final Query query = new Query(connection, sql)
-                    .with(filter.account(), span.fromId(), span.beforeId(), asOf)
-                    .with(connection.createArrayOf("smallint", statuses))
-                    .withTimes(span)
-                    .withIf(filter.instrumentId() != 0, Integer.toUnsignedLong(filter.instrumentId()))
-                    .withIf(filter.clientOrderId() != null, filter.clientOrderId())
-                    .with(span.limit() + 1);
-            return orderRows.read(connection, query);
-        });
+        return query(need, Stored.of(filter.account(), connection -> orderRows.closed(connection, filter, asOf)));
     }
 
     /** Returns an order's stored fills, oldest first. A very long list is truncated. */

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads ledger entries and their causes. Stateless. */
-final class LedgerRows {
+public final class LedgerRows {
     /** The largest case is a self-trade, with two amounts and a fee on each side. */
     static final int MAX_OF_ONE_EVENT = 6;
 
     private static final LedgerEntry.Kind[] KINDS = LedgerEntry.Kind.values();
 
-    /** Queries each asset separately, to match the index. */
+    /** Queries each asset separately, in the form that forces use of the account index; see {@link TradeRows}. */
     private static final String ENTRIES = """
             SELECT e.account_id, e.sequence, e.entry, a.name, e.amount, e.kind, e.booked_at,
           CASE WHEN e.kind = $transfer THEN (
@@ -23,34 +23,41 @@ final class LedgerRows {
             FROM transfers WHERE transfer_id = e.sequence) END AS counter_account
             FROM unnest(?) AS owner (id) CROSS JOIN assets a CROSS JOIN LATERAL (
               SELECT * FROM ledger_entries
-              WHERE account_id = owner.id AND asset_id = a.asset_id AND sequence >= ? AND sequence < ?$time
-              ORDER BY sequence $order, entry LIMIT ?) e
+              WHERE account_id = ANY (ARRAY[owner.id]) AND asset_id = a.asset_id AND sequence >= ? AND sequence < ?$time
+              ORDER BY account_id $order, sequence $order LIMIT ?) e
             WHERE ?::text IS NULL OR a.name = ?
             ORDER BY e.sequence $order, e.entry LIMIT ?
             """;
 
     private static final String CAUSES = """
-            WITH span AS (SELECT ?::bigint[] AS accounts, ?::bigint AS first, ?::bigint AS last)
             SELECT t.sequence, 'trade_id' AS id_field, t.trade_id::text AS id, i.symbol, NULL AS reason
-            FROM (
+            FROM ($trades) t JOIN instruments i USING (instrument_id)
+            UNION ALL
+            SELECT e.sequence, cause.* FROM unnest(?, ?) AS e (account_id, sequence) CROSS JOIN LATERAL (
+              SELECT 'deposit_id', encode(deposit_id, 'hex'), NULL, NULL
+              FROM deposits WHERE account_id = e.account_id AND sequence = e.sequence
+              UNION ALL
+              SELECT 'withdrawal_id', withdrawal_id::text, NULL, NULL
+              FROM withdrawals WHERE account_id = e.account_id AND ended_sequence = e.sequence
+              UNION ALL
+              SELECT NULL, NULL, NULL, details ->> 'reason'
+              FROM admin_audit WHERE account_id = e.account_id AND sequence = e.sequence AND event = 'BalanceAdjusted'
+              LIMIT 1) cause
+            """;
+
+    private static final String ALL_TRADES = """
+            SELECT sequence, trade_id, instrument_id FROM trades
+            WHERE $role_account = ANY (?) AND trade_id >= ? AND trade_id < ? AND traded_at >= ? AND traded_at < ?
+            """;
+
+    /** A page of a rarely traded asset may span years, so trades in other markets must not be read. */
+    private static final String TRADES_OF_ASSET = """
+            SELECT t.* FROM unnest(?) AS owner (id) CROSS JOIN instruments m CROSS JOIN LATERAL (
               SELECT sequence, trade_id, instrument_id FROM trades
-              WHERE maker_account = ANY (?) AND trade_id >= ? AND trade_id < ?
-                    AND traded_at >= ? AND traded_at < ?
-              UNION
-              SELECT sequence, trade_id, instrument_id FROM trades
-              WHERE taker_account = ANY (?) AND trade_id >= ? AND trade_id < ?
-                    AND traded_at >= ? AND traded_at < ?) t
-            JOIN instruments i USING (instrument_id) JOIN span ON t.sequence BETWEEN first AND last
-            UNION ALL
-            SELECT sequence, 'deposit_id', encode(deposit_id, 'hex'), NULL, NULL
-            FROM deposits JOIN span ON account_id = ANY (accounts) AND sequence BETWEEN first AND last
-            UNION ALL
-            SELECT ended_sequence, 'withdrawal_id', withdrawal_id::text, NULL, NULL
-            FROM withdrawals JOIN span ON account_id = ANY (accounts) AND ended_sequence BETWEEN first AND last
-            UNION ALL
-            SELECT sequence, NULL, NULL, NULL, details ->> 'reason'
-            FROM admin_audit JOIN span ON account_id = ANY (accounts) AND sequence BETWEEN first AND last
-            WHERE event = 'BalanceAdjusted'
+              WHERE $role_account = owner.id AND instrument_id = m.instrument_id
+                AND trade_id >= ? AND trade_id < ? AND traded_at >= ? AND traded_at < ?
+              ORDER BY trade_id NULLS FIRST) t
+            WHERE (SELECT asset_id FROM assets WHERE name = ?) IN (m.base_asset, m.quote_asset)
             """;
 
     private LedgerRows() {}
@@ -66,7 +73,8 @@ final class LedgerRows {
             long timeNs) {}
 
     /** Creates a query for the accounts' entries in a span. Rows beyond the limit indicate a further page. */
-    static History.SqlQuery<List<LedgerEntry>> of(final List<Long> accounts, final String asset, final Span span) {
+    public static History.SqlQuery<List<LedgerEntry>> of(
+            final List<Long> accounts, final String asset, final Span span) {
         return new AppendOnlyQuery<>(
                 span,
                 MAX_OF_ONE_EVENT,
@@ -76,12 +84,15 @@ final class LedgerRows {
     private static List<LedgerEntry> read(
             final Connection connection, final Array accounts, final String asset, final Span requested)
             throws SQLException {
-        final List<Row> rows =
-                rows(connection, accounts, asset, TimedTable.LEDGER_ENTRIES.bounded(connection, requested));
+        final List<Row> rows = MergedRanges.read(
+                TimedTable.LEDGER_ENTRIES.bounded(connection, requested),
+                requested.limit() + MAX_OF_ONE_EVENT,
+                Row::sequence,
+                (span, rowsPerRange) -> rows(connection, accounts, asset, span, rowsPerRange));
         if (rows.isEmpty()) {
             return List.of();
         }
-        final Map<Long, LedgerEntry.Cause> causes = causes(connection, accounts, rows);
+        final Map<Long, LedgerEntry.Cause> causes = causes(connection, asset, rows);
         return rows.stream()
                 .map(row -> new LedgerEntry(
                         row.account(),
@@ -99,7 +110,11 @@ final class LedgerRows {
     }
 
     private static List<Row> rows(
-            final Connection connection, final Array accounts, final String asset, final Span span)
+            final Connection connection,
+            final Array accounts,
+            final String asset,
+            final Span span,
+            final int rowsPerRange)
             throws SQLException {
         final String sql = ENTRIES.replace("$transfer", Integer.toString(LedgerEntry.Kind.TRANSFER.ordinal() + 1))
                 .replace("$order", span.oldestFirst() ? "" : "DESC")
@@ -108,7 +123,7 @@ final class LedgerRows {
         return new Query(connection, sql)
                 .with(accounts, span.fromId(), span.beforeId())
                 .withTimes(span)
-                .with(limit, asset, asset, limit)
+                .with(rowsPerRange, asset, asset, limit)
                 .list(rows -> new Row(
                         rows.getLong("account_id"),
                         rows.getLong("sequence"),
@@ -121,7 +136,7 @@ final class LedgerRows {
     }
 
     private static Map<Long, LedgerEntry.Cause> causes(
-            final Connection connection, final Array accounts, final List<Row> rows) throws SQLException {
+            final Connection connection, final String asset, final List<Row> rows) throws SQLException {
         final Row one = rows.get(0);
         final Row other = rows.get(rows.size() - 1);
         final Span trades = TimedTable.TRADES.bounded(
@@ -131,11 +146,22 @@ final class LedgerRows {
                                 Math.min(one.timeNs(), other.timeNs()),
                                 Math.max(one.timeNs(), other.timeNs()) + TimeBounds.NS_PER_US));
         final Map<Long, LedgerEntry.Cause> causes = new HashMap<>();
-        final Query query = new Query(connection, CAUSES)
-                .with(accounts, Math.min(one.sequence(), other.sequence()), Math.max(one.sequence(), other.sequence()));
-        for (int side = 0; side < 2; side++) {
-            query.with(accounts, trades.fromId(), trades.beforeId()).withTimes(trades);
+        final boolean byMarket = asset != null && LedgerSchema.hasMarketIndexes(connection);
+        final String side = byMarket ? TRADES_OF_ASSET : ALL_TRADES;
+        final String sides = side.replace("$role", "maker") + "UNION " + side.replace("$role", "taker");
+        final Array accounts = connection.createArrayOf(
+                "bigint", rows.stream().map(Row::account).distinct().toArray());
+        final Query query = new Query(connection, CAUSES.replace("$trades", sides));
+        for (int role = 0; role < 2; role++) {
+            query.with(accounts, trades.fromId(), trades.beforeId())
+                    .withTimes(trades)
+                    .withIf(byMarket, asset);
         }
+        query.with(
+                connection.createArrayOf(
+                        "bigint", rows.stream().map(Row::account).toArray()),
+                connection.createArrayOf(
+                        "bigint", rows.stream().map(Row::sequence).toArray()));
         query.each(found -> causes.put(
                 found.getLong("sequence"),
                 new LedgerEntry.Cause(

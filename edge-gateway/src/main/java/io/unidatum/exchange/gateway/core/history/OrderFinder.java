@@ -22,6 +22,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -41,7 +42,11 @@ public final class OrderFinder {
      * @param orders in the requested sort order, with one extra if there is a further page.
      * @param warning explains why the page may be incomplete; otherwise null.
      */
-    public record Page(List<OrderRecord> orders, String warning, long sequence) {}
+    public record Page(List<OrderRecord> orders, String warning, long sequence, ArchivedPeriods archived) {
+        Page(final List<OrderRecord> orders, final String warning, final long sequence) {
+            this(orders, warning, sequence, ArchivedPeriods.NONE);
+        }
+    }
 
     /**
      * Creates a finder.
@@ -68,19 +73,24 @@ public final class OrderFinder {
      */
     public CompletableFuture<OrderRecord> closedOrder(
             final long account, final long orderId, final String clientOrderId) {
-        return find(account, orderId, clientOrderId, 0).thenCompose(found -> {
-            if (found != null && !found.isOpen()) {
-                return CompletableFuture.completedFuture(found);
-            }
-            // The read model may lag the cluster. Retry once it has caught up.
-            return latest(account, orderId, clientOrderId)
-                    .thenApply(later -> later == null || later.isOpen() ? null : later);
-        });
+        return find(account, orderId, clientOrderId, 0)
+                .exceptionally(OrderFinder::archivedAsAbsent)
+                .thenCompose(found -> {
+                    if (found != null && !found.isOpen()) {
+                        return CompletableFuture.completedFuture(found);
+                    }
+                    // The read model may lag the cluster. Retry once it has caught up.
+                    return latest(account, orderId, clientOrderId)
+                            .thenApply(later -> later == null || later.isOpen() ? null : later);
+                });
     }
 
     /** Returns the newest matching order as of the end of the journal, or null if there is none. */
     public CompletableFuture<OrderRecord> latest(final long account, final long orderId, final String clientOrderId) {
-        return readModel.journalEnd().thenCompose(end -> find(account, orderId, clientOrderId, end));
+        return readModel
+                .journalEnd()
+                .thenCompose(end -> find(account, orderId, clientOrderId, end))
+                .exceptionally(OrderFinder::archivedAsAbsent);
     }
 
     /**
@@ -236,7 +246,11 @@ public final class OrderFinder {
             }
             return closedOrders(filter, known).handle((older, failure) -> {
                 if (failure == null) {
-                    return new Page(merge(filter.span(), known.orders(), older), readModel.warning(), known.sequence());
+                    return new Page(
+                            merge(filter.span(), known.orders(), older.value()),
+                            readModel.warning(),
+                            known.sequence(),
+                            older.archived());
                 }
                 final ApiException reason = reason(failure);
                 if (filter.clientOrderId() != null && known.orders().isEmpty()) {
@@ -264,13 +278,16 @@ public final class OrderFinder {
                     if (orderId == 0) {
                         final OrderFilter filter =
                                 new OrderFilter(account, 0, OrderFilter.CLOSED, clientOrderId, Long.MAX_VALUE, 1);
-                        return closedOrders(filter, known).thenApply(found -> found.isEmpty() ? null : found.get(0));
+                        return closedOrders(filter, known)
+                                .thenApply(Stored::value)
+                                .thenApply(found -> found.isEmpty() ? null : found.get(0));
                     }
                     return history == null ? noHistory() : history.order(account, orderId, need(known));
                 });
     }
 
-    private CompletableFuture<List<OrderRecord>> closedOrders(final OrderFilter filter, final ReadModel.Orders known) {
+    private CompletableFuture<Stored<List<OrderRecord>>> closedOrders(
+            final OrderFilter filter, final ReadModel.Orders known) {
         return history == null ? noHistory() : history.closedOrders(filter, need(known), known.sequence());
     }
 
@@ -296,6 +313,14 @@ public final class OrderFinder {
     static <T> CompletableFuture<T> noHistory() {
         return CompletableFuture.failedFuture(ApiError.unavailable(
                 "HISTORY_UNAVAILABLE", "this gateway has no PostgreSQL to read old orders from: contact its operator"));
+    }
+
+    /** A cancel or an amendment of an archived order gets the usual response for an order that is not known. */
+    private static OrderRecord archivedAsAbsent(final Throwable failure) {
+        if (reason(failure).error().code().equals(ArchiveGap.CODE)) {
+            return null;
+        }
+        throw new CompletionException(Failures.cause(failure));
     }
 
     private static ApiException reason(final Throwable failure) {

@@ -44,13 +44,31 @@ public final class OrderRows {
     /** Callers append a WHERE clause. */
     static final String ORDERS = "SELECT " + COLUMNS + " FROM orders";
 
-    private static final String FILLS = "SELECT " + FillRows.COLUMNS + " FROM trades WHERE maker_order_id = ANY (?)"
-            + " OR taker_order_id = ANY (?) ORDER BY trade_id LIMIT " + MAX_FILLS;
+    /** Each side stops at the limit, however many fills the orders have. */
+    private static final String FILLS =
+            """
+            (SELECT $columns FROM trades WHERE maker_order_id = ANY (?) ORDER BY maker_order_id, trade_id LIMIT $limit)
+            UNION
+            (SELECT $columns FROM trades WHERE taker_order_id = ANY (?) ORDER BY taker_order_id, trade_id LIMIT $limit)
+            ORDER BY trade_id LIMIT $limit
+            """.replace("$columns", FillRows.COLUMNS).replace("$limit", Integer.toString(MAX_FILLS));
 
     private final InstrumentDirectory instruments;
 
     public OrderRows(final InstrumentDirectory instruments) {
         this.instruments = instruments;
+    }
+
+    /** Reads a page of the orders that were closed by a sequence, with one extra if there is a further page. */
+    public List<OrderRecord> closed(final Connection connection, final OrderFilter filter, final long asOf)
+            throws SQLException {
+        final List<Long> ids = new ClosedOrderIds(connection, filter, asOf).read();
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        final String sql = ORDERS + " WHERE order_id = ANY (?) ORDER BY order_id"
+                + (filter.span().oldestFirst() ? "" : " DESC");
+        return read(connection, new Query(connection, sql).with(connection.createArrayOf("bigint", ids.toArray())));
     }
 
     /** Reads rows of {@link #ORDERS}, and the fills of the orders. */

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.core.history;
 
+import io.unidatum.exchange.gateway.core.view.Span;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -9,8 +10,29 @@ import java.util.function.ToLongFunction;
  *
  * @param warning explains why the page may be incomplete; otherwise null.
  * @param sequence the global sequence that private data reflects; 0 for public data.
+ * @param archived the archived part of the requested range; null if there is none.
  */
-public record Page<T>(List<T> rows, boolean hasMore, String warning, long sequence) {
+public record Page<T>(List<T> rows, boolean hasMore, String warning, long sequence, ArchiveGap archived) {
+    public Page(final List<T> rows, final boolean hasMore, final String warning, final long sequence) {
+        this(rows, hasMore, warning, sequence, null);
+    }
+
+    /** Whether rows that belong on this page may be in the archive. */
+    public boolean reachesArchive() {
+        return archived != null && archived.isReached();
+    }
+
+    /**
+     * Returns the rows for a protocol that cannot mark a page as incomplete. A request for the latest rows gets those
+     * that the database has. One that names a start or an end time fails if it reaches the archive.
+     */
+    public List<T> rowsUnlessArchived(final Span span) {
+        if (reachesArchive() && (span.oldestFirst() || span.beforeNs() < Long.MAX_VALUE)) {
+            throw archived.error();
+        }
+        return rows;
+    }
+
     /** Creates a page from rows that may include an extra one beyond the limit. */
     static <T> Page<T> of(final List<T> rows, final int limit, final String warning, final long sequence) {
         final boolean hasMore = rows.size() > limit;

@@ -17,21 +17,10 @@ import java.util.List;
  * @param timeNs cluster time, ns.
  */
 public record TransferRow(long id, long from, long to, String asset, long amount, long timeNs) {
-    private static final String TRANSFERS = """
-            SELECT t.*, a.name FROM transfers t JOIN assets a USING (asset_id)
-            WHERE master_account = ? AND transfer_id >= ? AND transfer_id < ?$time
-            ORDER BY transfer_id $order LIMIT ?
-            """;
-
     /** Reads a firm's transfers in a span, with one extra row if there is a further page. */
     static List<TransferRow> read(final Connection connection, final long master, final Span span) throws SQLException {
-        final String sql = TRANSFERS
-                .replace("$order", span.oldestFirst() ? "" : "DESC")
-                .replace("$time", TimeBounds.condition("transferred_at", span));
-        return new Query(connection, sql)
-                .with(master, span.fromId(), span.beforeId())
-                .withTimes(span)
-                .with(span.limit() + 1)
+        return AccountTable.TRANSFERS
+                .page(connection, "r.*, a.name", List.of(master), span)
                 .list(TransferRow::of);
     }
 

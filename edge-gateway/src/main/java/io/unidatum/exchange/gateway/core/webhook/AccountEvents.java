@@ -7,11 +7,13 @@ import io.unidatum.exchange.gateway.core.account.AccountChange;
 import io.unidatum.exchange.gateway.core.account.FundFacts;
 import io.unidatum.exchange.gateway.core.account.Funding;
 import io.unidatum.exchange.gateway.core.account.StoredChanges;
+import io.unidatum.exchange.gateway.core.history.AccountTable;
 import io.unidatum.exchange.gateway.core.history.FillRows;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
 import io.unidatum.exchange.gateway.core.history.TransferRow;
 import io.unidatum.exchange.gateway.core.view.AssetNetworks;
 import io.unidatum.exchange.gateway.core.view.Fill;
+import io.unidatum.exchange.runtime.postgres.PagePlans;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import java.sql.Connection;
@@ -41,18 +43,26 @@ final class AccountEvents {
             WHERE account_id = ? AND d.sequence > ? ORDER BY d.sequence LIMIT ?""";
 
     /** Selects each withdrawal twice: once for its request and once for its outcome. */
-    private static final String WITHDRAWALS = """
-            SELECT withdrawal_id, account_id, asset_id, name, amount, fee, address, requested_at, step.*
-            FROM withdrawals JOIN assets USING (asset_id) CROSS JOIN LATERAL (VALUES
-              (requested_sequence, 1, '', '', requested_at),
-              (ended_sequence, state, coalesce(encode(transaction_id, 'hex'), ''), coalesce(reason, ''), ended_at))
-              AS step (sequence, state, transaction_id, reason, time)
-            WHERE account_id = ? AND step.sequence > ? ORDER BY step.sequence LIMIT ?""";
+    private static final String WITHDRAWALS =
+            """
+            SELECT step.*, name FROM (SELECT ?::bigint AS id, ?::bigint AS after, ? AS page) owner CROSS JOIN LATERAL (
+              (SELECT withdrawal_id, account_id, asset_id, amount, fee, address, requested_at,
+                  requested_sequence AS sequence, 1 AS state, '' AS transaction_id, '' AS reason, requested_at AS time
+                FROM withdrawals WHERE account_id = ANY (ARRAY[owner.id]) AND withdrawal_id >= $first
+                ORDER BY account_id, withdrawal_id LIMIT page)
+              UNION ALL
+              (SELECT withdrawal_id, account_id, asset_id, amount, fee, address, requested_at,
+                  ended_sequence, state, coalesce(encode(transaction_id, 'hex'), ''), coalesce(reason, ''), ended_at
+                FROM withdrawals WHERE account_id = ANY (ARRAY[owner.id]) AND ended_sequence > after
+                ORDER BY account_id, ended_sequence LIMIT page)) step
+            JOIN assets USING (asset_id)
+            """.replace("$first", AccountTable.WITHDRAWALS.firstId("requested_sequence", "after + 1"));
 
     /** The sender's event has the transfer's id as its sequence, and the recipient's the next one. */
     private static final String TRANSFERS = """
             SELECT t.*, name, transfer_id + $offset AS sequence FROM transfers t JOIN assets USING (asset_id)
-            WHERE $side_account = ? AND transfer_id > ? - $offset ORDER BY transfer_id LIMIT ?""";
+            WHERE $side_account = ANY (ARRAY[?]) AND transfer_id > ? - $offset
+            ORDER BY $side_account, transfer_id LIMIT ?""";
 
     private AccountEvents() {}
 
@@ -72,6 +82,11 @@ final class AccountEvents {
     record Page(List<Event> events, long position, long firstTrade) {}
 
     static Page read(final Connection connection, final Webhook webhook, final AssetNetworks networks)
+            throws SQLException {
+        return PagePlans.read(connection, () -> readPage(connection, webhook, networks));
+    }
+
+    private static Page readPage(final Connection connection, final Webhook webhook, final AssetNetworks networks)
             throws SQLException {
         // Read the ledger's progress first. The tables grow between statements, and are only known to be complete up to
         // this point.

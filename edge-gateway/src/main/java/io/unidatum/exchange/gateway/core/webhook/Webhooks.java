@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.history.ArchivedPeriods;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class Webhooks {
         final long account = caller.account();
         final UUID requestId = new UUID(request.high(), request.low());
         return database.run(connection -> {
+            ArchivedPeriods.read(connection, account).requireEventsFrom(fromSequence);
             connection.setAutoCommit(false);
             Sql.execute(connection, "SELECT pg_advisory_xact_lock(hashtext('webhooks'), hashint8(?))", account);
             Sql.change(
@@ -111,11 +113,15 @@ public final class Webhooks {
     }
 
     public CompletableFuture<ObjectNode> replay(final Caller caller, final long id, final long fromSequence) {
-        return update(
-                caller,
-                id,
-                "position = " + POSITION + ", first_trade = 0, rewound = true, due_at = now()",
-                fromSequence);
+        return database.run(connection -> ArchivedPeriods.read(connection, caller.account()))
+                .thenCompose(archived -> {
+                    archived.requireEventsFrom(fromSequence);
+                    return update(
+                            caller,
+                            id,
+                            "position = " + POSITION + ", first_trade = 0, rewound = true, due_at = now()",
+                            fromSequence);
+                });
     }
 
     public CompletableFuture<ObjectNode> delete(final Caller caller, final long id) {

@@ -167,6 +167,10 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
         final CsvText csv = new CsvText(zone).header((includesFirm ? columns + ",account" : columns).split(","));
         return CompletableFuture.completedFuture(Reply.download(new Download(
                 fileName, from -> rows.read().apply(span.startingAt(from)).thenApply(page -> {
+                    if (page.archived() != null) {
+                        // A file with a gap would pass for a complete one, so refuse it before its first line.
+                        throw page.archived().error();
+                    }
                     page.rows().stream().filter(rows.isWanted()).forEach(row -> {
                         write.accept(csv, row);
                         if (includesFirm) {

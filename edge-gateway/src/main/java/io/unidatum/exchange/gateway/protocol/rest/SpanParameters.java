@@ -50,6 +50,9 @@ final class SpanParameters {
         if (page.warning() != null) {
             json.put("warning", page.warning());
         }
+        if (page.reachesArchive()) {
+            json.set("archived", page.archived().toJson());
+        }
         if (page.sequence() != 0) {
             json.put("sequence", page.sequence());
         }

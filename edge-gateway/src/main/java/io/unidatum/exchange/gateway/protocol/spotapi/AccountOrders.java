@@ -76,7 +76,7 @@ record AccountOrders(Core core, ClientIdAliases newNames) {
                         0)
                 .thenApply(page -> {
                     final ArrayNode list = Json.array();
-                    whole(page).stream()
+                    whole(page, span).stream()
                             .sorted(Comparator.comparingLong(Fill::tradeId))
                             .forEach(fill -> list.add(TradeJson.fill(fill, instrument)));
                     return list;
@@ -109,7 +109,7 @@ record AccountOrders(Core core, ClientIdAliases newNames) {
     /** An account's orders of any status, oldest first; instrument 0 stands for all instruments. */
     CompletableFuture<List<OrderRecord>> past(final long account, final int instrumentId, final Span span) {
         final OrderFilter filter = new OrderFilter(account, instrumentId, EnumSet.allOf(OrderStatus.class), null, span);
-        return core.history().orders(filter, 0).thenApply(page -> oldestFirst(whole(page)));
+        return core.history().orders(filter, 0).thenApply(page -> oldestFirst(whole(page, span)));
     }
 
     static ApiException unknown() {
@@ -117,11 +117,11 @@ record AccountOrders(Core core, ClientIdAliases newNames) {
     }
 
     /** Fails for a possibly incomplete page, because the spot API cannot flag partial results. */
-    private static <T> List<T> whole(final Page<T> page) {
+    private static <T> List<T> whole(final Page<T> page, final Span span) {
         if (page.warning() != null) {
             throw ApiError.unavailable("HISTORY_UNAVAILABLE", page.warning());
         }
-        return page.rows();
+        return page.rowsUnlessArchived(span);
     }
 
     private static List<OrderRecord> oldestFirst(final List<OrderRecord> orders) {

@@ -100,7 +100,7 @@ final class MarketHistory {
     /** Returns the trades in a span, oldest first regardless of the span's direction. */
     private CompletableFuture<List<FeedMessage.Trade>> read(final Instrument instrument, final Span span) {
         return core.history().trades(instrument, span).thenApply(page -> {
-            final List<FeedMessage.Trade> trades = new ArrayList<>(page.rows());
+            final List<FeedMessage.Trade> trades = new ArrayList<>(page.rowsUnlessArchived(span));
             if (!span.oldestFirst()) {
                 Collections.reverse(trades);
             }

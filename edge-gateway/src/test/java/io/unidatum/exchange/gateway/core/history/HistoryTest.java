@@ -281,6 +281,7 @@ class HistoryTest {
         return history
                 .closedOrders(new OrderFilter(1001, instrumentId, statuses, clientOrderId, before, limit), NOW, WRITTEN)
                 .join()
+                .value()
                 .stream()
                 .map(OrderRecord::orderId)
                 .toList();

@@ -1,0 +1,37 @@
+package io.unidatum.exchange.cli.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.ledger.BusyLedger;
+import io.unidatum.exchange.ledger.GeneratedLedger;
+import io.unidatum.exchange.ledger.RowsRead;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The lists of a busy customer read only a small part of the history. */
+class RecordsCostTest {
+    @ParameterizedTest
+    @CsvSource({
+        "orders,51",
+        "fills,51",
+        "deposits,51",
+        "withdrawals,51",
+        "changes,0",
+        "money-checks,0",
+        "arriving,0",
+        "archived,0"
+    })
+    void shouldReadAboutOnePage(final String list, final int rows) throws SQLException {
+        final Records records = new Records(() -> null);
+        final Map<String, Object> values = Map.of("account", GeneratedLedger.BUSY_ACCOUNT, "before", Long.MAX_VALUE);
+        try (Connection connection = BusyLedger.connect()) {
+            final long read = RowsRead.by(connection, () -> assertThat(records.run(connection, list, values))
+                    .hasSize(rows));
+
+            assertThat(read).isLessThan(BusyLedger.MAX_ROWS_READ);
+        }
+    }
+}
