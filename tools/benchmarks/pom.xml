@@ -42,6 +42,10 @@
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
+      <artifactId>edge-gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
       <artifactId>decoin-devnet</artifactId>
     </dependency>
     <dependency>

@@ -11,6 +11,7 @@ import io.unidatum.exchange.benchmarks.ledger.LedgerProgram;
 import io.unidatum.exchange.benchmarks.model.ModelProgram;
 import io.unidatum.exchange.benchmarks.path.HistoryProgram;
 import io.unidatum.exchange.benchmarks.path.PathProgram;
+import io.unidatum.exchange.benchmarks.retention.RetentionProgram;
 import io.unidatum.exchange.benchmarks.settlement.SettlementProgram;
 import io.unidatum.exchange.benchmarks.view.ViewProgram;
 import io.unidatum.exchange.runtime.task.Task;
@@ -162,6 +163,16 @@ public final class Benchmarks implements TaskCatalogue {
                         """,
                         HistoryProgram.class,
                         "-Xmx256m -XX:+UseSerialGC"),
+                forked(
+                        "retention",
+                        "Reconciliation, history requests, archive and restore on 20 months of generated history",
+                        """
+                        TRADES   trades at full size, with eight entries and about 2 kB each; default: 10000000
+                        ACCOUNTS accounts that trade, with 12 balances each; default: 2000
+                        FOLDER   folder for all data; default: a temporary one
+                        """,
+                        RetentionProgram.class,
+                        "-Xmx1g -XX:+UseSerialGC"),
                 forked(
                         "settlement",
                         "Trades through PostgreSQL onto a DeCoin node of limited speed, pooled and segregated",
