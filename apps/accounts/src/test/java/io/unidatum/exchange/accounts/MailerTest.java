@@ -34,7 +34,7 @@ import org.subethamail.smtp.auth.LoginFailedException;
 import org.subethamail.smtp.helper.SimpleMessageListener;
 import org.subethamail.smtp.server.SMTPServer;
 
-/** Messages to a mail server on this machine, with STARTTLS and a log-in, as a provider's has them. */
+/** Tests delivery to a local mail server that requires STARTTLS and authentication, as providers do. */
 class MailerTest {
     private static final String PASSWORD = "changeit";
     private static final String USER = "exchange@example.com";
@@ -70,7 +70,7 @@ class MailerTest {
                 .inheritIO()
                 .start();
         assertThat(keytool.waitFor()).isZero();
-        // What the mailer trusts, as the operator of a private mail server sets it. Read once, at the first connection.
+        // Set the trust store as the operator of a private mail server would. It is read at the first connection only.
         System.setProperty("javax.net.ssl.trustStore", file.toString());
         System.setProperty("javax.net.ssl.trustStorePassword", PASSWORD);
         final KeyStore store = KeyStore.getInstance("PKCS12");
@@ -148,7 +148,7 @@ class MailerTest {
     void shouldWriteToTheMailboxThatWasTyped() {
         assertThat(Person.checkEmail(" ann@bücher.example ")).isEqualTo("ann@xn--bcher-kva.example");
         assertThat(Person.keyOf("ANN@BÜCHER.example")).isEqualTo("ann@xn--bcher-kva.example");
-        // SMTP would take a B for the first letter.
+        // SMTP would truncate the first letter to one byte, which is a B.
         assertThatThrownBy(() -> Person.checkEmail("\u0142ukasz@example.com")).hasMessageContaining("accents");
     }
 
@@ -177,7 +177,7 @@ class MailerTest {
     private void start(final boolean offersTls) {
         final SMTPServer.Builder builder = server();
         if (offersTls) {
-            // Then nothing is received without it.
+            // Require TLS, so that a plaintext message cannot pass the test.
             builder.enableTLS().requireTLS().startTlsSocketFactory(tls, false);
         }
         server = builder.build();

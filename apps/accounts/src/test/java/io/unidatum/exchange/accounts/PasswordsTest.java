@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What a thief of the database has to pay for each guess. */
+/** Tests password hashing, whose cost limits the guesses of an attacker who has stolen the database. */
 class PasswordsTest {
     @Test
     void shouldCostWhatOwaspRecommends() {

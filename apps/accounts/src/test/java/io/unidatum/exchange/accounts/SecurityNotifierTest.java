@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What people are warned of by e-mail. */
+/** Tests the e-mail notifications of security-sensitive changes. */
 class SecurityNotifierTest {
     @Test
     void shouldMakeNoLinkOfALabel() {

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is signed on Bitcoin, and for whom. */
+/** Tests which Bitcoin transactions the vault signs. */
 class CoinSignerTest extends VaultHarness {
     private static final String OUTSIDE = TestNetwork.bitcoinAddress(2);
 
@@ -33,7 +33,7 @@ class CoinSignerTest extends VaultHarness {
     void shouldKeepWithdrawalsInTheirPaymentAndThePaymentAtItsCoins() throws Exception {
         final Payment first = vault.pay(asking(5, List.of(coin(0, 5)), 1L, 2L, 2L));
         assertThat(first.outputs()).hasSize(2);
-        // After a crash somebody asks again, with other coins.
+        // After a crash, the request is repeated with different coins.
         restart();
         assertThat(vault.pay(asking(5, List.of(coin(1, 5)), 2L))).isEqualTo(first);
 
@@ -42,7 +42,7 @@ class CoinSignerTest extends VaultHarness {
         assertThat(raised.ids()).hasSize(2).containsAll(first.ids());
         assertThat(raised.fee()).isGreaterThan(first.fee().multiply(BigInteger.TEN));
 
-        // An ended withdrawal leaves, and the replacement still pays more than what it replaces.
+        // The replacement omits the finished withdrawal, and still pays a higher fee than the original.
         journal.remove(2L);
         final Payment smaller = raise(first, 1, List.of());
         assertThat(smaller.outputs()).extracting(Payment.Output::leftOut).containsExactly(false, true);

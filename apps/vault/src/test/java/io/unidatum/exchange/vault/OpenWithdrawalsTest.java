@@ -18,7 +18,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** The journal of real nodes, read by one who begins anew in the middle of it. */
+/** Tests reading open withdrawals from a real cluster's journal, including a start from a state image. */
 class OpenWithdrawalsTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final long ONE = 100_000_000L;
@@ -41,7 +41,7 @@ class OpenWithdrawalsTest {
                 assertThat(open.withdrawal().amount()).isEqualTo(3 * ONE);
                 assertThat(open.address()).isEqualTo(ADDRESS);
 
-                // A vault that starts from a state image must know it as the same one, or it would pay it again.
+                // A vault that starts from a state image must recognise the withdrawal, or it would pay it again.
                 cluster.takeSnapshot();
                 try (Reading later = new Reading(cluster)) {
                     await().atMost(DEADLINE).until(() -> later.withdrawals.all().containsKey(first));

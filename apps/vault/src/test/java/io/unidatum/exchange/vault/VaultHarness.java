@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A vault with its file, whose journal and clock are the test's. */
+/** A vault with a real payment file. The test controls its journal and clock. */
 abstract class VaultHarness {
     static final long ONE = 100_000_000L;
     static final long BEGAN_MS = 1_000_000;
@@ -31,7 +31,7 @@ abstract class VaultHarness {
     SignedFile file;
     Vault vault;
 
-    /** What the nodes report of every payment. */
+    /** The outcome that the chain nodes report for every payment. */
     volatile PaymentOutcome outcome = PaymentOutcome.UNKNOWN;
 
     abstract List<NetworkSettings> networks();

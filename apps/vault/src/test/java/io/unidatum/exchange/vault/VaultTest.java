@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What is signed on networks like Ethereum, and for whom. */
+/** Tests which transactions the vault signs on EVM chains. */
 class VaultTest extends VaultHarness {
     private static final String OUTSIDE = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
     private static final Price PRICE = new Price(21_000, BigInteger.valueOf(2_000_000_000), BigInteger.ONE);
@@ -45,7 +45,7 @@ class VaultTest extends VaultHarness {
         assertThat(first.nonce()).isEqualTo(4);
         assertThat(vault.pay(asking(PRICE, 2L)).nonce()).isEqualTo(5);
 
-        // After a crash somebody asks again, from another wallet.
+        // After a crash, the request is repeated with a different wallet.
         restart();
         request.wallet = 1;
         assertThat(vault.pay(request)).isEqualTo(first);
@@ -83,7 +83,7 @@ class VaultTest extends VaultHarness {
         assertRefused(1, "is paid on second");
     }
 
-    /** The refund may still be on its way when somebody asks again. */
+    /** A payment request can arrive while the refund is still in flight. */
     @Test
     void shouldNeverPayWhatItHasReleasedNorReleaseWhatItHasPaid() throws Exception {
         request(1, "ETH", ONE, OUTSIDE);
@@ -100,7 +100,7 @@ class VaultTest extends VaultHarness {
         assertThat(vault.payments(asking(PRICE))).containsExactly(paid);
     }
 
-    /** Nodes that were restored give an id again. */
+    /** A restored cluster can reuse a withdrawal id. */
     @Test
     void shouldNotTakeANewWithdrawalForOneWithTheSameId() throws Exception {
         request(1, "ETH", ONE, OUTSIDE);
@@ -136,7 +136,7 @@ class VaultTest extends VaultHarness {
         awaitPayment(2);
         journal.remove(2L);
 
-        // The vault looks both payments up anew, the larger one first.
+        // After a restart the vault looks up both payments again, the larger one first.
         restart();
         awaitPayment(3);
         assertRefused(4, "more than hourly_limit");
@@ -186,7 +186,9 @@ class VaultTest extends VaultHarness {
         assertThat(cancelled.raw()).doesNotContainIgnoringCase(OUTSIDE.substring(2));
     }
 
-    /** Of an old backup's withdrawals it can no longer tell; one that has only waited for long is still paid. */
+    /**
+     * The vault refuses withdrawals whose records it may have pruned, but pays one that has merely waited a long time.
+     */
     @Test
     void shouldKnowWhatItHasForgotten() throws Exception {
         request(1, "ETH", ONE, OUTSIDE);
@@ -205,7 +207,7 @@ class VaultTest extends VaultHarness {
         assertRefused(2, "older than the vault's file");
     }
 
-    /** A crash in the middle of a line: it was not on the disk, so nobody has seen what it says. */
+    /** A torn last line is safe to discard: it was never durable, so its signature was never returned. */
     @Test
     void shouldGoOnBehindALineThatWasCutOffButNotGuessWhatADamagedOneSaid() throws Exception {
         final Path path = folder.resolve("signed");

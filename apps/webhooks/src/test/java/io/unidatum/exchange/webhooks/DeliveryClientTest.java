@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The transport records the address that it is asked for, and always connects to this test's own server instead. */
+/** The transport records the requested address, and always connects to this test's own server instead. */
 class DeliveryClientTest {
     private static final String HOST = "hooks.example.test";
     private static final String PUBLIC = "11.0.0.1";
@@ -61,7 +61,7 @@ class DeliveryClientTest {
         keytool.addAll(List.of("-storepass", PASSWORD, "-keystore", store, "-J-XX:TieredStopAtLevel=1"));
         assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
         final PfxOptions certificate = new PfxOptions().setPath(store).setPassword(PASSWORD);
-        // If the HTTP client looked up a name itself, it would get no answer.
+        // This name server never responds, so the test fails if the HTTP client resolves a name itself.
         silentNameServer = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"));
         vertx = Vertx.vertx(new VertxOptions()
                 .setAddressResolverOptions(
@@ -190,7 +190,7 @@ class DeliveryClientTest {
     void shouldGiveUpOnAResponseThatDoesNotEnd() {
         ctx.timeout = Duration.ofSeconds(1);
 
-        // A busy machine may use up the time in the handshake.
+        // On a busy machine, the timeout may expire during the handshake.
         assertThatThrownBy(() -> post(HOST + "/unfinished")).hasMessageMatching("no (complete response|connection).*");
         await().until(() -> RECEIVED.isEmpty() || HUNG_UP.contains("/unfinished"));
     }

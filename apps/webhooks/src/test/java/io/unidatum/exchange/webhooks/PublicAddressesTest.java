@@ -8,7 +8,7 @@ import java.net.UnknownHostException;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** Of literals only: nothing is looked up or connected to. */
+/** Uses only address literals, so the tests make no lookups or connections. */
 class PublicAddressesTest {
     @Test
     void shouldRefuseBothEndsOfEachSpecialRange() throws UnknownHostException {
@@ -26,7 +26,8 @@ class PublicAddressesTest {
         expect(false, """
                 ::ffff:10.0.0.1 ::10.0.0.1 ::ffff:0:10.0.0.1 64:ff9b::10.0.0.1 64:ff9b:1::10.0.0.1 2002:a00:1::1
                 2001:0:a00:1::1""");
-        // As a name server can give it: Java turns only the literal into IPv4.
+        // A name server can return an IPv4-mapped address. Build it from bytes, because Java parses the literal as
+        // IPv4.
         final byte[] mapped = HexFormat.of().parseHex("00000000000000000000ffff0a000001");
         assertThat(PublicAddresses.isPublic(Inet6Address.getByAddress(null, mapped, null)))
                 .isFalse();

@@ -117,7 +117,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
         return lines.print(out) ? 0 : 1;
     }
 
-    /** A process that is starved of heap says so, or no longer responds at all. The gateway does not see them all. */
+    /** A process that is short of heap reports it or stops responding. The gateway does not monitor every process. */
     private static Optional<String> problemOf(final String name, final JsonNode health) {
         if (StatusLines.isStarved(health)) {
             return Optional.of(name + " is out of heap");

@@ -9,7 +9,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** How operators get in, and who lets them. */
+/** Tests operators' enrolment, login and access rights. */
 abstract class DeskAccessCases extends DeskCases {
     @Test
     void shouldLetTheInvitedInAndAskForPasswordAndCodeAfterwards() {

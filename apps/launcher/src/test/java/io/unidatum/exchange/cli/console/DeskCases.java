@@ -10,7 +10,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.openqa.selenium.Keys;
 
-/** What the topics of {@link DeskPageTest} share: the parts that it starts, and the steps of an operator. */
+/** Fixtures and operator actions shared by the nested classes of {@link DeskPageTest}. */
 abstract class DeskCases {
     static final String PASSWORD = "correct horse battery";
     static final String MARKUP = "<img src=x onerror=alert(1)>";
@@ -25,17 +25,17 @@ abstract class DeskCases {
 
     @AfterEach
     void shouldHaveNothingToComplainOf() {
-        // Being refused something is no fault of the page.
+        // The browser logs 4xx responses as errors, but these tests expect them.
         assertThat(browser.errors()).allMatch(error -> error.contains("the server responded with a status of 40"));
     }
 
-    /** As somebody with all roles. */
+    /** Opens a view as an operator with all roles. */
     static void visit(final String view) {
         if (operator == null || !operator.startsWith("ana")) {
-            // A name can log in only once in half a minute.
+            // Use a new operator, because each can log in only once per 30-second code.
             enter("ana" + ++logIns, ALL);
         }
-        // Also if it is shown already.
+        // Dispatch the event explicitly, so that the view reloads if it is already open.
         browser.run("history.replaceState(null, '', '#" + view + "'); dispatchEvent(new Event('hashchange'))");
     }
 
@@ -43,7 +43,7 @@ abstract class DeskCases {
         final String token = exchange.invite(name, roles);
         browser.open(exchange.url("#invitation=" + token));
         browser.awaitText("#view", "You are " + name);
-        // Those of the test before may cover a button.
+        // Notices from the previous test may cover a button.
         browser.run("document.querySelector('#notices').replaceChildren()");
         browser.type("#password", PASSWORD);
         browser.type("#code", OneTimeCodes.codeAt(exchange.secretOf(token), Instant.now()) + Keys.ENTER);

@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** Finding customers and looking after their accounts. */
+/** Tests customer search and account management. */
 abstract class DeskCustomerCases extends DeskCases {
     @Test
     void shouldFindACustomerAndShowAllOfThem() throws SQLException {
@@ -31,7 +31,7 @@ abstract class DeskCustomerCases extends DeskCases {
         commands.add(requestWithdrawal(1001, USD, 5 * ONE, "DE02120300000000202051"));
         exchange.trade(commands);
         final long order = exchange.number("SELECT min(order_id) FROM orders WHERE account_id = 1001");
-        // As the accounts service and the networks have them.
+        // Insert the rows that the accounts service and the custody code would write.
         exchange.execute("""
                 INSERT INTO people.person (email, email_key, account)
                 VALUES ('Zoe.Lang@example.org', 'zoe.lang@example.org', 1001);
@@ -65,7 +65,7 @@ abstract class DeskCustomerCases extends DeskCases {
         browser.click("#tab-checks");
         browser.awaitText("#view", operator + ": asked for it");
         browser.click("#tab-orders");
-        // The open orders load apart, and push the button down.
+        // The open orders load separately and move the button, so wait for them.
         awaitRow("Still open");
         browser.click("#older-orders");
         awaitRow("DEC/USD Sell limit 100 1 1 at 100 Filled");

@@ -29,7 +29,7 @@ import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
 import org.flywaydb.core.Flyway;
 
-/** A node, a ledger and the operators' page, with a Prometheus that has the alerts that it is given. */
+/** Runs a node, a ledger and the operators' page, with a fake Prometheus whose alerts the test sets. */
 final class DeskExchange implements AutoCloseable {
     static final long ONE = 100_000_000L;
 

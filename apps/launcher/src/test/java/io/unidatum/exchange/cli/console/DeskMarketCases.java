@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** Listing, halting and opening markets. */
+/** Tests listing, halting and opening markets. */
 abstract class DeskMarketCases extends DeskCases {
     @Test
     void shouldHaltAMarketFromTheKeyboardAndOpenItByAnAuction() {

@@ -12,7 +12,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** Decisions about money, by one person or two. */
+/** Tests actions that move money, with and without a second operator's approval. */
 abstract class DeskMoneyCases extends DeskCases {
     @Test
     void shouldMoveMoneyAboveASumByTwoPersons() {
@@ -84,7 +84,7 @@ abstract class DeskMoneyCases extends DeskCases {
                 requestWithdrawal(1005, USD, 39 * ONE, "DE03"),
                 requestWithdrawal(1005, USD, 500 * ONE, "DE03")));
         final long first = exchange.number("SELECT min(withdrawal_id) FROM withdrawals WHERE account_id = 1005");
-        // As the ledger adapter and the accounts service have them when the operator's program gives no answer.
+        // The ledger adapter and the accounts service write these rows when the screening program does not respond.
         exchange.execute("""
                 INSERT INTO withdrawal_checks
                 SELECT withdrawal_id, 'waiting', '', 'checks' FROM withdrawals WHERE account_id = 1005;
@@ -99,7 +99,7 @@ abstract class DeskMoneyCases extends DeskCases {
         decide("#accept-customer-halexamplecom", "The customer hal@example.com is accepted");
         decide("#refuse-customer-idaexamplecom", "The customer ida@example.com is refused");
 
-        // What an operator has accepted and pays by hand counts once.
+        // A withdrawal that an operator accepts and then pays manually counts only once.
         decide("#accept-withdrawal-" + first, "The withdrawal " + first + " is accepted");
         browser.click("#to-money");
         choose("withdrawal-" + first, "mark-as-paid");
@@ -127,7 +127,7 @@ abstract class DeskMoneyCases extends DeskCases {
     private static void decide(final String button, final String result) {
         browser.click(button);
         confirm("checked", result);
-        // The list is drawn again without it, which moves the other buttons.
+        // Wait until the list is redrawn, because that moves the other buttons.
         Awaitility.await().until(() -> browser.run("return document.querySelector('" + button + "')") == null);
     }
 }

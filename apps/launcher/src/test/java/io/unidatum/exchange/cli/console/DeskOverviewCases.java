@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** Alerts, measurements, and what holds for every form and view. */
+/** Tests alerts, metrics, and the rules common to all forms and views. */
 abstract class DeskOverviewCases extends DeskCases {
     @Test
     void shouldLeadFromAnAlertToItsRunbookAndItsCommand() {
@@ -33,7 +33,7 @@ abstract class DeskOverviewCases extends DeskCases {
 
     @Test
     void shouldShowMeasurementsToOperatorsAndIncidentsToEverybody() throws SQLException {
-        // An hour as a gateway records it, of which five minutes are missing.
+        // Record an hour of gateway status with a gap of five minutes.
         exchange.execute("""
                 SELECT record_status(1, ROW(date_trunc('minute', now()) - ago * interval '1 minute', 0::bit(60),
                   0::bit(60), 0::bit(60), '{"2.0": 570, "50.0": 30}', 1500, 42, '{}', NULL)::status_minutes)

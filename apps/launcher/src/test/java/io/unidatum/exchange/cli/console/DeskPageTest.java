@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Operators run a real exchange in a real browser. Each case has accounts and markets of its own. The topics are
- * nested, so that they share the exchange and the browser.
+ * Tests the operators' page in a browser against a real exchange. Each case has its own accounts and markets. The cases
+ * are nested classes, so that they share the exchange and the browser.
  */
 @Timeout(300)
 @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})

@@ -28,7 +28,7 @@ class LoginServiceTest {
         assertThat(logins(false).accept(token, PASSWORD, code(token)).roles()).isEqualTo(ROLES);
         now = now.plusSeconds(30);
 
-        // As after a restart: from the file alone.
+        // Simulate a restart: the new service has only the file.
         final LoginService logins = logins(false);
         final String code = code(token);
         assertThat(logins.logIn("ana", PASSWORD, code).name()).isEqualTo("ana");

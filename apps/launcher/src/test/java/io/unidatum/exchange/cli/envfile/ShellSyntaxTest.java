@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scripts read a settings file as the processes do. */
+/** Checks that the shell scripts parse a settings file in the same way as the Java processes. */
 class ShellSyntaxTest {
     private static final Path DEPLOY = Path.of("../../deploy").toAbsolutePath();
     private static final String PRINT_ALL = """

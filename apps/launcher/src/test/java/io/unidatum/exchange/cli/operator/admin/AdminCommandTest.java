@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What operators type, against a node. */
+/** Runs {@code exchange admin} commands against a real node. */
 @Timeout(180)
 class AdminCommandTest {
     private static final long ONE = 100_000_000L;

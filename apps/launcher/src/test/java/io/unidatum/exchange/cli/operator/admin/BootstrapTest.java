@@ -29,7 +29,7 @@ class BootstrapTest {
             repeat.run();
 
             try (TestSession operator = cluster.connect(cluster.operatorKey())) {
-                // A version cannot be lowered, so this is refused if the repeat has gone further.
+                // A version cannot be lowered, so this is rejected if the repeated setup has raised it above 6.
                 ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(6));
                 ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(Bootstrap.ENCODING_VERSION));
             }

@@ -49,7 +49,7 @@ class DepositActionTest {
         }
     }
 
-    /** Has the cluster forget all ids so far, and returns the sequence that a ledger must have reached. */
+    /** Evicts all deposit ids from the cluster, and returns the sequence that a ledger must have reached. */
     private static long forgetIds(final ExchangeTestCluster cluster) {
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {
             final long sequence = ExchangeTestCluster.accept(

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** {@code exchange admin held}, with PostgreSQL alone. */
+/** Tests {@code exchange admin held} against PostgreSQL, without a cluster. */
 class HeldActionsTest {
     private static final HeldItem PAUSE = HeldItem.pause(5, "ETH");
     private static final String WAITS = "waiting for another person: exchange admin held release 1";

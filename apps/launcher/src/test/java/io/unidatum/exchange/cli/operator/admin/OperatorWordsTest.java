@@ -7,7 +7,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import org.junit.jupiter.api.Test;
 
-/** Times and statuses as operators write them. */
+/** Tests the parsing of times and statuses in operators' commands. */
 class OperatorWordsTest {
     @Test
     void shouldReadAndWriteTimes() {

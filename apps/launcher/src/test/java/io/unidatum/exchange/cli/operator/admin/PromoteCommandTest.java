@@ -33,7 +33,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command refuses whatever it could not finish, and then takes over. The tests share two sites, in order. */
+/**
+ * Tests the preconditions of a promotion, and then the promotion itself. The tests share two sites and run in order.
+ */
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PromoteCommandTest {
@@ -179,7 +181,7 @@ class PromoteCommandTest {
     @Order(9)
     @Slow
     void shouldCompareLogPositionsWithALeaderThatResponds() {
-        // Without further leases, the lag alone shows no loss.
+        // Stop renewing the lease, so that the reported lag does not reveal the loss.
         lease.close();
         follow(1);
         MEMBERS.forEach(PromoteCommandTest::cutOff);

@@ -103,7 +103,7 @@ final class TwoSites implements AutoCloseable {
         return HOST + ":" + witness.port();
     }
 
-    /** Begins to ask for a lease as a process of the first site, which records a revocation in the given file. */
+    /** Starts requesting a lease as a process of the first site, which records a revocation in the given file. */
     SiteLease lease(final Path file) throws IOException {
         return keep(new SiteLease(
                 new LeaseHolder(

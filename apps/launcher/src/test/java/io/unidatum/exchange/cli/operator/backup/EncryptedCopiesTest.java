@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With restic itself, into a folder. */
+/** Runs the real restic against a repository in a local folder. */
 @Needs(Tool.RESTIC)
 class EncryptedCopiesTest {
 
@@ -39,7 +39,7 @@ class EncryptedCopiesTest {
     @Slow
     void shouldKeepTheNewestCopyAfterOneThatWasKilled() throws Exception {
         copies().add(1, backup("first"));
-        // It takes the lock that pruning takes, and holds it while it waits for a new password.
+        // This command takes the same lock as pruning, and holds it while it waits for a new password.
         final Process killed = start("key", "passwd");
         final File locks = repository.resolve("locks").toFile();
         Awaitility.await().until(() -> locks.list((of, name) -> !name.contains("tmp")).length > 0);

@@ -54,7 +54,7 @@ class SecretsCommandTest {
                 .hasSameTextualContentAs(folder.resolve("webhooks/webhooks.secret"));
     }
 
-    /** Its database has one role for all. */
+    /** The database of an older deployment has a single role for all processes. */
     @Test
     void shouldLeaveAnOlderDeploymentItsOnePasswordForPostgres() throws IOException {
         secrets(Map.of()).make();

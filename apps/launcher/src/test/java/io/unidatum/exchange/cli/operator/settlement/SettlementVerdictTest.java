@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Proofs that hold, proofs that do not, and chains that say otherwise. */
+/** Tests the verdict on valid proofs, invalid proofs, and proofs that the chain contradicts. */
 class SettlementVerdictTest {
     private static final String LEAF = "7|1|100|5|1|1001|1002|33";
     private static final List<byte[]> LEAVES = List.of(
