@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 final class OpenFileLimit {
     private static final Logger LOGGER = LoggerFactory.getLogger(OpenFileLimit.class);
 
-    /** For jars, Aeron, the databases, and connections that are being refused. */
+    /** File descriptors reserved for jars, Aeron, the databases, and connections that are being refused. */
     private static final int RESERVED_FILES = 768;
 
     private OpenFileLimit() {}

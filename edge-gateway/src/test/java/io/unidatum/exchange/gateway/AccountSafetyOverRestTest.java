@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Many orders at once, quotes, positions and the switches that end all of it, over REST on a real cluster. */
+/** Tests batches, quotes, positions and kill switches over REST against a real cluster. */
 class AccountSafetyOverRestTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(11);
@@ -256,7 +256,7 @@ class AccountSafetyOverRestTest {
         return answer.text("order_id");
     }
 
-    /** The trader takes what another account quotes. */
+    /** Trades against a matching order from another account. */
     private void trade(final RestClient taker, final String side, final int quantity, final String price) {
         final String fields = ",\"type\":\"limit\",\"quantity\":" + quantity + ",\"price\":" + price + "}";
         final String otherSide = "buy".equals(side) ? "sell" : "buy";

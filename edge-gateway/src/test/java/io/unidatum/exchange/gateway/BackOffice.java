@@ -23,7 +23,7 @@ import quickfix.SessionSettings;
 import quickfix.SocketInitiator;
 import quickfix.field.MsgType;
 
-/** A back office that follows accounts with QuickFIX/J, and keeps its numbers in files. */
+/** A QuickFIX/J drop copy client that stores its sequence numbers in files. */
 final class BackOffice extends ApplicationAdapter implements AutoCloseable {
     private static final SessionID ID = new SessionID("FIX.4.4", "BOOKS", "SPOT");
 
@@ -34,7 +34,7 @@ final class BackOffice extends ApplicationAdapter implements AutoCloseable {
     private final boolean includesFirm;
     private final Initiator initiator;
 
-    /** Begins to connect; the first key is the session's own. */
+    /** Starts connecting. The first key authenticates the session. */
     BackOffice(final Path folder, final int port, final long... apiKeys) {
         this(folder, port, false, apiKeys);
     }
@@ -61,7 +61,7 @@ final class BackOffice extends ApplicationAdapter implements AutoCloseable {
         }
     }
 
-    /** Follows a master's whole firm, and its funds too. */
+    /** Creates a client that receives the order and funding events of a master account's whole firm. */
     static BackOffice ofFirm(final Path folder, final int port, final long apiKey) {
         return new BackOffice(folder, port, true, apiKey);
     }
@@ -74,7 +74,7 @@ final class BackOffice extends ApplicationAdapter implements AutoCloseable {
         Awaitility.await().until(() -> received.stream().anyMatch(condition));
     }
 
-    /** Loses its connection without a word. */
+    /** Drops the connection without a Logout. */
     void cutOff() throws Exception {
         Session.lookupSession(ID).disconnect("cut off", false);
     }

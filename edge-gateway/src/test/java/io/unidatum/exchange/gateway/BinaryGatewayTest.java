@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Market makers over the binary port: who they are, what they may send, what they hear. */
+/** Tests authentication, permitted commands and events on the binary port. */
 class BinaryGatewayTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(12);
@@ -171,7 +171,7 @@ class BinaryGatewayTest {
             final Result placed = maker.call(command);
             assertThat(placed.replayed()).isFalse();
             first.close();
-            // Sent before, at or after the move: it has its outcome, once.
+            // The retry returns the original outcome, whether it is sent before, during or after the failover.
             final Result again = maker.call(command);
             assertThat(again.reason()).isEqualTo(RejectReason.NONE);
             assertThat(again.orderId()).isEqualTo(placed.orderId());
@@ -224,7 +224,7 @@ class BinaryGatewayTest {
             assertThat(disabled.fatalReject()).isEqualTo(RejectCode.INVALID_CREDENTIALS);
         }
         try (RawBinaryClient other = connect()) {
-            // A test account beside a key would let a key's owner choose the account.
+            // Accepting a test account together with a key would let the key's owner choose any account.
             other.write(other.logon(key, SECRETS.secretOf(key, 1), 12001));
             assertThat(other.fatalReject()).isEqualTo(RejectCode.INVALID_CREDENTIALS);
         }
@@ -262,7 +262,7 @@ class BinaryGatewayTest {
         try (RawBinaryClient client = connect()) {
             client.write(client.logon(0, null, ACCOUNT)).next();
             assertThat(client.write(administration).reject()).isEqualTo(RejectCode.COMMAND_NOT_ALLOWED);
-            // Byte by byte is as good as at once.
+            // The gateway must reassemble a frame that arrives one byte at a time.
             for (final byte one : trading) {
                 client.write(new byte[] {one});
             }
@@ -283,7 +283,7 @@ class BinaryGatewayTest {
                     .isEqualTo(RejectCode.BAD_FRAME);
         }
         try (RawBinaryClient beforeLogon = connect()) {
-            // What a batch may be long is too long for who is not logged on.
+            // A frame as long as a batch is rejected before logon.
             assertThat(beforeLogon
                             .write(new byte[] {0, 0, 0x20, 0, (byte) 0xeb, 0x50})
                             .fatalReject())

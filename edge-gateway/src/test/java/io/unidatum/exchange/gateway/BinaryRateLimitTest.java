@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A client that sends more than its session may, cancels included. */
+/** Tests a binary client that exceeds its session's rate limit, which also counts cancels. */
 class BinaryRateLimitTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(24);

@@ -32,7 +32,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A market maker of a test: a binary client that remembers what it hears. */
+/** A binary test client that records the events it receives. */
 final class BinaryTrader implements BinaryEventListener, AutoCloseable {
     static final long ONE = 100_000_000L;
 
@@ -43,16 +43,13 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
     private final BinaryClient client;
 
     /**
-     * What became of a command.
+     * The result of a command.
      *
-     * @param account that it acted for.
-     * @param reason NONE if it was accepted.
-     * @param status of the order.
-     * @param orderId of the order.
-     * @param replayed true if it was remembered.
-     * @param lastSequence of its events.
+     * @param reason NONE if the command was accepted.
+     * @param replayed whether the outcome is that of an earlier attempt.
+     * @param lastSequence the sequence of the command's last event.
      * @param failure null if there is an outcome.
-     * @param code of the gateway's reject.
+     * @param code the reject code, if the gateway rejected the command.
      */
     record Result(
             long account,
@@ -82,7 +79,7 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
         return client;
     }
 
-    /** A limit order for 1 of instrument 2, with account and actor of somebody else in it. */
+    /** Encodes a limit order for one unit of instrument 2, with a false account and actor. */
     static UnsafeBuffer order(final Side side, final long price, final String clientOrderId) {
         return order(2, side, price, clientOrderId);
     }

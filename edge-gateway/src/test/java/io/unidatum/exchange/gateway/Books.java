@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.agrona.CloseHelper;
 
 /**
- * A database of a real PostgreSQL, and the real ledger adapter that writes it and can be stopped and started. Not
+ * A PostgreSQL database and the real ledger adapter that writes to it. Tests can stop and restart the adapter. Not
  * thread safe.
  */
 final class Books implements AutoCloseable {
@@ -38,12 +38,11 @@ final class Books implements AutoCloseable {
         ledger = LedgerAdapter.launch(ctx);
     }
 
-    /** Where the tables are. */
     String postgresUrl() {
         return postgres.url(database);
     }
 
-    /** Lets a gateway use this database. */
+    /** Configures a gateway to use this database. */
     void configure(final GatewayContext ctx) {
         ctx.neighbours.postgresUrl = postgresUrl();
         ctx.neighbours.postgresUser = TestPostgres.USER;
@@ -63,7 +62,7 @@ final class Books implements AutoCloseable {
         await().until(() -> ledger.committedSequence() >= sequence);
     }
 
-    /** A gateway that reads old orders here, waits for them so long, and may not have caught up yet. */
+    /** Starts a gateway with the given timeout for reading old orders, without waiting for it to catch up. */
     EdgeGateway startGateway(final Duration readWait) {
         return exchange.startGateway(ctx -> {
             configure(ctx);
@@ -72,12 +71,12 @@ final class Books implements AutoCloseable {
         });
     }
 
-    /** A gateway that has caught up, and waits for old orders until they are there. */
+    /** Starts a gateway with a generous timeout for reading old orders, and waits until it is ready. */
     EdgeGateway gateway() {
         return gateway(READ_WAIT);
     }
 
-    /** A gateway that has caught up. */
+    /** Starts a gateway and waits until it is ready. */
     EdgeGateway gateway(final Duration readWait) {
         final EdgeGateway gateway = startGateway(readWait);
         new RestClient(gateway.restPort()).awaitReady();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Logical connections over WebSocket, and what becomes of their orders. */
+/** Tests cancel-on-disconnect for logical connections over WebSocket. */
 class CancelOnDisconnectTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(13);
@@ -24,7 +24,7 @@ class CancelOnDisconnectTest {
     private static final String ORDER =
             "{\"symbol\":\"BTC13/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":7}";
 
-    /** For the tests that break a cluster of their own. */
+    /** An order in a standard market, for the tests that launch their own cluster. */
     private static final String STANDARD_ORDER = ORDER.replace("BTC13", "BTC");
 
     private static EdgeGateway gateway;
@@ -41,7 +41,7 @@ class CancelOnDisconnectTest {
     @AfterEach
     void cancelAll() {
         assertThat(trader.delete("/api/v1/orders?all=true").status()).isEqualTo(200);
-        // A closed socket's connection ends a moment later, and the next test must not see it.
+        // The logical connection ends shortly after its socket closes, and the next test must not see it.
         SANDBOX.awaitSeen();
         await().untilAsserted(() -> assertThat(
                         trader.get("/api/v1/account/risk").json().get("connections"))
@@ -124,7 +124,7 @@ class CancelOnDisconnectTest {
                 assertThat(trader.get("/api/v1/orders/" + orderId).text("status"))
                         .isEqualTo("new");
             }
-            // The third had no grace period.
+            // The third connection had no grace period.
             awaitCancelled(trader, orderId, "disconnect");
         }
     }
@@ -247,13 +247,13 @@ class CancelOnDisconnectTest {
                         .post("/api/v1/orders", STANDARD_ORDER)
                         .text("order_id");
                 exchange.cluster().abort(0);
-                // Long enough for the gateway to give up its session.
+                // Keep the node down until the gateway has abandoned its session.
                 await().until(() -> "NO_LEADER"
                         .equals(client.post("/api/v1/orders", STANDARD_ORDER).code()));
                 exchange.cluster().start(0);
                 await().until(() ->
                         client.post("/api/v1/orders", STANDARD_ORDER).status() == 201);
-                // The cluster has closed the old session, and taken the connection for lost, by then.
+                // By now the cluster has closed the old session and marked the connection as lost.
                 await().until(() -> "open"
                         .equals(client.get("/api/v1/account/risk")
                                 .json()

@@ -63,7 +63,7 @@ class CancelReplaceTest {
         trader.send("POST", REPLACE, bid(11) + STOP + SAME_NAME);
         trader.send("POST", REPLACE, bid(12) + STOP + SAME_NAME);
 
-        // It is refused for as long as its signature could be that of the earlier request.
+        // The request is rejected for as long as its signature could be that of the earlier one.
         await().until(() ->
                 trader.send("POST", REPLACE, bid(11) + STOP + SAME_NAME).status() == 200);
 
@@ -76,7 +76,7 @@ class CancelReplaceTest {
 
         final Answer first = trader.send("POST", REPLACE, bid(10) + ALLOW + SAME_NAME);
         final long placedMs = first.json().findValue("transactTime").asLong();
-        // From then on, a new signature lets a rejected request be tried anew.
+        // After this delay, a rejected request can be retried with a new signature.
         await().until(() -> System.currentTimeMillis() > placedMs + 1_200);
 
         assertThat(results(first)).isEqualTo("409 FAILURE SUCCESS");

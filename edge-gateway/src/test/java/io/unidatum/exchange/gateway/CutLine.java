@@ -11,7 +11,7 @@ import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A line to a server of this machine that can be cut: connections end, and new ones come to nothing. */
+/** A TCP proxy to a local server. Cutting it closes existing connections and makes new ones fail. */
 final class CutLine implements AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final ServerSocket server;
@@ -28,7 +28,7 @@ final class CutLine implements AutoCloseable {
         return new CutLine(URI.create(jdbcUrl.substring("jdbc:".length())).getPort());
     }
 
-    /** Rewrites a URL of the server so that it leads through this line. */
+    /** Rewrites a URL of the server to go through this proxy. */
     String reroute(final String url) {
         return url.replace(":" + target + "/", ":" + port() + "/");
     }
@@ -60,13 +60,13 @@ final class CutLine implements AutoCloseable {
                 sockets.add(client);
                 sockets.add(there);
                 if (isCut) {
-                    // The line was cut while this connection was being made.
+                    // The proxy was cut while this connection was being established.
                     client.close();
                 }
                 start(() -> copy(client, there));
                 start(() -> copy(there, client));
             } catch (final IOException ex) {
-                // Closed, here or there.
+                // The proxy or the target server has closed.
             }
         }
     }
@@ -76,7 +76,7 @@ final class CutLine implements AutoCloseable {
                 OutputStream out = to.getOutputStream()) {
             in.transferTo(out);
         } catch (final IOException ex) {
-            // One side has gone, so the other goes too.
+            // One side has disconnected; the other is closed below.
         } finally {
             sockets.remove(from);
             close(to);

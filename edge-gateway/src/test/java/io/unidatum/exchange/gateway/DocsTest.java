@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The documentation that a gateway serves: it can be read and searched, and its first programs run. */
+/** Checks that the documentation served by a gateway can be read and searched, and that its examples run. */
 class DocsTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(57);

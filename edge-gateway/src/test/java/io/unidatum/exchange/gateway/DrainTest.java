@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A gateway that is stopped while its clients are at work. */
+/** Tests the graceful shutdown of a gateway with active clients. */
 class DrainTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(25);
@@ -21,10 +21,10 @@ class DrainTest {
 
     private final AtomicLong nowNs = new AtomicLong();
 
-    /** How far the gateway's clock moves each time that it is read. */
+    /** The amount by which the gateway's clock advances on each read. */
     private volatile long stepNs;
 
-    /** A gateway whose clock stands still would never finish closing. */
+    /** A gateway with a frozen clock would never finish closing. */
     @AfterEach
     void letTimePass() {
         stepNs = QUIET.toNanos() / 20;
@@ -32,7 +32,7 @@ class DrainTest {
 
     @Test
     void shouldServeUntilItsClientsHaveGone() throws Exception {
-        // The clients' leaving ends the drain, not its limit.
+        // With this long timeout, the drain can end only because the clients have left.
         final EdgeGateway gateway = SANDBOX.gateway(ctx -> {
             ctx.limits.drainQuiet = QUIET;
             ctx.nanoClock = () -> nowNs.addAndGet(stepNs);
@@ -42,7 +42,7 @@ class DrainTest {
         final AtomicBoolean leaving = new AtomicBoolean();
         final AtomicInteger answered = new AtomicInteger();
         final Thread client = new Thread(() -> {
-            // As a load balancer does: away once it is told, and not before.
+            // Like a load balancer, keep sending requests until signalled to stop.
             while (!leaving.get()) {
                 final Answer order = rest.order("buy", "1", "50");
                 assertThat(order.status()).isEqualTo(201);

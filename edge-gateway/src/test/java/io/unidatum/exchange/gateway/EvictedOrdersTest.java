@@ -19,7 +19,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Gateways whose history cache is empty give the same results as one that has everything, or say that they cannot. */
+/**
+ * A gateway with an empty history cache must return the same results as one with a full cache, or report that it
+ * cannot.
+ */
 class EvictedOrdersTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(87);

@@ -54,7 +54,7 @@ final class Exchange implements AutoCloseable {
         startPublisher(redisPort);
     }
 
-    /** One exchange for all tests of this JVM that do not break it. */
+    /** Returns the exchange shared by all tests in this JVM that inject no faults. */
     static synchronized Exchange shared() {
         if (shared == null) {
             shared = launch(1);
@@ -86,7 +86,7 @@ final class Exchange implements AutoCloseable {
             context.members = cluster.members();
             context.feedPort = feedPort;
             context.statusPort = feedPort + 1;
-            // Without Redis, it retries a port in its own block, which no other test can be given.
+            // Without Redis, the publisher retries a port in its own block, which no other test can be given.
             context.redis = RedisAddress.of("127.0.0.1", redisPort == NO_REDIS ? feedPort + 2 : redisPort);
             publisher = MarketDataPublisher.launch(context);
         } catch (final IOException ex) {
@@ -94,7 +94,7 @@ final class Exchange implements AutoCloseable {
         }
     }
 
-    /** Where its publisher sends to. */
+    /** Returns the endpoints of the market data feed. */
     List<String> feeds() {
         return List.of("127.0.0.1:" + feedPort);
     }
@@ -130,14 +130,14 @@ final class Exchange implements AutoCloseable {
         return gateway;
     }
 
-    /** Gives an account an API key; permissions are read and, if asked for, trade. */
+    /** Creates an API key with read permission and, optionally, trade permission. */
     long createApiKey(final long account, final boolean mayTrade, final boolean enabled) {
         final long apiKeyId = new Random().nextLong(1, Long.MAX_VALUE);
         setApiKey(account, apiKeyId, 1, mayTrade, enabled);
         return apiKeyId;
     }
 
-    /** Gives an account an API key that is good from some addresses only. */
+    /** Creates an API key that is restricted to the given IP networks. */
     long createApiKey(final long account, final String networks) {
         final long apiKeyId = new Random().nextLong(1, Long.MAX_VALUE);
         setApiKey(account, apiKeyId, 1, true, true, networks);
@@ -176,7 +176,7 @@ final class Exchange implements AutoCloseable {
         operate(new TestCommands.Command(new UnsafeBuffer(buffer, 0, length), high, low));
     }
 
-    /** Limits of an account in an instrument, 0 for none. */
+    /** Sets an account's limits in an instrument; 0 means no limit. */
     void setAccountLimits(
             final long account,
             final long instrumentId,

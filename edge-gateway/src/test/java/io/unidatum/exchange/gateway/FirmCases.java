@@ -527,9 +527,9 @@ abstract class FirmCases {
                 .toList();
     }
 
-    /** Places an order, which must end as its preview said. */
+    /** Places an order and checks that the result matches its preview. */
     private Answer previewed(final long key, final String order) {
-        // Through the cluster, so that the gateway has heard of all that came before.
+        // Make a round trip through the cluster, so that the gateway has seen all earlier events.
         final String now = rest.as(STRANGER)
                 .post(ACCOUNT + "cancel-all-after", json("{'timeout_ms':86400000}"))
                 .text("sequence");

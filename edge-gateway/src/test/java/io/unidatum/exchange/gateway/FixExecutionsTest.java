@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What happened to accounts, told live and from PostgreSQL: clients must read the same, from wherever they go on. */
+/** Checks that live executions equal those read from PostgreSQL, at whichever position a client resumes. */
 @Slow
 class FixExecutionsTest {
     @RegisterExtension
@@ -72,7 +72,7 @@ class FixExecutionsTest {
         }
     }
 
-    /** Makes trades of every kind while somebody comes and goes, and returns the id of the last order. */
+    /** Makes trades of every kind while a listener subscribes and unsubscribes. Returns the id of the last order. */
     private static long trade(final FollowedAccounts accounts) {
         try (RandomTrading trading = RandomTrading.begin(rest, SANDBOX.firstAccount(), 11)) {
             for (int i = 0; i < 12; i++) {
@@ -95,7 +95,7 @@ class FixExecutionsTest {
             }
             trading.end();
         }
-        // Those that expire do so by themselves, and this is the last word.
+        // Wait for the GTD orders to expire, so that the order below causes the last event.
         await().until(() -> rest.as(51002)
                 .get("/api/v1/orders?status=open")
                 .json()

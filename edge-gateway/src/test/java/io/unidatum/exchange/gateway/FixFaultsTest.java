@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import quickfix.Message;
 
-/** What a client over FIX has to expect when something that it needs goes away. */
+/** Tests FIX sessions when a component that they depend on fails. */
 class FixFaultsTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(52);

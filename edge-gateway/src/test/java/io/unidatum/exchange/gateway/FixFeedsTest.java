@@ -33,8 +33,8 @@ import quickfix.Group;
 import quickfix.Message;
 
 /**
- * What FIX tells of accounts and markets, compared with what REST says of them. The cluster is not shared,
- * because {@link FirmCases} changes the fee tiers.
+ * Compares FIX drop copies and market data with the REST responses. The cluster is not shared, because
+ * {@link FirmCases} changes the fee tiers.
  */
 class FixFeedsTest {
     private static final List<Long> ACCOUNTS = List.of(1001L, 1002L);
@@ -107,7 +107,7 @@ class FixFeedsTest {
             final List<Message> own = reports.stream()
                     .filter(report -> BackOffice.text(report, 1).equals(Long.toString(account)))
                     .toList();
-            // Older orders are told of by what happens to them, if anything does.
+            // Orders from before the session are reported only if they change.
             final long firstOrder = own.stream()
                     .filter(report -> BackOffice.text(report, 150).equals("0"))
                     .mapToLong(report -> Long.parseLong(BackOffice.text(report, 37)))
@@ -205,7 +205,7 @@ class FixFeedsTest {
                 trading.awaitOrders(200);
                 trading.end();
             }
-            // A book that the publisher is still changing may never be sent as it is: wait for a last order.
+            // The publisher may skip intermediate books, so place a final order and wait for it.
             assertThat(rest.as(1003).order("buy", "1", "79").status()).isEqualTo(201);
             final JsonNode expected = await().until(
                             () -> rest.get("/api/v1/market/DEC-USD/orderbook?depth=1000")
@@ -273,7 +273,7 @@ class FixFeedsTest {
         final String libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> new File(entry).getName().matches("(quickfixj|mina|slf4j-api)-.*"))
                 .collect(Collectors.joining(File.pathSeparator));
-        // Once, and not in each run: compiling costs several times what the session does.
+        // Compile only once, because compiling takes several times as long as the session.
         final String[] compilation = {
             "-proc:none", "-cp", libraries, "-d", folder.toString(), "../docs/examples/FirstFix.java"
         };
@@ -290,7 +290,7 @@ class FixFeedsTest {
             final ProcessBuilder builder = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),
-                            // It ends soon: the second compiler would double the cost.
+                            // The process is short-lived, and the C2 compiler would double its cost.
                             "-XX:TieredStopAtLevel=1",
                             "-XX:+UseSerialGC",
                             "-cp",

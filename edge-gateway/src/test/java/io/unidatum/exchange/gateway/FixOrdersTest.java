@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import quickfix.Message;
 
-/** An institution's client trades over FIX with an API key and TLS, and finds over REST what it was told. */
+/** Trades over FIX with an API key and TLS, and compares the execution reports with REST. */
 class FixOrdersTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(53);
@@ -163,7 +163,10 @@ class FixOrdersTest {
         }
     }
 
-    /** A stop that the market has passed by more than the protection band sells nothing: its owner must hear why. */
+    /**
+     * A stop that the market has passed by more than the protection band sells nothing. The report must give the
+     * reason.
+     */
     @Test
     void shouldSayWhyAStopThatComesTooLateSellsNothing() {
         rest.as(53005).order("buy", "2", "60");

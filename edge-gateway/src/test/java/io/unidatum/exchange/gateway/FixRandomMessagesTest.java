@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-/** Messages without sense break nothing: each is answered, and the session goes on. */
+/** Fuzzes a FIX session. Every message must get a response, and the session must survive. */
 class FixRandomMessagesTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(54);

@@ -14,10 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The FIX community's cases for sessions, as far as they apply to an acceptor: what is wrong is answered as the
- * standard says, and what is right goes on.
- */
+/** Runs the FIX Trading Community's session-level test cases that apply to an acceptor. */
 class FixSessionTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(55);
@@ -99,7 +96,7 @@ class FixSessionTest {
             client.echo();
             client.send("35=1|" + client.header(2) + "43=Y|122=" + RawFixClient.time(-1) + "|112=again|");
             assertThat(client.echo()).isEmpty();
-            // A repetition must say when it was sent first, and that was not after this one.
+            // A possible duplicate needs an OrigSendingTime that is not later than its SendingTime.
             client.send("35=1|" + client.header(2) + "43=Y|112=again|");
             assertThat(client.read()).contains("|35=3|").contains("|371=122|");
             client.send("35=1|" + client.header(2) + "43=Y|122=" + RawFixClient.time(60) + "|112=again|");
@@ -214,7 +211,7 @@ class FixSessionTest {
             client.send("35=4|", "36=20|");
             client.next(20);
             assertThat(client.echo()).isEmpty();
-            // Back is not possible without a new log-on.
+            // A SequenceReset cannot lower the sequence number.
             client.send("35=4|" + client.header(client.next()) + "36=5|");
             assertThat(client.read()).contains("|35=3|").contains("|373=5|");
         }
@@ -224,7 +221,7 @@ class FixSessionTest {
         }
     }
 
-    /** QuickFIX for C++ and Python counts each Logout, also those of log-ons that were refused. */
+    /** QuickFIX for C++ and Python counts every Logout, including those that refuse a Logon. */
     @Test
     void shouldGoOnBehindWhatAClientHasCounted() {
         final String name = name();
@@ -259,7 +256,7 @@ class FixSessionTest {
         try (RawFixClient client = new RawFixClient(port(), name)) {
             client.logOn(55001);
             client.echo();
-            // Without a log-out, the gateway may hear of the connection's end after the next log-on.
+            // Without a Logout, the gateway may detect the disconnect only after the next Logon.
             client.send("35=5|", "");
             assertThat(client.read()).contains("|35=5|");
         }
@@ -309,7 +306,7 @@ class FixSessionTest {
         }
     }
 
-    /** The gateway may hear of the old connection's end after the new log-on, or not have stored its numbers yet. */
+    /** The new Logon may arrive before the gateway has detected the disconnect or stored the sequence numbers. */
     @Test
     void shouldNotAskForTheLastMessageOfAClientThatLostItsConnection() {
         final String name = name();

@@ -29,15 +29,15 @@ import quickfix.FieldNotFound;
 import quickfix.Message;
 
 /**
- * Gateways die and stand still while an institution trades. Its client goes on at another one with the same sequence
- * numbers, and in the end it has been told of each order and trade exactly once.
+ * Kills and pauses gateways while a FIX client trades. The client must resume at another gateway with the same sequence
+ * numbers, and receive each order and trade report exactly once.
  */
 @Slow
 class FixTakeoverTest {
     private static final long ACCOUNT = 1005;
     private static final int ORDERS = 400;
 
-    /** Longer than a gateway may stand still (10 s), and than a client waits for a heartbeat (12 s). */
+    /** Exceeds both the gateway's stall limit (10 s) and the client's heartbeat timeout (12 s). */
     private static final Duration PAUSE = Duration.ofSeconds(14);
 
     @TempDir
@@ -138,7 +138,7 @@ class FixTakeoverTest {
                 final String order = "p" + i;
                 sent.put(order, LocalDateTime.now(ZoneOffset.UTC));
                 traders.forEach(trader -> trader.send("D", "11=" + order + "|55=DECUSD|54=1|40=2|38=1|44=40"));
-                // The first of them are under way when the gateway stops.
+                // The first orders are in flight when the gateway stops.
                 TimeUnit.MILLISECONDS.sleep(i < 10 ? 2 : 550);
             }
             pause.join();
@@ -165,7 +165,10 @@ class FixTakeoverTest {
         return all;
     }
 
-    /** A client may take so long to leave that its first orders come too late; and who wakes has no cluster at once. */
+    /**
+     * Two rejects are legitimate: an order can expire during a slow failover, and a resumed gateway is briefly
+     * disconnected from the cluster.
+     */
     private static void assertRightlyRefused(final Message refusal, final LocalDateTime sent) throws FieldNotFound {
         assertThat(FixTrader.text(refusal, 58)).containsAnyOf("arrived too late", "was not sent");
         if (FixTrader.text(refusal, 58).contains("arrived too late")) {
@@ -174,7 +177,7 @@ class FixTakeoverTest {
         }
     }
 
-    /** What each order came to, as the client was told. */
+    /** Returns the final state of each order according to the execution reports. */
     private static Map<String, String> told(final FixTrader trader) {
         final Map<String, String> last = new TreeMap<>();
         for (final Message message : trader.received) {
@@ -200,7 +203,7 @@ class FixTakeoverTest {
     private static void assertNothingTwice(final FixTrader trader) {
         final List<String> ids = new ArrayList<>();
         for (final Message message : trader.received) {
-            // A refusal has none.
+            // A reject has no ExecID.
             if (message.isSetField(17)) {
                 ids.add(FixTrader.text(message, 17));
             }
@@ -208,7 +211,7 @@ class FixTakeoverTest {
         assertThat(new HashSet<>(ids)).hasSameSizeAs(ids);
     }
 
-    /** What each order came to, as REST has it. */
+    /** Returns the final state of each order according to REST. */
     private static Map<String, String> rest() {
         final RestClient client = new RestClient(steady.restPort()).as(ACCOUNT);
         final Map<String, String> all = new TreeMap<>();

@@ -33,16 +33,16 @@ import quickfix.field.RawDataLength;
 import quickfix.field.Username;
 
 /**
- * An institution's order management: QuickFIX/J as it is published, with the exchange's dictionary. It knows several
- * gateways, and goes on at the next one by itself.
+ * An order entry client that uses unmodified QuickFIX/J with the exchange's dictionary. It fails over between gateways
+ * automatically.
  */
 final class FixTrader extends ApplicationAdapter implements AutoCloseable {
     private static final long MAX_TEST_ACCOUNT = 1_000_000;
 
-    /** All messages but those of the session itself. */
+    /** The application messages received. */
     final List<Message> received = new CopyOnWriteArrayList<>();
 
-    /** What the exchange said when it ended the session. */
+    /** The Logout messages received from the exchange. */
     final List<Message> farewells = new CopyOnWriteArrayList<>();
 
     private final long apiKeyId;
@@ -50,18 +50,18 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
     private final Initiator initiator;
 
     /**
-     * Constructs a client that is logged on.
+     * Creates a client and logs on.
      *
-     * @param name of its session.
-     * @param apiKeyId that signs; one of a test account's numbers for no signature.
-     * @param trustStore that has the gateway's certificate, null for no TLS.
-     * @param ports of gateways.
+     * @param name the SenderCompID.
+     * @param apiKeyId the signing key, or a test account's id for an unsigned Logon.
+     * @param trustStore holds the gateway's certificate; null for plaintext.
+     * @param ports the gateways' ports.
      */
     FixTrader(final String name, final long apiKeyId, final Path trustStore, final int... ports) {
         this(name, apiKeyId, trustStore, List.of(), ports);
     }
 
-    /** Constructs a client with choices in its log-on, such as {@code 25101=Y}. */
+    /** Creates a client with extra Logon fields, such as {@code 25101=Y}. */
     FixTrader(
             final String name,
             final long apiKeyId,
@@ -71,7 +71,7 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
         this(name, apiKeyId, trustStore, FixPurpose.ORDERS.dictionary(), choices, ports);
     }
 
-    /** Constructs a client with a dictionary of its own. */
+    /** Creates a client with a custom dictionary. */
     FixTrader(
             final String name,
             final long apiKeyId,
@@ -126,9 +126,8 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
     /**
      * Sends a message.
      *
-     * @param type of the message.
-     * @param fields as in {@code 11=a|55=DECUSD}.
-     * @param orders of a list, written alike.
+     * @param fields the body, such as {@code 11=a|55=DECUSD}.
+     * @param orders the orders of a list, in the same format.
      */
     void send(final String type, final String fields, final String... orders) {
         final Message message = new Message();
@@ -149,7 +148,6 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
         }
     }
 
-    /** Waits for a report. */
     Message report(final String name, final char execType) {
         return await(message -> text(message, ClOrdID.FIELD).equals(name)
                 && text(message, ExecType.FIELD).equals(String.valueOf(execType)));

@@ -25,7 +25,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-/** The executions of a gateway, without the gateway. Thread safe. */
+/** Runs the gateway's execution feed without the rest of the gateway. Thread safe. */
 final class FollowedAccounts implements AutoCloseable {
     private final ClusterClient client;
     private final History history;
@@ -62,7 +62,7 @@ final class FollowedAccounts implements AutoCloseable {
         AgentRunner.startOnThread(runner);
     }
 
-    /** Begins to listen behind a position. */
+    /** Subscribes to the changes after a position. */
     Told follow(final Set<Long> accounts, final long afterPosition) {
         final Told told = new Told();
         told.following = executions.followAll(accounts, false, afterPosition, told::add, () -> true);
@@ -74,7 +74,7 @@ final class FollowedAccounts implements AutoCloseable {
         CloseHelper.quietCloseAll(runner, history, client);
     }
 
-    /** What somebody has been told, in the order in which it came. */
+    /** The changes that one subscriber has received, in order of arrival. */
     static final class Told implements AutoCloseable {
         private final List<AccountChange> changes = new CopyOnWriteArrayList<>();
         private Following following;
@@ -93,12 +93,12 @@ final class FollowedAccounts implements AutoCloseable {
                             && execution.order().orderId() == orderId);
         }
 
-        /** As clients read it. */
+        /** Formats changes as clients receive them. */
         static List<String> texts(final List<AccountChange> changes) {
             return changes.stream()
                     .map(change -> change instanceof Execution execution
                             ? ReportWriter.of(execution).toString().replace('\u0001', '|')
-                            // The tables have microseconds.
+                            // PostgreSQL stores times with microsecond precision.
                             : change.toString().replaceFirst("[0-9]{3}]$", "]"))
                     .toList();
         }

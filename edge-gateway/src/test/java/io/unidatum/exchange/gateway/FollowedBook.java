@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A book that a client of the spot API keeps: a snapshot, and the changes behind it. */
+/** A spot API client's local order book, built from a snapshot and the updates that follow it. */
 final class FollowedBook {
     private final Map<BigDecimal, BigDecimal> bids = new TreeMap<>();
     private final Map<BigDecimal, BigDecimal> asks = new TreeMap<>();
@@ -21,7 +21,7 @@ final class FollowedBook {
         return sequence;
     }
 
-    /** Takes in a change, or passes over one that the snapshot has already. */
+    /** Applies an update, unless the snapshot already includes it. */
     void on(final JsonNode update) {
         if (update.get("u").asLong() <= sequence) {
             return;

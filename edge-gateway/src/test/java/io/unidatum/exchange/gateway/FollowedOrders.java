@@ -38,7 +38,7 @@ final class FollowedOrders {
         return sequence;
     }
 
-    /** Bids, then asks; each in the order in which they trade. */
+    /** Returns the bids and then the asks, each in matching priority. */
     List<Order> orders() {
         return orders.values().stream()
                 .sorted(Comparator.comparingInt(Order::side)

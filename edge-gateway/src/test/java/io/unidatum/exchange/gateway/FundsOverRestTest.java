@@ -27,14 +27,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Deposits, withdrawals and proofs as the gateway asks the ledger adapter for them, which is what it would answer. */
+/** Tests the REST endpoints for deposits, withdrawals and proofs against a fake ledger adapter. */
 class FundsOverRestTest {
     private static final String ADDRESS = "DEC4dc74d361ff245706ca27106e0e28e8ef3da2dbd";
     private static final String PATH = "/api/v1/account/withdrawals";
     private static final List<String> ENDPOINTS = List.of(
             "/internal/withdrawals", "/internal/deposits", "/internal/deposit-address", "/internal/settlement/trades");
 
-    /** What the ledger adapter answers. It runs as long as the gateway, which keeps its connections to it. */
+    /** The fake ledger adapter's handlers. It must run as long as the gateway, which keeps its connections open. */
     private static final Map<String, JsonEndpoint> ANSWERS = new ConcurrentHashMap<>();
 
     private static Exchange exchange;
@@ -267,12 +267,12 @@ class FundsOverRestTest {
         assertThat(assets.get(0).at("/withdrawals").has("enabled")).isTrue();
     }
 
-    /** The cluster alone holds the money: neither the ledger adapter nor the chain has to be there. */
+    /** Placing the hold needs only the cluster, not the ledger adapter or the chain. */
     @Test
     void shouldHoldAWithdrawalOnceHoweverOftenItIsAskedFor() {
         exchange.operate(TestCommands.withdrawalRules(ExchangeTestCluster.DEC, 10_000_000L, 100_000_000L));
         try (EdgeGateway alone = gateway(FreePorts.basePort(1))) {
-            // An account that no other test here asks for: another gateway knows of its withdrawal a moment later.
+            // Use an account that no other test reads, because the other gateway sees the withdrawal slightly later.
             final RestClient owner = new RestClient(alone.restPort()).as(1012).with("Idempotency-Key", "rent");
             final BigDecimal available = dec(owner, "available");
             final BigDecimal held = dec(owner, "held");

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** A gateway in a process of its own, which can be killed and suspended. Starts again on the same ports. */
+/** Runs a gateway in a separate process, which can be killed, suspended, and restarted on the same ports. */
 final class GatewayProcess implements AutoCloseable {
     private static final Duration START = Duration.ofSeconds(60);
 
@@ -31,12 +31,11 @@ final class GatewayProcess implements AutoCloseable {
     private Process process;
 
     /**
-     * Constructs a gateway that does not run yet.
+     * Prepares a gateway without starting it.
      *
-     * @param exchange that it belongs to.
-     * @param postgresUrl of old orders.
-     * @param readWait how long it waits for them.
-     * @param folder for all its files: one that is killed clears nothing away.
+     * @param postgresUrl the database of old orders.
+     * @param readWait the timeout for reading old orders.
+     * @param folder holds all of the gateway's files, because a killed process does not clean up.
      */
     GatewayProcess(final Exchange exchange, final String postgresUrl, final Duration readWait, final Path folder) {
         final Path key = folder.resolve("gateway.key");
@@ -68,7 +67,6 @@ final class GatewayProcess implements AutoCloseable {
                 readWait.toString()));
     }
 
-    /** The process itself. */
     @SuppressWarnings("try")
     public static void main(final String[] args) throws IOException {
         final int port = Integer.parseInt(args[2]);
@@ -101,12 +99,12 @@ final class GatewayProcess implements AutoCloseable {
         return firstPort + 1;
     }
 
-    /** Where it takes orders over FIX; market data and drop copies follow. */
+    /** Returns the FIX order entry port. The next two ports serve market data and drop copies. */
     int fixPort() {
         return firstPort + 2;
     }
 
-    /** Starts it and waits until it answers, whatever it says. */
+    /** Starts the process and waits for an HTTP response of any status. */
     void start() throws IOException {
         final List<String> own = new ArrayList<>(command);
         own.add(folder.resolve("aeron-" + starts++).toString());
@@ -129,12 +127,12 @@ final class GatewayProcess implements AutoCloseable {
         return process != null && process.isAlive();
     }
 
-    /** Ends it without a word, as a loss of power does. */
+    /** Kills the process with SIGKILL. */
     void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
 
-    /** Lets it stand still for a while, as a machine that is moved does. */
+    /** Suspends the process, as the migration of a virtual machine would. */
     void suspend(final Duration pause) throws IOException, InterruptedException {
         signal("STOP");
         TimeUnit.MILLISECONDS.sleep(pause.toMillis());
@@ -149,7 +147,7 @@ final class GatewayProcess implements AutoCloseable {
     }
 
     private void signal(final String name) throws IOException, InterruptedException {
-        // The shell's built-in, because a kill program is not installed everywhere.
+        // Use the shell's built-in, because a kill program is not installed everywhere.
         final int result = new ProcessBuilder("sh", "-c", "kill -s " + name + " " + process.pid())
                 .start()
                 .waitFor();

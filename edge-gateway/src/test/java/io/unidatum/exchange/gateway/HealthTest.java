@@ -22,8 +22,9 @@ import org.junit.jupiter.api.Test;
 import redis.embedded.RedisServer;
 
 /**
- * Each component is taken away and brought back: /health must name it, and then clear it. Members, the
- * md-publisher, PostgreSQL and Redis are real; the ledger-adapter is what it would answer, also of the DeCoin node.
+ * Stops and restarts each component, and checks that {@code /health} reports the failure and the recovery. The cluster,
+ * the market data publisher, PostgreSQL and Redis are real. The ledger adapter, which also reports on the DeCoin node,
+ * is a fake.
  */
 class HealthTest {
     private static final int INSTRUMENTS = 4;
@@ -211,7 +212,9 @@ class HealthTest {
         listener.close();
     }
 
-    /** A gateway that starts now cannot ask how far the journal goes: the key may have been switched off since. */
+    /**
+     * A gateway that starts now cannot query the journal's end, so it cannot rule out that the key has been revoked.
+     */
     private static void shouldTakeCancelsAloneUntilItKnowsWhichKeysAreGood(final Exchange exchange, final long key) {
         try (EdgeGateway late = exchange.startGateway(ctx -> ctx.limits.leaderTimeout = Duration.ofMillis(2_500))) {
             final RestClient trader = new RestClient(late.restPort());

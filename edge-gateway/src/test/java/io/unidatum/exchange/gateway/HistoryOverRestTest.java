@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What happened, read at two gateways while it goes on, and compared with the cluster's journal. */
+/** Reads history from two gateways during trading, and compares it with the journal. */
 class HistoryOverRestTest {
     private static final ApiDescription API = new ApiDescription();
     private static final long NS_PER_MS = 1_000_000;
@@ -36,7 +36,7 @@ class HistoryOverRestTest {
         books = new Books(exchange);
         first = books.gateway();
         trade(1);
-        // From a state image, and with a feed that has told it nothing of the past.
+        // The second gateway starts from a state image, and has received no earlier market data.
         exchange.cluster().takeSnapshot();
         second = books.gateway();
     }
@@ -50,7 +50,7 @@ class HistoryOverRestTest {
     void shouldHaveTheCandlesOfTheJournalAtEachGateway() {
         final List<JournalTrades.Trade> trades = JournalTrades.read(exchange.cluster(), trade(2));
         final long lastMs = trades.get(trades.size() - 1).timeNs() / NS_PER_MS;
-        // A candle more without a trade: its prices are the close before.
+        // Wait for a candle without trades, whose prices must equal the previous close.
         await().until(() -> System.currentTimeMillis() > lastMs + 2_000);
         final Map<String, Long> lengths = Map.of("1s", 1_000L, "1m", 60_000L, "5m", 300_000L, "1d", 86_400_000L);
         for (final Map.Entry<String, Long> length : lengths.entrySet()) {
@@ -307,7 +307,7 @@ class HistoryOverRestTest {
         }
     }
 
-    /** An answer that is as it is described. */
+    /** Sends a request, and checks the response against the OpenAPI document. */
     private static JsonNode get(final RestClient reader, final String path, final String query) {
         final RestClient.Answer answer = reader.get(query);
         assertThat(answer.status()).as(query + " " + answer.json()).isEqualTo(200);
@@ -352,7 +352,7 @@ class HistoryOverRestTest {
         return texts;
     }
 
-    /** Made of the trades the plain way. */
+    /** Computes the expected candles directly from the trades. */
     private static List<String> candles(
             final List<JournalTrades.Trade> trades, final long lengthMs, final long beforeMs) {
         final Map<Long, List<JournalTrades.Trade>> byStart = trades.stream()

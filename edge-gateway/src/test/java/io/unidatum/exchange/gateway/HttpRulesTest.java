@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What RFC 9110 asks of every server, seen from a plain socket. */
+/** Checks RFC 9110's requirements for servers over a raw socket. */
 class HttpRulesTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(14);
@@ -43,7 +43,7 @@ class HttpRulesTest {
                 connection.send("HEAD " + path + " HTTP/1.1\r\n" + HEADERS + "\r\n");
                 assertThat(connection.status()).as(path).isEqualTo("HTTP/1.1 200 OK");
                 connection.skipHeaders();
-                // Were there a body, this answer would not be next.
+                // If the previous response had a body, the status line would not be read next.
                 connection.send("HEAD " + path + "?x=1 HTTP/1.1\r\n" + HEADERS + "\r\n");
                 assertThat(connection.status()).as(path).startsWith("HTTP/1.1 ");
                 connection.skipHeaders();

@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.RestClient.Answer;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What a client is told when the cluster dies with its order on the way. */
+/** Tests the response to an order that is in flight when the cluster fails. */
 class InDoubtTest {
     private static final String ORDER = "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,"
             + "\"price\":5,\"client_order_id\":\"find-me\"}";
@@ -21,7 +21,8 @@ class InDoubtTest {
                 })) {
             final RestClient rest = new RestClient(gateway.restPort());
 
-            // The order reaches the leader and gets no further. A node that is gone may be known to be gone by then.
+            // Block the leader's disk, so that the order arrives but is not committed. If the node were stopped first,
+            // the gateway might detect that and never send the order.
             exchange.cluster().holdDisk(0, true);
             final Answer inDoubt = rest.post("/api/v1/orders", ORDER);
             exchange.cluster().holdDisk(0, false);

@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
-/** All trades that the cluster's journal has, read from its beginning. Not thread safe. */
+/** Reads all trades from the start of the journal. Not thread safe. */
 final class JournalTrades implements JournalHandler {
     private final TradeDecoder decoder = new TradeDecoder();
     private final List<Trade> trades = new ArrayList<>();
     private long reached;
 
-    /** A trade in decimals, its time in ns. */
+    /** A trade with its price and quantity as decimals. */
     record Trade(
             long id,
             long instrumentId,
@@ -33,7 +33,7 @@ final class JournalTrades implements JournalHandler {
         }
     }
 
-    /** Reads up to an event. */
+    /** Reads the trades up to the given sequence. */
     static List<Trade> read(final ExchangeTestCluster cluster, final long sequence) {
         final JournalTrades found = new JournalTrades();
         final JournalReaderContext ctx = new JournalReaderContext();

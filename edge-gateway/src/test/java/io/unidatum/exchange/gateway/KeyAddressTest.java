@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A key that is good from some addresses only is so at every door, also where a proxy says where the client is. */
+/** Checks that every protocol enforces a key's IP allowlist, including for addresses forwarded by a proxy. */
 class KeyAddressTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(26);

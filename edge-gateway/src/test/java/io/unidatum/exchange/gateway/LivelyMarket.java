@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** A market maker and people who trade with it, for pictures: the price wanders, the book breathes. */
+/** Simulates a market maker and takers for screenshots. The price follows a random walk. */
 final class LivelyMarket {
     private static final int LEVELS = 25;
     private static final int PAUSE_MS = 80;
@@ -32,7 +32,6 @@ final class LivelyMarket {
         this.price = price;
     }
 
-    /** Trades for a while. */
     void run(final int steps) {
         for (int i = 0; i < steps; i++) {
             final double drift = 0.00008 * Math.sin(step++ / 60.0);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Assets with networks, over REST, WebSocket and the page. The ledger adapter's list of them is made up. */
+/** Tests assets with networks over REST, WebSocket and the trading page. The ledger adapter's network list is faked. */
 class NetworksOverRestTest {
     private static final String PATH = "/api/v1/account/withdrawals";
     private static final String ADDRESS = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";

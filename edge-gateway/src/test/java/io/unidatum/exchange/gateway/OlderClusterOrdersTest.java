@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** During a rolling upgrade the cluster is on encoding version 5, and takes orders of any worth. */
+/** During a rolling upgrade the cluster may be on encoding version 5, which has no minimum order value. */
 class OlderClusterOrdersTest {
     private static final int DEC_BTC = 4;
     private static final String ORDERS = "/api/v1/orders";
@@ -82,7 +82,7 @@ class OlderClusterOrdersTest {
         }
     }
 
-    /** The engine checks a replacement even while it does not execute one. */
+    /** The engine validates a replacement even in encoding versions that cannot execute one. */
     private static void assertReplacesInTwoCommands(final ExchangeTestCluster cluster, final EdgeGateway gateway) {
         final long key = 7_000_001;
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {

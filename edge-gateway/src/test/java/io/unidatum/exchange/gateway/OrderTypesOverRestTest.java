@@ -179,7 +179,7 @@ class OrderTypesOverRestTest {
         final Answer answer = order(buyer, "buy", "\"type\":\"market\",\"quote_amount\":\"0.5\"");
         assertThat(answer.status()).isEqualTo(201);
         assertThat(answer.text("status")).isEqualTo("filled");
-        // 50 would cost 0.5 and 0.001 of fees.
+        // A quantity of 50 would cost 0.5 plus 0.001 in fees.
         assertThat(answer.text("filled_quantity")).isEqualTo("49");
         assertThat(answer.text("quote_amount")).isEqualTo("0.5");
         assertThat(order(buyer, "buy", "\"type\":\"market\",\"quote_amount\":0.001")
@@ -272,7 +272,7 @@ class OrderTypesOverRestTest {
                 .isNull());
     }
 
-    /** A trade makes the last price; both orders are gone after it. */
+    /** Sets the last price with a trade that fills both orders. */
     private void tradeAt(final String price) {
         assertThat(order(seller, "sell", "\"type\":\"limit\",\"quantity\":1,\"price\":" + price)
                         .status())

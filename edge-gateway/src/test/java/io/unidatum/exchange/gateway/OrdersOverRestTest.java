@@ -469,7 +469,7 @@ class OrdersOverRestTest {
                 client.get("/api/v1/orders/" + order.get("order_id").asText()).json());
     }
 
-    /** An order's own last event is not the last of the command that placed it. */
+    /** Removes the sequence, because an order's last event need not be the last event of its command. */
     private static JsonNode withoutSequence(final JsonNode order) {
         return ((ObjectNode) order.deepCopy()).without("sequence");
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Orders by messages over a socket: they are answered as REST answers them. */
+/** Checks that orders sent over WebSocket get the same responses as over REST. */
 class OrdersOverWebSocketTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(17);
@@ -91,7 +91,7 @@ class OrdersOverWebSocketTest {
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
             client.send("{\"type\":\"auth\",\"account\":\"17004\",\"cancel_on_disconnect\":true,\"grace_ms\":0}");
             client.next("authenticated");
-            // More than a client may send of other messages.
+            // Exceed the rate limit that applies to other messages.
             for (int burst = 0; burst < 5; burst++) {
                 for (int i = 0; i < 60; i++) {
                     client.send("{\"type\":\"place\",\"order\":" + ORDER + "}");

@@ -6,7 +6,7 @@ import io.unidatum.exchange.testing.Slow;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Phones, screen readers and other languages. */
+/** Tests the trading page on phones, for screen readers and in other languages. */
 abstract class PageAccessibilityCases extends PageCases {
     @Test
     @Slow

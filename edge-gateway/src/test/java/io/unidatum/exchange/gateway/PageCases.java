@@ -11,7 +11,7 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** What the topics of {@link TradingPageTest} share. It starts and stops these parts. */
+/** Fixtures shared by the nested classes of {@link TradingPageTest}, which starts and stops them. */
 abstract class PageCases {
     static final int PORT = FreePorts.basePort(1);
 
@@ -35,7 +35,7 @@ abstract class PageCases {
 
     @AfterEach
     void shouldHaveNothingToComplainOf() {
-        // A gateway that is gone is no fault of the page, and there is no ledger adapter here.
+        // Network errors are expected, because tests stop the gateway and it has no ledger adapter to call.
         assertThat(browser.errors())
                 .allMatch(error -> error.contains("net::ERR_") || error.contains("Failed to load resource"));
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.interactions.PointerInput.Kind;
 
-/** Trading on the chart, and what people arrange around it. */
+/** Tests trading from the chart and customising the page. */
 abstract class PageChartCases extends PageCases {
     @Test
     void shouldPlaceMoveAndCancelOrdersOnTheChart() {

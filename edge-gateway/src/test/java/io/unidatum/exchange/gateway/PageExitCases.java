@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.interactions.PointerInput.Kind;
 
-/** Positions and their stop-losses. */
+/** Tests positions and their stop-losses on the trading page. */
 abstract class PageExitCases extends PageCases {
     private PageMarket market;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the page makes of the history in PostgreSQL. The trader has sold a deposit, and then bought 4 at 101. */
+/** Tests the page's history views. The trader has sold a deposit, and then bought 4 at 101. */
 abstract class PageHistoryCases extends PageCases {
     private static Books books;
     private static EdgeGateway gateway;

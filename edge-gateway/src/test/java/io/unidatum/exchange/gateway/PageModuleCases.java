@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The page's modules, each called by itself in the browser. */
+/** Unit tests of the page's JavaScript modules, run in the browser. */
 abstract class PageModuleCases extends PageCases {
     @BeforeEach
     void openPage() {
@@ -27,7 +27,10 @@ abstract class PageModuleCases extends PageCases {
                 """)).isEqualTo(0L);
     }
 
-    /** Typed; understood in a language with a decimal point; in one with a decimal comma. A guess is refused. */
+    /**
+     * Each row has the input, and its value in locales with a decimal point and a decimal comma. Ambiguous input is
+     * refused.
+     */
     @Test
     void shouldReadNumbersAsPeopleOfAllLanguagesTypeThem() {
         final String numbers = """
@@ -181,7 +184,7 @@ abstract class PageModuleCases extends PageCases {
                           .map((line) => line.map((value) => value?.toFixed(1) ?? '-').join(' ')).join(', ');
                         """))
                 .isEqualTo("- 11.0 11.5 12.5, - - 11.0 12.5, - - 66.7 88.9, 10.0 13.0 20.0");
-        // A deposit of 100 is no profit; 2 DEC bought at 10 for a fee of 1 rise to 15.
+        // A deposit of 100 does not count as profit. The 2 DEC bought at 10, for a fee of 1, rise to 15.
         assertThat(browser.use("portfolio.js", """
                         const one = 100000000n;
                         const entry = (s, kind, asset, amount) => ({ time: new Date(s * 1000), kind, asset, amount });
@@ -191,7 +194,7 @@ abstract class PageModuleCases extends PageCases {
                         return module.curve([['USD', 79n * one], ['DEC', 2n * one]], entries, [0, 1e4, 2e4, 3e4], worth)
                           .map(({ value, profit }) => `${value / one} ${profit / one}`).join(', ');
                         """)).isEqualTo("0 0, 100 0, 99 -1, 109 9");
-        // Nor is a bitcoin that came in at 105, on a day that opened at 100.
+        // A bitcoin deposited at 105, on a day that opened at 100, does not count as profit either.
         assertThat(browser.use("portfolio.js", """
                         const time = new Date(Date.now() - 1000).toISOString();
                         const candle = (ms) => ({ start: new Date(Date.parse(time) - Date.parse(time) % ms),
@@ -204,7 +207,7 @@ abstract class PageModuleCases extends PageCases {
                         return module.askCurve(api, market, '1d', 365).then((draw) => draw().at(-1))
                           .then(({ value, profit }) => `${value / 100000000n} ${profit}`);
                         """)).isEqualTo("105 0");
-        // The portfolio asks for its curve when an account opens, if that is known.
+        // The portfolio requests its chart on the open event, but only if the account is already known.
         assertThat(browser.use("account.js", """
                         const source = { on() {} };
                         const account = new module.Account(source, { get: async () => null }, source);

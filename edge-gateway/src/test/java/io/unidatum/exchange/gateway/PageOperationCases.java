@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** The page while a gateway restarts and operators change the exchange. */
+/** Tests the page during gateway restarts and operator actions. */
 abstract class PageOperationCases extends PageCases {
     @Test
     void shouldNotCallAnOldBookLiveAndComeBackByItself() {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.openqa.selenium.Keys;
 
-/** Placing orders, and hearing what became of them. The cases that need a market without trades come first. */
+/** Tests order entry and order notifications. The cases that need a market without trades come first. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class PageOrderCases extends PageCases {
     private static final String SUBMIT = "order-ticket form .submit:enabled";
@@ -153,7 +153,7 @@ abstract class PageOrderCases extends PageCases {
                 .isEqualTo("");
     }
 
-    /** Nobody looks at a stop-loss all the time, and nobody's page is always open. */
+    /** Users must be notified of events that they did not cause, or that occurred while the page was closed. */
     @Test
     @Order(6)
     void shouldTellWhatHappenedToOrdersWhoeverCausedIt() {
@@ -170,7 +170,7 @@ abstract class PageOrderCases extends PageCases {
         browser.click("#bell");
         placed(maker, "buy", "limit", "3", "\"price\":1990");
         placed(taker, "sell", "market", "2", "\"time_in_force\":\"IOC\"");
-        // One sentence or two: a busy page may hear of the trade later than of the trigger.
+        // A busy page may receive the trade later than the trigger, and then shows two notifications.
         browser.awaitText("#panel-news", "Stop triggered at 1,995.");
         browser.awaitText("#panel-news", "Sold 0.5 ETH at 1,990.");
 

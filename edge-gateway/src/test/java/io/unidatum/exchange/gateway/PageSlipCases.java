@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.interactions.PointerInput.Kind;
 
-/** Slips of the hand, and events that are easy to miss. */
+/** Tests the guards against input mistakes, and the notifications of events that are easy to miss. */
 abstract class PageSlipCases extends PageCases {
     private PageMarket market;
 

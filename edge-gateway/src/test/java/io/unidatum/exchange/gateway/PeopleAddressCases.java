@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** The address book. */
+/** Tests the withdrawal address book. */
 abstract class PeopleAddressCases extends PeopleExchange {
     @Test
     void shouldKeepAnAddressBookAndUndoWhatSomebodyElseDid() {
@@ -32,7 +32,7 @@ abstract class PeopleAddressCases extends PeopleExchange {
         assertThat(Instant.parse(known.at("/addresses/0/good_from").asText()))
                 .isAfter(before.plus(Duration.ofHours(2)).minusSeconds(1));
 
-        // Off takes as long as a new address.
+        // Disabling the allowlist has the same waiting period as adding an address.
         final String off = hal.here().put(book, "{\"on\":false}").text("message");
         assertThat(hal.here().get(book).json().path("on").asBoolean()).isTrue();
         assertThat(stop(off).status()).isEqualTo(200);

@@ -13,7 +13,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What customers see of a full exchange, in every protocol. */
+/** Tests the errors that each protocol returns when the exchange is at capacity. */
 abstract class PeopleCapacityCases extends PeopleExchange {
     private static final long ACCOUNT = 1009;
     private static final String NO_ROOM = "no room for more open orders";

@@ -33,7 +33,7 @@ import org.apache.commons.codec.binary.Base32;
 import org.junit.jupiter.api.AfterEach;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** An exchange on which people have accounts, with two gateways and a ledger, and what they do there over HTTP. */
+/** An exchange with user accounts, two gateways and a ledger, and helpers for users' HTTP requests. */
 abstract class PeopleExchange {
     static final int PORT = FreePorts.basePort(1);
     static final String PASSWORD = "correct horse battery";
@@ -80,7 +80,7 @@ abstract class PeopleExchange {
         return source;
     }
 
-    /** Starts it for the first who asks, so that only those cases are skipped where there is none. */
+    /** Starts the browser on first use, so that tests that do not need one can run without it. */
     static Browser browser() {
         if (browser == null) {
             browser = Browser.launch();
@@ -119,7 +119,7 @@ abstract class PeopleExchange {
         startAccounts(mailServer, source);
     }
 
-    /** Sends e-mail to a server from now on, without any that earlier tests have caused. */
+    /** Restarts the accounts service with a mail server, discarding the e-mail caused by earlier tests. */
     static void restartWithMail(final MailServer server, final DataSource source) throws IOException, SQLException {
         accounts.close();
         books.awaitWritten(exchange.commit(TestCommands.recordStateHash()));
@@ -142,7 +142,7 @@ abstract class PeopleExchange {
         });
     }
 
-    /** Somebody who is logged in, and what his browser would send. */
+    /** A logged-in user and their session cookie. */
     record Person(String account, String cookie) {
         static Person of(final RestClient.Answer logIn) {
             return new Person(logIn.text("account"), logIn.header("Set-Cookie").replaceAll(";.*", ""));
@@ -189,7 +189,7 @@ abstract class PeopleExchange {
         }
     }
 
-    /** What signs with a key of somebody's own. */
+    /** A client that signs its requests with a user's API key. */
     record Program(String key, byte[] secret) {
         RestClient.Answer ask() {
             return send("GET", "/api/v1/account/info", "");
@@ -223,7 +223,7 @@ abstract class PeopleExchange {
         }
     }
 
-    /** Follows the link of a message that undoes something. */
+    /** Follows the undo link in an e-mail. */
     static RestClient.Answer stop(final String message) {
         final String token = message.replaceAll("(?s).*#stop=([\\w-]+).*", "$1");
         return new RestClient(PORT).post("/api/v1/people/stop", "{\"token\":\"" + token + "\"}");

@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Keys and sessions of people's sub-accounts. */
+/** Tests the API keys and sessions of users' sub-accounts. */
 abstract class PeopleFirmCases extends PeopleExchange {
     private static final String KEYS = "/api/v1/people/keys";
     private static final String SESSION = "/api/v1/people/session";
@@ -23,7 +23,7 @@ abstract class PeopleFirmCases extends PeopleExchange {
         final Person una = signUp("una@example.com");
         final Person vic = signUp("vic@example.com");
         final String sub = una.subAccount("bots");
-        // The id of a key that has ended must stay with its account.
+        // The id of a revoked key must not be reused for another account.
         una.here().delete(KEYS + "/" + una.program("{\"label\":\"old\"}").key());
 
         final Program bot = una.program(WISH.formatted(sub, ""));

@@ -21,7 +21,7 @@ abstract class PeopleFirmPageCases extends PeopleExchange {
 
     @AfterEach
     void shouldHaveNothingToComplainOf() {
-        // Being refused something is no fault of the page.
+        // The browser logs rejected requests as errors, but these tests expect them.
         assertThat(browser().errors()).allMatch(error -> error.contains("Failed to load resource"));
     }
 
@@ -82,7 +82,7 @@ abstract class PeopleFirmPageCases extends PeopleExchange {
         browser.awaitText(".sums", "4,749.50 USD");
         browser.awaitText("#panel-ledger", "−250.50");
 
-        // As a tab that has missed a switch in another one.
+        // Simulate a tab that has missed an account switch in another tab.
         assertThat(browser.run("""
                 const { session } = document.querySelector('account-menu');
                 session.person = '2000000000';
@@ -149,7 +149,7 @@ abstract class PeopleFirmPageCases extends PeopleExchange {
         look("fees");
     }
 
-    /** As somebody new with 5,000 USD. */
+    /** Opens the page as a new user with 5,000 USD. */
     private void enter(final String email, final String market) {
         final Person person = signUp(email);
         person.receive(USD, 5_000 * UNIT);

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** API keys that people make for their programs. */
+/** Tests the API keys that users create. */
 abstract class PeopleKeyCases extends PeopleExchange {
     @Test
     void shouldMakeAndEndKeysForPrograms() {

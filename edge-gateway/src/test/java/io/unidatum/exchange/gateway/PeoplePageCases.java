@@ -20,7 +20,7 @@ abstract class PeoplePageCases extends PeopleExchange {
             fetch('/api/v1/people/session', { method: 'DELETE',
               headers: { 'X-Session-Account': document.querySelector('account-menu').session.person } });
             """;
-    /** As behind a load balancer: REST refuses a new session once, and so does the stream. */
+    /** Simulates lagging gateways behind a load balancer: REST and the stream each reject a new session once. */
     private static final String LATE_GATEWAYS = """
             const [ask, send] = [fetch, WebSocket.prototype.send];
             window.refusals = [];
@@ -39,7 +39,7 @@ abstract class PeoplePageCases extends PeopleExchange {
 
     @AfterEach
     void shouldHaveNothingToComplainOf() {
-        // The page learns from refusals, such as that a session has ended.
+        // Rejected requests are expected. For example, that is how the page detects an expired session.
         assertThat(browser().errors()).allMatch(error -> error.contains("Failed to load resource"));
     }
 
@@ -48,7 +48,7 @@ abstract class PeoplePageCases extends PeopleExchange {
         final Browser browser = browser();
         browser.size(1440, 900).open("http://localhost:" + PORT + "/");
         browser.awaitText("header", "Log in");
-        // What is not live is grey, and hard to read on purpose.
+        // Wait for live data, because stale data is deliberately shown with low contrast.
         browser.awaitText(".state", "Live");
         assertThat(browser.findings()).isEmpty();
         browser.click("#header-sign-up");

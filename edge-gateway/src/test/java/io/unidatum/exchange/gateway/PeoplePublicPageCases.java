@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** The status page, the proof of reserves and the manual, as customers see them. */
 @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
 abstract class PeoplePublicPageCases extends PeopleBrowserCases {
-    /** Publishes a statement whose only leaf is a sub-account's 5 DEC. Unlike the ledger, it can withhold that. */
+    /** Publishes a statement whose only leaf is a sub-account's 5 DEC. Unlike the ledger, it can withhold that leaf. */
     private static final String PUBLISH = """
         const [master, sub] = ['%s', '%s'];
         const hex = (bytes) => [...new Uint8Array(bytes)].map((b) => b.toString(16).padStart(2, '0')).join('');

@@ -104,7 +104,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
         assertThat(logIn("kim@example.com", PASSWORD).status()).isEqualTo(200);
         await().until(() -> kim.here().get("/api/v1/account/info").status() == 401);
         assertThat(bot.ask().status()).isEqualTo(200);
-        // Who knows the password guesses nothing.
+        // A correct password does not count as a failed attempt.
         assertThat(number(attempts)).isEqualTo(before);
     }
 
@@ -126,7 +126,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
         assertThat(logIn(email, PASSWORD + "\",\"code\":\"" + spare).status()).isEqualTo(200);
         assertThat(logIn(email, PASSWORD + "\",\"code\":\"" + spare).code()).isEqualTo("WRONG_CODE");
 
-        // Who reads the mail alone gets no session, and ends those there are.
+        // Access to the mailbox alone does not grant a session, but the reset revokes the existing ones.
         assertThat(choosePassword(email, "another password")
                         .json()
                         .path("logged_in")
@@ -141,7 +141,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
         final CompletableFuture<Void> isHeld = new CompletableFuture<>();
         gateway.readModel().query(0, 0, Duration.ofSeconds(10), view -> {
             isHeld.complete(null);
-            // This is the fault itself. It must end unasked, since the log-in waits for the view.
+            // The delay is the injected fault. It must end by itself, because the login blocks on the view.
             Unchecked.await(() -> Thread.sleep(500));
             return view;
         });
@@ -152,7 +152,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
         assertThat(ron.here().get("/api/v1/people/session").text("logged_in")).isEqualTo("true");
     }
 
-    /** What an authenticator app shows. */
+    /** Computes the current TOTP code, as an authenticator app would. */
     static String code(final String secret) throws InvalidKeyException {
         final TimeBasedOneTimePasswordGenerator app = new TimeBasedOneTimePasswordGenerator();
         return app.generateOneTimePasswordString(

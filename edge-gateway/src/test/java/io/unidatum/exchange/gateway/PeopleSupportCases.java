@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
-/** What support and operators do, also after a restore. */
+/** Tests support requests and operators' actions on user accounts, including after a restore. */
 abstract class PeopleSupportCases extends PeopleExchange {
     @Test
     void shouldTellMonitoringHowTheServiceIs() {
@@ -71,7 +71,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
         await().until(() -> "done".equals(support.list(max.account()).get(0).result()));
         assertThat(signUp("max@example.com").account()).isNotEqualTo(max.account());
 
-        // Whoever had a session asked for this; the owner replaces the password.
+        // An attacker with a session has requested this change. The owner then resets the password.
         execute("INSERT INTO people.support_request (person_id, account, kind, email, asked_by, approved_by,"
                 + " effective_at) SELECT person_id, account, 'email', 'thief@example.com', 'owner', 'owner',"
                 + " now() + interval '1 day' FROM people.person WHERE email = 'ned@example.com'");
@@ -82,10 +82,10 @@ abstract class PeopleSupportCases extends PeopleExchange {
     @Test
     void shouldMailFromTheDatabaseAndEraseAgainWhomARestoreBroughtBack() throws IOException, SQLException {
         final Person pia = signUp("pia@example.com");
-        // As the ledger has it from the journal, if pia's account was closed after the backup.
+        // The ledger would read this from the journal if pia's account had been closed after the backup.
         await().until(() -> number("SELECT count(*) FROM api_keys WHERE account_id = " + pia.account()) == 1);
         execute("UPDATE api_keys SET permissions = 0, enabled = false WHERE account_id = " + pia.account());
-        // As an earlier build stored an address with a letter beyond ASCII.
+        // Store a non-ASCII address as an earlier build did.
         signUp("zoe@example.com");
         execute("UPDATE people.person SET email = 'zoe@bücher.example', email_key = 'zoe@bücher.example'"
                 + " WHERE email_key = 'zoe@example.com'");
@@ -94,7 +94,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
         signUp("gil@example.com");
         final long account = Long.parseLong(signUp("noa@example.com").account());
         try (MailServer server = new MailServer()) {
-            // A message of pia's that is being sent, which may take minutes.
+            // Simulate a message to pia that is being sent, which can take minutes.
             execute("INSERT INTO people.message (recipient, subject, body, next_try, expires_at)"
                     + " VALUES ('pia@example.com', '', '', 'infinity', 'infinity')");
             try (Connection sender = database.getConnection()) {
@@ -103,7 +103,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
                 restartWithMail(server, unsteady(database));
                 await().until(() -> support.find("pia@example.com").isEmpty());
             }
-            // Its owner stopped it after the backup.
+            // Simulate a request that its owner cancelled after the backup.
             execute("INSERT INTO people.support_request (person_id, account, kind, asked_by, approved_by, effective_at,"
                     + " told_in) SELECT person_id, account, 'second-factor', 'owner', 'owner', now(), 'another' FROM"
                     + " people.person WHERE email = 'gil@example.com'");
@@ -120,7 +120,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
             final String body = "{\"token\":\"" + link.replaceAll("(?s).*#choose-password=([\\w-]+).*", "$1")
                     + "\",\"password\":\"" + PASSWORD + "\"}";
             await().until(() -> support.list("").isEmpty());
-            // In a restored database, its owner may have stopped this, too.
+            // After a restore, the owner may have cancelled this request as well.
             execute("UPDATE people.support_request SET told_in = 'another'");
             assertThat(new RestClient(PORT).put("/api/v1/people/password", body).code())
                     .isEqualTo("LINK_EXPIRED");
@@ -134,7 +134,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
         }
     }
 
-    /** At first, looking for mail fails in a way that nobody has thought of: once for each thread. */
+    /** Makes the first poll for mail throw an unexpected exception, once for each thread. */
     private static DataSource unsteady(final DataSource database) {
         final AtomicInteger faults = new AtomicInteger(2);
         return proxy(DataSource.class, (method, values) -> {
@@ -152,7 +152,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
         });
     }
 
-    /** What is done instead of a call. */
+    /** Intercepts a call to a proxy. */
     private interface Call {
         Object make(Method method, Object[] values) throws ReflectiveOperationException;
     }

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /**
- * People open accounts, log in and trade: in a browser and over HTTP, with a real cluster and PostgreSQL. The topics
- * are nested, so that they share these, and run in any order. The cluster is their own because they change fee tiers.
+ * Tests user accounts in a browser and over HTTP. The cases are nested classes that share a cluster and PostgreSQL, and
+ * run in any order. They need their own cluster because they change fee tiers.
  */
 class PeopleTest {
     @BeforeAll

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
-/** People are told when a webhook of theirs is disabled. No sender runs: the test reports in its place. */
+/** Tests the notification that a user's webhook has been disabled. The test acts as the webhook sender. */
 abstract class PeopleWebhookCases extends PeopleExchange {
     private static final String PATH = "/api/v1/account/webhooks";
     private static final String SECRET = "0123456789abcdef".repeat(2);

@@ -70,7 +70,7 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
         final String code = person.enrol().nextCode();
         final RestClient.Answer first = withdraw(person.here().with(KEY, "early"), 3, code);
         books.awaitWritten(first.json().get("sequence").asLong());
-        // In place of waiting, the stored request gets an id that the cluster does not remember.
+        // Instead of waiting for the request to expire, give it an id that the cluster does not remember.
         final RequestId id = RequestId.of(Caller.ofTestAccount(Long.parseLong(person.account())), "late");
         for (final String table : List.of("people.withdrawal_confirmation", "withdrawals")) {
             execute("UPDATE %s SET request_id = '%s' WHERE request_id =".formatted(table, new UUID(id.high(), id.low()))

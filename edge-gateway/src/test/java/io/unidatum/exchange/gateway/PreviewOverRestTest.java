@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a trial says is what happens when the same order is placed. Each order is one of ETH18/USD. */
+/** Checks that an order's preview matches the result of placing it. All orders are in ETH18/USD. */
 class PreviewOverRestTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(18);

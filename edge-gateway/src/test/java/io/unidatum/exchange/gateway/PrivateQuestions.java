@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks a gateway about accounts at random, and has what it answers tried against the journal. Every answer must hold
- * what was acknowledged before the gateway was started, and what the question asks it to wait for.
+ * Sends random account queries to a gateway, and verifies the responses against the journal. Each response must reflect
+ * everything acknowledged before the gateway started, and any minimum sequence in the request.
  */
 final class PrivateQuestions {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
@@ -46,7 +46,7 @@ final class PrivateQuestions {
         this.before = trading.acknowledged();
     }
 
-    /** Asks until so many have been answered. */
+    /** Sends queries until the given number have succeeded. */
     void ask(final int count) {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         final int wanted = answers + count;
@@ -77,8 +77,8 @@ final class PrivateQuestions {
         final JsonNode answer =
                 answer(rest.as(order.account()).get("/api/v1/orders/" + order.orderId() + "?min_sequence=" + known));
         if (answer != null) {
-            // It is as of some event after the known one, and nothing has happened to the order between its last event
-            // and that.
+            // The response reflects some sequence at or after the known one, and the order is unchanged since its own
+            // last event.
             final boolean isStrict = isComplete;
             truth.claim(Math.max(known, answer.path("sequence").asLong()), now -> order(now, answer, isStrict));
         }
@@ -140,7 +140,7 @@ final class PrivateQuestions {
         });
     }
 
-    /** Only of orders that are closed: whether it is too late is what the answer tells. */
+    /** Cancels an order only if it is already closed, to check the error code. */
     private void cancel(final Placed order) {
         if (order.isClosed()) {
             final RestClient.Answer answer = rest.as(order.account()).delete("/api/v1/orders/" + order.orderId());
@@ -170,7 +170,7 @@ final class PrivateQuestions {
         }
     }
 
-    /** The body, null if it was 503, which must be a stable code and a time to come back. */
+    /** Returns the body. For a 503, checks the error code and the Retry-After header, and returns null. */
     private JsonNode answer(final RestClient.Answer answer) {
         if (answer.status() == 503) {
             assertThat(answer.code()).isIn("STARTING", "HISTORY_UNAVAILABLE", "SEQUENCE_NOT_REACHED", "NO_LEADER");
@@ -194,7 +194,7 @@ final class PrivateQuestions {
     private static void order(final Truth now, final JsonNode said, final boolean isStrict) {
         final ObjectNode expected = now.order(said.path("order_id").asLong());
         if (!isStrict && !said.equals(expected)) {
-            // The gateway's health says that PostgreSQL does not have yet what happened before the snapshot.
+            // The gateway has reported that PostgreSQL still lacks events from before the snapshot.
             assertThat(said.path("sequence").asLong())
                     .isGreaterThanOrEqualTo(expected.path("sequence").asLong());
             assertThat(said.path("fills_pending").asBoolean()

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The book order by order, and market data in SBE, over real sockets from a real publisher and cluster. */
+/** Tests level 3 and SBE market data over real sockets, with a real publisher and cluster. */
 @SuppressWarnings("try")
 class PublicMarketDataTest {
     @RegisterExtension
@@ -401,7 +401,7 @@ class PublicMarketDataTest {
         return levels;
     }
 
-    /** What the library has delivered last. */
+    /** Holds the latest data that the client library has delivered. */
     private static final class Reader implements MarketDataListener {
         private final Map<DataChannel, List<Order>> books = new ConcurrentHashMap<>();
         private final List<String> disconnects = new CopyOnWriteArrayList<>();

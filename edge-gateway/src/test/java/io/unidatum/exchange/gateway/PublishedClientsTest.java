@@ -42,7 +42,7 @@ import org.knowm.xchange.exceptions.ExchangeException;
 import org.knowm.xchange.instrument.Instrument;
 import org.knowm.xchange.service.trade.TradeService;
 
-/** Clients as they are published, set up as docs/clients.md says. */
+/** Tests unmodified third-party clients, configured as described in docs/clients.md. */
 class PublishedClientsTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(28);
@@ -122,7 +122,7 @@ class PublishedClientsTest {
                     .isInstanceOfSatisfying(BinanceClientException.class, ex -> assertThat(ex.getErrorCode())
                             .isEqualTo(-2011));
             followAndCompare(book, depth, client, false);
-            // Until the ledger has written them the answer is 503.
+            // The response is 503 until the ledger has written the trades.
             await().ignoreExceptionsInstanceOf(BinanceServerException.class)
                     .until(() -> !json(trade.myTrades(new LinkedHashMap<>(Map.of("symbol", "DEC28USD"))))
                             .isEmpty());
@@ -148,7 +148,7 @@ class PublishedClientsTest {
                 Map.of("symbol", "DEC28USD", "orderId", order.get("orderId").asLong()));
     }
 
-    /** Waits for the book's last change, to the replacement at 111: the stream may skip the books before it. */
+    /** Waits for the final book, which has the replacement at 111. The stream may skip earlier books. */
     private static void followAndCompare(
             final FollowedBook book,
             final BlockingQueue<JsonNode> depth,
@@ -190,7 +190,7 @@ class PublishedClientsTest {
         settings.setSslUri(url());
         settings.setApiKey(Long.toString(key));
         settings.setSecretKey(SpotApiClient.secret(key));
-        // Without it the client asks for wallets, which are no part of trading.
+        // Without sandbox mode, the client also calls wallet endpoints, which are not part of the trading API.
         settings.setExchangeSpecificParametersItem(org.knowm.xchange.Exchange.USE_SANDBOX, true);
         settings.setShouldLoadRemoteMetaData(false);
         final org.knowm.xchange.Exchange client = ExchangeFactory.INSTANCE.createExchange(settings);

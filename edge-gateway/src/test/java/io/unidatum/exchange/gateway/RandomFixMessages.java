@@ -11,7 +11,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-/** Makes messages of a dictionary's fields with values that are likely to mean something. Not thread safe. */
+/** Generates random messages from a FIX dictionary, with plausible field values. Not thread safe. */
 final class RandomFixMessages {
     private static final String[] AMOUNTS = {
         "1", "2", "3", "5", "9", "95", "98", "100", "102", "105", "0.1", "0", "-5", "99999999999", "1e3"
@@ -50,12 +50,12 @@ final class RandomFixMessages {
     /** Type and body of the next message. */
     String[] next() {
         Element message = messages.get(random.nextInt(messages.size()));
-        // Mostly something that clients may ask for.
+        // Prefer the message types that clients may send.
         while (!message.getAttribute("name").matches("New.*|.*Request") && random.nextInt(5) > 0) {
             message = messages.get(random.nextInt(messages.size()));
         }
         final StringBuilder body = new StringBuilder();
-        // From messages that say no more than they must to those that say everything.
+        // Vary the share of optional fields from message to message.
         surplus = random.nextInt(3) * random.nextInt(40);
         add(message, body);
         return new String[] {"35=" + message.getAttribute("msgtype") + "|", body.toString()};
@@ -67,7 +67,7 @@ final class RandomFixMessages {
             final boolean isUsual = part.getAttribute("required").equals("Y")
                     || part.getAttribute("name").matches("Price|OrderQty|OrigClOrdID");
             final boolean isWanted = isUsual ? random.nextInt(50) > 0 : random.nextInt(100) < surplus;
-            // The first field of a group tells its entries apart.
+            // Always include a group's first field, which delimits its entries.
             if (isWanted || isFirst && parent.getTagName().equals("group")) {
                 final String name = part.getAttribute("name");
                 switch (part.getTagName()) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Orders of a few accounts, placed, traded, amended and cancelled on a thread of its own until it is closed. */
+/** Places, amends and cancels random orders for a few accounts on a background thread. */
 final class RandomTrading implements AutoCloseable {
     static final long FIRST_ACCOUNT = 1001;
     static final int ACCOUNTS = 3;
@@ -21,14 +21,7 @@ final class RandomTrading implements AutoCloseable {
     private volatile Throwable failure;
     private long acknowledged;
 
-    /**
-     * An order that was acknowledged.
-     *
-     * @param account whose.
-     * @param orderId of the order.
-     * @param clientOrderId of the order.
-     * @param isClosed whether it was closed then.
-     */
+    /** An acknowledged order. {@code isClosed} is its state at the time of the acknowledgement. */
     record Placed(long account, long orderId, String clientOrderId, boolean isClosed) {}
 
     private RandomTrading(final RestClient rest, final long firstAccount, final long seed) {
@@ -48,7 +41,7 @@ final class RandomTrading implements AutoCloseable {
         return trading;
     }
 
-    /** Waits until so many more have been placed, however slowly, as long as it goes on. */
+    /** Waits until {@code count} more orders have been placed. Times out only if progress stops. */
     void awaitOrders(final int count) {
         final int wanted = size() + count;
         for (int placed = size(); placed < wanted && failure == null; placed = size()) {
@@ -60,17 +53,17 @@ final class RandomTrading implements AutoCloseable {
         }
     }
 
-    /** An order that everybody may know of. */
+    /** Returns a random acknowledged order. */
     synchronized Placed any(final Random chooser) {
         return orders.get(chooser.nextInt(orders.size()));
     }
 
-    /** The sequence of the last event that was acknowledged. Every question from now on may rely on it. */
+    /** Returns the last acknowledged sequence, which later queries may rely on. */
     synchronized long acknowledged() {
         return acknowledged;
     }
 
-    /** Ends it, and waits for the last answer. */
+    /** Stops trading and waits for the last response. */
     void end() {
         closed = true;
         try {

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** MAX_ORDERS_PER_SECOND, for the gateway and for an account. */
+/** Tests the order rate limits of the gateway and of an account. */
 class RateLimitTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(29);
@@ -68,7 +68,7 @@ class RateLimitTest {
             final Answer amendment =
                     rest.put("/api/v3/order/amend/keepPriority?symbol=DEC29USD&orderId=999999999&newQty=1", null);
             assertThat(amendment.header("X-MBX-ORDER-COUNT-1S")).isEqualTo("1");
-            // The same order again is tried anew behind each refusal before.
+            // Each repetition of a rejected order is executed as a new attempt.
             for (int i = 0; i < 3; i++) {
                 final Answer refused = rest.post(
                         "/api/v3/order?"
@@ -103,7 +103,7 @@ class RateLimitTest {
                     .containsExactly("true");
             assertThat(signer.send("POST", "order", spot).text("orderId")).isEqualTo(spotId);
 
-            // A known key carries no new order past the limit.
+            // Reusing an idempotency key must not let new orders bypass the limit.
             assertThat(keyed.post("/api/v1/orders/batch", batch.formatted(ORDER + "," + ORDER))
                             .status())
                     .isEqualTo(429);

@@ -20,7 +20,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A socket that speaks the binary protocol as well or as badly as a test likes. */
+/** A low-level client of the binary protocol that can also send invalid frames. */
 final class RawBinaryClient implements Closeable {
     private static final int HEADERS = SimpleOpenFraming.HEADER_LENGTH + MessageHeaderEncoder.ENCODED_LENGTH;
 
@@ -28,12 +28,7 @@ final class RawBinaryClient implements Closeable {
     private final DataInputStream in;
     private final byte[] nonce = new byte[SessionSignature.LENGTH];
 
-    /**
-     * A message that came.
-     *
-     * @param templateId of it.
-     * @param buffer that holds it from 0 on.
-     */
+    /** A received message, which starts at offset 0 of the buffer. */
     record Message(int templateId, UnsafeBuffer buffer) {}
 
     RawBinaryClient(final int port) throws IOException {
@@ -78,7 +73,7 @@ final class RawBinaryClient implements Closeable {
         }
     }
 
-    /** A frame around a message. */
+    /** Wraps a message in a frame. */
     static byte[] framed(final UnsafeBuffer message, final int length) {
         final byte[] frame = new byte[SimpleOpenFraming.HEADER_LENGTH + length];
         final UnsafeBuffer buffer = new UnsafeBuffer(frame);
@@ -87,7 +82,7 @@ final class RawBinaryClient implements Closeable {
         return frame;
     }
 
-    /** The next message that is no heartbeat; null if the connection was closed. */
+    /** Returns the next message other than a heartbeat, or null if the connection was closed. */
     Message next() {
         try {
             while (true) {

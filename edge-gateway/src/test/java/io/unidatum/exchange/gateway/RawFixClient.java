@@ -17,8 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A client of FIX that sends what it is told, right or wrong. Messages are text with {@code |} between their fields.
- * Not thread safe.
+ * A low-level FIX client that can also send invalid messages. Messages are strings with {@code |} as the field
+ * separator. Not thread safe.
  */
 final class RawFixClient implements AutoCloseable {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS", Locale.ROOT);
@@ -41,18 +41,18 @@ final class RawFixClient implements AutoCloseable {
         }
     }
 
-    /** Logs on anew for a test account, and returns the answer. */
+    /** Logs on to a test account with a sequence reset, and returns the response. */
     String logOn(final long account) {
         return logOn(account, "141=Y|");
     }
 
-    /** Logs on with these fields, and returns the answer. */
+    /** Logs on with extra fields, and returns the response. */
     String logOn(final long account, final String fields) {
         send("35=A|", "98=0|108=30|553=" + account + "|" + fields);
         return read();
     }
 
-    /** The number of the next message. */
+    /** Returns the next outgoing MsgSeqNum. */
     int next() {
         return next;
     }
@@ -61,7 +61,7 @@ final class RawFixClient implements AutoCloseable {
         next = number;
     }
 
-    /** Sends a message with the header that it should have. */
+    /** Sends a message with a valid header. */
     void send(final String type, final String body) {
         send(type + header(next++) + body);
     }
@@ -78,7 +78,7 @@ final class RawFixClient implements AutoCloseable {
         return TIME.format(LocalDateTime.now(ZoneOffset.UTC).plusSeconds(secondsFromNow));
     }
 
-    /** Sends fields with the right length and checksum around them. */
+    /** Sends the fields with a correct BodyLength and CheckSum. */
     void send(final String fields) {
         sendText(framed("FIX.4.4", fields));
     }
@@ -92,7 +92,7 @@ final class RawFixClient implements AutoCloseable {
         return text.replace('|', '\u0001').chars().sum() % 256;
     }
 
-    /** Sends this and nothing else. */
+    /** Sends the text without any framing. */
     void sendText(final String text) {
         try {
             socket.getOutputStream().write(text.replace('|', '\u0001').getBytes(StandardCharsets.ISO_8859_1));
@@ -122,7 +122,7 @@ final class RawFixClient implements AutoCloseable {
         return text.toString();
     }
 
-    /** Whether it ends with a checksum. */
+    /** Whether the text ends with a CheckSum field. */
     private static boolean isWhole(final StringBuilder text) {
         final int checksum = text.length() - "|10=000|".length();
         return checksum >= 0
@@ -130,7 +130,7 @@ final class RawFixClient implements AutoCloseable {
                 && text.substring(checksum).matches("\\|10=[0-9]{3}\\|");
     }
 
-    /** Waits for a message of a type, past all others. */
+    /** Waits for a message of the given type, discarding all others. */
     String read(final String type) {
         String message = read();
         while (message != null && !field(message, 35).equals(type)) {
@@ -139,7 +139,7 @@ final class RawFixClient implements AutoCloseable {
         return message;
     }
 
-    /** Asks whether the session is alive, and returns everything that came before the answer. */
+    /** Sends a TestRequest, and returns everything received before its Heartbeat. */
     String echo() {
         final String id = "echo" + next;
         send("35=1|", "112=" + id + "|");

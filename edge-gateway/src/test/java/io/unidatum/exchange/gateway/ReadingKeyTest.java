@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A key that may only read changes nothing over any protocol, and each says so in its own words. */
+/** Checks that every protocol rejects writes from a read-only key with its own error code. */
 class ReadingKeyTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(19);

@@ -15,9 +15,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a gateway says of orders when it has started from a snapshot: the same as the one before it, or that it cannot.
- * The gateway that sees the orders happen stays; each restart is another one beside it. Each test has accounts of its
- * own.
+ * A gateway that starts from a snapshot must return the same orders as one that saw them live, or report that it
+ * cannot. The original gateway keeps running, and each restart launches another one. Each test has its own accounts.
  */
 class ReadsAfterRestartTest {
 
@@ -218,7 +217,7 @@ class ReadsAfterRestartTest {
         return answer.text("order_id");
     }
 
-    /** Many orders in one request. */
+    /** Builds a batch request of identical buy orders. */
     private static String buys(final String symbol, final int count, final String quantity, final String price) {
         final String order = "{\"symbol\":\"" + symbol + "\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":"
                 + quantity + ",\"price\":" + price + "}";
@@ -242,7 +241,7 @@ class ReadsAfterRestartTest {
                 .isEqualTo(200);
     }
 
-    /** Ids of all pages, one behind the other. */
+    /** Reads all pages and returns their order ids. */
     private static List<String> pages(final RestClient reader, final String query) {
         final List<String> ids = new ArrayList<>();
         String before = "";

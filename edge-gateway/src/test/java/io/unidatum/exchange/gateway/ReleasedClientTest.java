@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What users' programs have sent since the first release goes on working as it is, over each way in. A line that fails
- * here is a change that breaks them, and is not to be mended here.
+ * Checks that requests written for the first release still work in every protocol. A failure means that a change breaks
+ * existing clients, so fix the product instead of this test.
  */
 class ReleasedClientTest {
     @RegisterExtension

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What holds for answers of every kind: who may call from a browser, what is left of the limits, compression. */
+/** Tests the behaviour common to all responses: CORS, rate limit headers and compression. */
 class ResponseRulesTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(30);

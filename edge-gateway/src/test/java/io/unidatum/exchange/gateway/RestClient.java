@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** A client of REST as a user would write it: its own JSON, its own signatures. */
+/** A REST client whose JSON handling and signing are independent of the gateway's code. */
 final class RestClient {
     static final ObjectMapper JSON = new ObjectMapper();
 
@@ -44,7 +44,7 @@ final class RestClient {
         this.symbol = symbol;
     }
 
-    /** An answer with its JSON. */
+    /** A response with its parsed body. */
     record Answer(int status, JsonNode json, HttpResponse<String> response) {
         String code() {
             return json.path("error").path("code").asText();
@@ -59,7 +59,7 @@ final class RestClient {
         }
     }
 
-    /** The same, with a header on each request. */
+    /** Returns a copy that adds a header to each request. */
     RestClient with(final String name, final String value) {
         final RestClient client = new RestClient(port, symbol);
         client.headers.addAll(headers);
@@ -68,12 +68,12 @@ final class RestClient {
         return client;
     }
 
-    /** The same client for a test account, in place of any that it acted for before. */
+    /** Returns a copy that acts for the given test account. */
     RestClient as(final long account) {
         return anonymous().with(TEST_ACCOUNT, Long.toString(account));
     }
 
-    /** The same client without a test account. */
+    /** Returns a copy without a test account. */
     RestClient anonymous() {
         final RestClient client = new RestClient(port, symbol);
         for (int i = 0; i < headers.size(); i += 2) {
@@ -121,7 +121,6 @@ final class RestClient {
                         + ",\"price\":" + price + "}");
     }
 
-    /** Signs and sends. */
     Answer signed(
             final long apiKeyId,
             final String method,

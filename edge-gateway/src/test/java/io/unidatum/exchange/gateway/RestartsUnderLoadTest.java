@@ -17,21 +17,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Gateways come, go and stand still at random moments while orders are traded, snapshots are taken and the ledger is
- * stopped. What one of them says of an account must be what the journal says, or 503.
+ * Restarts and pauses gateways at random during trading, snapshots and a ledger outage. Every account query must either
+ * agree with the journal or fail with 503.
  */
 @Slow
 class RestartsUnderLoadTest {
     private static final long SEED = 14;
     private static final Duration READ_WAIT = Duration.ofMillis(300);
-    /** The ledger is away in one of them. */
+    /** The ledger is stopped during one of the restarts. */
     private static final int RESTARTS = 4;
 
     private static final int KILLS = 2;
     private static final int QUESTIONS = 40;
     private static final int STORED = 200;
 
-    /** More than a view may stand still without being taken for the past. */
+    /** Longer than a view may stall before it is considered stale. */
     private static final int PAUSE_MS = 1_200;
 
     private static Exchange exchange;
@@ -103,7 +103,7 @@ class RestartsUnderLoadTest {
         truth.tryAll(exchange.cluster());
     }
 
-    /** A load balancer sends it clients as soon as it is healthy. */
+    /** A load balancer routes clients to a gateway as soon as it is healthy. */
     @Test
     void shouldBeHealthyOnlyOnceItKnowsAllBalances() {
         trading.awaitOrders(STORED);

@@ -14,7 +14,7 @@ import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What customers see when the nodes are restored from a backup that lacks their last transfer. */
+/** Tests the clients' view after the nodes are restored from a backup that lacks the last transfer. */
 @Slow
 class RestoredExchangeTest {
     private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;

@@ -52,7 +52,7 @@ interface RetryClient extends AutoCloseable {
     enum Status {
         EXECUTED,
         REPLAYED,
-        /** Executed or replayed: the protocol does not say which. */
+        /** Executed or replayed; the protocol does not distinguish the two. */
         ACCEPTED,
         REFUSED
     }

@@ -70,7 +70,7 @@ final class RetryExchange implements AutoCloseable {
         return gateway;
     }
 
-    /** Creates a funded account that has what a write refers to. */
+    /** Creates a funded account with the prerequisites of a write. */
     Trader trader(final Protocol protocol, final Write write) {
         final Deque<Long> unused = unusedAccounts.computeIfAbsent(protocol, key -> new ArrayDeque<>());
         if (unused.isEmpty()) {

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.TestFactory;
 @Slow
 class RetryRuleTest {
     /**
-     * What the manuals promise for the second attempt. "In window" covers a lost response, a resend before the
-     * response, and a resend at another gateway. Cancels and amendments of the spot API have no id of their own.
+     * The documented result of the second attempt. "In window" covers a lost response, a resend before the response,
+     * and a resend at another gateway. Cancels and amendments of the spot API have no id of their own.
      */
     private static final String RULES = """
             protocols    | writes                                             | in window | late     | after a cancel

@@ -102,7 +102,7 @@ final class Sandbox implements BeforeAllCallback, AfterAllCallback {
             sharedGateway = exchange().gateway(ctx -> {
                 ctx.binary.port = 0;
                 ctx.testAccountCount = 1_000_000;
-                // No class can use up this budget for the next one.
+                // Set the limit so high that one test class cannot exhaust it for the next.
                 ctx.maxOrdersPerSecond = 1_000_000;
                 ctx.limits.readWait = PATIENCE;
                 ctx.limits.orderTimeout = PATIENCE;

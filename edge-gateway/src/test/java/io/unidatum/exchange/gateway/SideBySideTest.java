@@ -14,7 +14,7 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Two gateways, and two publishers that a gateway follows: what a client sees when it loses one of them. */
+/** Tests what a client sees when one of two gateways, or one of two market data publishers, fails. */
 class SideBySideTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(34);
@@ -61,7 +61,8 @@ class SideBySideTest {
                 final FollowedOrders orders = new FollowedOrders(level3, "DEC34/BTC34");
                 client.send(
                         "{\"type\":\"subscribe\",\"channels\":[\"orderbook\",\"trades\"],\"symbol\":\"DEC34/BTC34\"}");
-                // A trade before the snapshots would be in them, and never be an update.
+                // Wait for the snapshots, because an earlier trade would be included in them instead of arriving as an
+                // update.
                 final long bookSequence =
                         client.next("orderbook").get("sequence").asLong();
                 assertThat(client.next("trades").get("snapshot").asBoolean()).isTrue();
@@ -86,7 +87,7 @@ class SideBySideTest {
         }
     }
 
-    /** The trades' quantities count up from 1, while the book's updates follow each other without a gap. */
+    /** Checks that trade quantities count up from 1, and that the book updates have no gaps. */
     private static void assertToldInOrder(final WsClient client, final long snapshotSequence, final int count) {
         int seen = 0;
         long bookSequence = snapshotSequence;

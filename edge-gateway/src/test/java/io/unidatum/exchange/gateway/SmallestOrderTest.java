@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** An order of which the fee would take the half is refused, whichever way it comes. The lot size is 1. */
+/** Checks that every protocol rejects orders below the minimum value. The lot size is 1. */
 class SmallestOrderTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(20);
@@ -165,7 +165,7 @@ class SmallestOrderTest {
         return "{\"symbol\":\"DEC20/BTC20\",\"side\":\"" + side + "\",\"type\":\"" + type + "\"," + terms + "}";
     }
 
-    /** A limit order to sell so many DEC for BTC. */
+    /** Encodes a limit order that sells DEC for BTC. */
     static UnsafeBuffer order(
             final int instrumentId, final long price, final int quantity, final String clientOrderId) {
         final UnsafeBuffer command = BinaryTrader.order(instrumentId, Side.SELL, price, clientOrderId);
@@ -188,7 +188,7 @@ class SmallestOrderTest {
         return new UnsafeBuffer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + amendment.encodedLength());
     }
 
-    /** Two levels to sell, of which the second has this price. */
+    /** Encodes a quote with two asks, the second at the given price. */
     private static UnsafeBuffer quote(final long price) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
         final MassQuoteEncoder quote = new MassQuoteEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());

@@ -6,7 +6,9 @@ import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** Speaks the spot API as its clients do: parameters in the query, signed under the secret as text. */
+/**
+ * A spot API client. Like real clients, it sends parameters in the query and uses the secret's text as the HMAC key.
+ */
 final class SpotApiClient {
     private final RestClient rest;
     private final long apiKeyId;
@@ -27,7 +29,7 @@ final class SpotApiClient {
                 + price + more;
     }
 
-    /** Signs and sends, all in the query. */
+    /** Sends a signed request with all parameters in the query. */
     Answer send(final String method, final String path, final String parameters) {
         return sendAt(System.currentTimeMillis(), method, path, parameters);
     }
@@ -45,7 +47,7 @@ final class SpotApiClient {
         return rest.send(method, path + "?" + text + "&signature=" + sign(text), null);
     }
 
-    /** Signs and sends, a part in the query and a part in the body, the signature behind either. */
+    /** Sends a signed request with parameters in both the query and the body. The signature can follow either. */
     Answer post(final String path, final String query, final String body, final boolean isSignedInBody) {
         final String form = body + "&timestamp=" + System.currentTimeMillis();
         final String signature = "signature=" + sign(query + form);

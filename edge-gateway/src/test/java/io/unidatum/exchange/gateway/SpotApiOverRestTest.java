@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The spot API over REST, on a gateway that is not in development mode, with its history. */
+/** Tests the spot API over REST, on a production-mode gateway with PostgreSQL. */
 class SpotApiOverRestTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(31);

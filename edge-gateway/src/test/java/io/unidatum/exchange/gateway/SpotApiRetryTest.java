@@ -10,12 +10,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The same order sent again under the same client's id, each time with a new time stamp and signature. */
+/** Tests retries that use the same client order id with a new timestamp and signature. */
 class SpotApiRetryTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(22);
 
-    /** Behind it, a time stamp shows that the request is not the one from before. */
+    /** After this delay, the timestamp proves that a request is not a copy of the earlier one. */
     private static final long LATER_MS = 1_500;
 
     /** A client's clock may be up to a second ahead. */
@@ -85,7 +85,7 @@ class SpotApiRetryTest {
         final long answeredMs = System.currentTimeMillis();
         trader.send("DELETE", "order", "symbol=DEC22USD&orderId=" + id(first));
 
-        // Overheard, and sent once more as it was.
+        // Replay the identical request, as an eavesdropper could.
         final Answer replayed = trader.sendAt(signedMs, "POST", "order", order);
         assertThat(replayed.text("msg")).isEqualTo("Duplicate order sent.");
         final long laterMs = timestampAfter(answeredMs);

@@ -40,7 +40,7 @@ class SpotApiStreamsTest {
         try (WsClient streams = WsClient.connect(gateway.webSocketPort(), "/stream");
                 WsClient api = WsClient.connect(gateway.webSocketPort(), "/ws-api/v3")) {
             gateway.close();
-            // Some clients connect again only if they are told.
+            // Some clients reconnect only after receiving this event.
             assertThat(streams.next().get("data").get("e").asText()).isEqualTo("serverShutdown");
             assertThat(api.next().get("event").get("e").asText()).isEqualTo("serverShutdown");
         }
@@ -48,7 +48,7 @@ class SpotApiStreamsTest {
 
     @AfterEach
     void cancelAll() {
-        // The feed must not bring this test's trades to the next one.
+        // Drain the feed, so that the next test does not receive this test's trades.
         depth();
         trader.send("DELETE", "openOrders", "symbol=DEC32USD");
         other.send("DELETE", "openOrders", "symbol=DEC32USD");
@@ -241,7 +241,7 @@ class SpotApiStreamsTest {
                 .get("event");
     }
 
-    /** A request with its parameters, given in the order of their names. */
+    /** Builds a signed request. The parameters must be sorted by name. */
     private static String signed(final String method, final List<String> namesAndValues) {
         final StringBuilder text = new StringBuilder("apiKey=" + key);
         final StringBuilder json = new StringBuilder("\"apiKey\":\"" + key + "\"");
@@ -295,7 +295,7 @@ class SpotApiStreamsTest {
         return SpotApiClient.limit("DEC32USD", side, quantity, price, more);
     }
 
-    /** The book after all orders so far: it shows a marker order that is placed behind them. */
+    /** Returns the book after all orders so far, by placing a marker order and waiting for it to appear. */
     private static JsonNode depth() {
         final String price = "1.%02d000000".formatted(++markers);
         assertThat(other.send("POST", "order", limit("BUY", "1", price, "")).status())

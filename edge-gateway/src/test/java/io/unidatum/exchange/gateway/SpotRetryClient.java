@@ -14,7 +14,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
-/** Repeats writes of the Binance-compatible API with a new signature, over REST or, if it has a socket, over that. */
+/**
+ * Repeats writes of the Binance-compatible API with a new signature, over REST or, if it has a socket, over WebSocket.
+ */
 record SpotRetryClient(SpotApiClient rest, WsClient socket, long apiKey) implements RetryClient {
     /** A timestamp may be up to a second ahead, which shortens the wait before an id can be reused. */
     private static final long AHEAD_MS = 900;

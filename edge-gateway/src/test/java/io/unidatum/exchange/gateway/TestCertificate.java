@@ -13,15 +13,15 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * A certificate of its own for localhost, made by the JDK's keytool.
+ * A self-signed certificate for localhost, generated with the JDK's keytool.
  *
- * @param certFile PEM.
- * @param keyFile PEM.
- * @param trusting a context that trusts it alone.
- * @param trustStore the same as a PKCS12 file.
+ * @param certFile the certificate in PEM format.
+ * @param keyFile the private key in PEM format.
+ * @param trusting a context that trusts only this certificate.
+ * @param trustStore a PKCS12 trust store with this certificate.
  */
 record TestCertificate(Path certFile, Path keyFile, SSLContext trusting, Path trustStore) {
-    /** Of {@link #trustStore}. */
+    /** The password of {@link #trustStore}. */
     static final String TRUST_PASSWORD = "changeit";
 
     private static final char[] PASSWORD = TRUST_PASSWORD.toCharArray();

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Has the page take in as many updates as somebody's working day brings, and weighs it before and after; {@code make -f
- * Makefile.exchange page-memory} runs it.
+ * Measures the page's memory before and after a working day's worth of updates; {@code make -f Makefile.exchange
+ * page-memory} runs it.
  */
 @EnabledIfSystemProperty(named = "page.minutes", matches = "[0-9]+")
 class TradingPageMemory {
-    /** Two a second for eight hours. */
+    /** Two updates a second for eight hours. */
     private static final long UPDATES = 8 * 3_600 * 2;
 
     private static final int STEPS = 50;
@@ -35,7 +35,7 @@ class TradingPageMemory {
             browser.run("window.updates = 0; document.querySelector('order-book').market"
                     + ".on('book ticker trades', () => window.updates++)");
 
-            // Lists that have an end fill up first.
+            // Warm up until the bounded lists are full.
             run(market, browser, UPDATES / 4, endNs);
             final Browser.Weight before = browser.weigh();
             run(market, browser, UPDATES, endNs);

@@ -19,7 +19,7 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Takes the pictures of the documentation; {@code make -f Makefile.exchange pictures} runs it. */
+/** Takes the screenshots for the documentation; {@code make -f Makefile.exchange pictures} runs it. */
 @EnabledIfSystemProperty(named = "pictures", matches = ".+")
 class TradingPagePictures {
     private static final int MAX_BYTES = 200_000;
@@ -73,7 +73,7 @@ class TradingPagePictures {
         Files.write(file, picture);
     }
 
-    /** In its 256 most common colours, a page looks the same and takes a third of the bytes. */
+    /** Reduces a screenshot to its 256 most common colours, which looks the same at a third of the size. */
     private static byte[] withPalette(final byte[] png) throws IOException {
         final BufferedImage full = ImageIO.read(new ByteArrayInputStream(png));
         final int width = full.getWidth();

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 
 /**
- * People trade in a real browser. The page lists all markets and opens the first, so it has an exchange of its own.
- * The nested topics share it in any order: each case starts with empty books and a reset browser, and only
+ * Tests the trading page in a real browser. The page lists all markets and opens the first, so it has an exchange of
+ * its own. The nested classes share it in any order: each case starts with empty books and a reset browser, and only
  * {@link PageOrderCases} makes trades in DEC/USD and ETH/USD.
  */
 @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})

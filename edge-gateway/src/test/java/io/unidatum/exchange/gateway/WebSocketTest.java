@@ -119,7 +119,7 @@ class WebSocketTest {
 
     @Test
     void shouldSendTradesAndTickersOfManySymbols() {
-        // Once this order is in the book, the feed has also told the trades of earlier tests.
+        // Once this order is in the book, the feed has also delivered the trades of earlier tests.
         order(33008, "sell", "1", "2050");
         awaitBook("asks", "2050");
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
@@ -453,7 +453,7 @@ class WebSocketTest {
                 .contains(price));
     }
 
-    /** A book as a client keeps it: by the rules of docs/websocket-api.md alone. */
+    /** A client's local order book, implemented only from the rules in docs/websocket-api.md. */
     private static final class Book {
         private final Map<BigDecimal, String> bids = new TreeMap<BigDecimal, String>().descendingMap();
         private final Map<BigDecimal, String> asks = new TreeMap<>();

@@ -20,7 +20,7 @@ import java.util.function.IntUnaryOperator;
 
 /** A customer's server on 127.0.0.1. */
 final class WebhookReceiver implements AutoCloseable {
-    /** In place of a status: the request stays unanswered until {@link #answerHeld}. */
+    /** A pseudo status that delays the response until {@link #answerHeld} is called. */
     static final int HOLD = 0;
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -40,7 +40,7 @@ final class WebhookReceiver implements AutoCloseable {
             return headers.get("webhook-id").get(0);
         }
 
-        /** With the library that the authors of Standard Webhooks publish. */
+        /** Verifies the signature with the official Standard Webhooks library. */
         void verify(final String secret) throws Exception {
             new Webhook(secret).verify(body, headers);
         }
@@ -55,7 +55,7 @@ final class WebhookReceiver implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/in";
     }
 
-    /** Waits for so many messages, and returns a field of each that has come. */
+    /** Waits for at least {@code count} messages, and returns a field from each message received. */
     List<String> awaitFields(final int count, final String pointer) {
         await().until(() -> messages.size() >= count);
         final List<String> fields = new ArrayList<>();

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From the cluster through PostgreSQL, a gateway and two senders to a customer's server. */
+/** Tests webhook delivery end to end, with a cluster, PostgreSQL, a gateway and two senders. */
 class WebhooksTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(56);
@@ -80,7 +80,7 @@ class WebhooksTest {
     @BeforeEach
     void listen() throws IOException {
         receiver = new WebhookReceiver();
-        // What the account was given at its start is no news.
+        // Wait for the account's initial deposits to be written, so that they do not trigger webhooks.
         SANDBOX.books()
                 .awaitWritten(customer.get("/api/v1/account/balance")
                         .json()
@@ -88,7 +88,7 @@ class WebhooksTest {
                         .asLong());
     }
 
-    /** No webhook outlives its receiver, whose port may become another program's. */
+    /** Deletes the webhooks before closing the receiver, whose port another program may reuse. */
     @AfterEach
     void forget() {
         customer.get(PATH).json().path("webhooks").forEach(webhook -> customer.delete(path(webhook)));
@@ -218,7 +218,7 @@ class WebhooksTest {
         assertThat(amounts(7)).endsWith("5", "6");
     }
 
-    /** The sender that is killed. */
+    /** Runs a sender in a separate process, so that a test can kill it. */
     public static void main(final String[] args) throws IOException {
         sender(Integer.parseInt(args[0]), 0);
         System.in.read();
@@ -485,7 +485,7 @@ class WebhooksTest {
         return receiver.messages.get(index).json().path("data");
     }
 
-    /** Stands in for time passing, and returns the number of the last lease. */
+    /** Updates a webhook's row to simulate the passage of time, and returns the number of its last lease. */
     private static long update(final String columns, final JsonNode webhook) throws SQLException {
         try (Connection connection = DriverManager.getConnection(SANDBOX.books().postgresUrl())) {
             return Sql.number(

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A request over REST that is not understood whole does nothing. */
+/** Checks that a REST request has no effect unless every part of it is understood. */
 class WholeRequestTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(21);
@@ -80,7 +80,7 @@ class WholeRequestTest {
             assertThat(answer.status()).as(query).isIn(400, 404);
             assertThat(open()).as(query).containsExactly(id);
         }
-        // A script's empty variable in place of the id.
+        // A script sends this path if its order id variable is empty.
         assertThat(trader.delete(ORDERS + "/?symbol=DEC21-USD").code()).isEqualTo("MISSING_FIELD");
         assertThat(open()).containsExactly(id);
     }

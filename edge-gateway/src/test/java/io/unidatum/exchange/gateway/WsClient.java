@@ -14,7 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** A WebSocket client that keeps what it gets until it is asked for. */
+/** A WebSocket client that queues incoming messages for the test to read. */
 final class WsClient implements AutoCloseable, WebSocket.Listener {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -48,7 +48,7 @@ final class WsClient implements AutoCloseable, WebSocket.Listener {
         return this;
     }
 
-    /** The next message but those that the server sends unasked at any time. */
+    /** Returns the next message, skipping heartbeats and symbol lists. */
     JsonNode next() {
         return next(message -> !message.path("type").asText().matches("heartbeat|symbols"));
     }
@@ -84,7 +84,7 @@ final class WsClient implements AutoCloseable, WebSocket.Listener {
         }
     }
 
-    /** Does as if the client had lost its power: it reads and answers nothing any more, and its socket stays open. */
+    /** Simulates a power failure: the client stops reading and responding, but its socket stays open. */
     void vanish() {
         gone = true;
     }

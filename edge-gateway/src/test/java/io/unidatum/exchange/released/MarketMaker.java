@@ -41,8 +41,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A user's program of the time when the binary port was released. It must go on compiling and working as it stands:
- * where it does not, the change is what is to be mended. New functions get programs of their own.
+ * A client program written for the first release of the binary port. It must keep compiling and working unchanged: if
+ * it breaks, fix the product. Test new features with separate programs.
  */
 public final class MarketMaker implements BinaryEventListener, AutoCloseable {
     private static final long ONE = 100_000_000L;
@@ -54,12 +54,7 @@ public final class MarketMaker implements BinaryEventListener, AutoCloseable {
     private final Set<String> heard = new ConcurrentSkipListSet<>();
     private final BinaryClient client;
 
-    /**
-     * Connects.
-     *
-     * @param port of the binary protocol on this machine.
-     * @param testAccount to act for.
-     */
+    /** Connects to the local binary port with a test account. */
     public MarketMaker(final int port, final long testAccount) {
         client = BinaryClient.launch(new BinaryClientContext()
                 .gateways(List.of(new GatewayAddress("127.0.0.1", port)))
@@ -75,7 +70,7 @@ public final class MarketMaker implements BinaryEventListener, AutoCloseable {
     }
 
     /**
-     * Does some of everything.
+     * Runs {@link #trade()} and prints the result.
      *
      * @param args the port and a test account.
      * @throws InterruptedException if interrupted.
@@ -89,7 +84,7 @@ public final class MarketMaker implements BinaryEventListener, AutoCloseable {
     /**
      * Places, amends, quotes and cancels.
      *
-     * @return the kinds of events that were heard.
+     * @return the kinds of events that were received.
      * @throws InterruptedException if interrupted.
      */
     public Set<String> trade() throws InterruptedException {

@@ -16,7 +16,7 @@ class AmountsTest {
         assertThat(parse("100.00")).isEqualTo(10_000_000_000L);
         assertThat(parse("1e2")).isEqualTo(10_000_000_000L);
         assertThat(parse("\"1E-8\"")).isEqualTo(1L);
-        // Neither of these survives a double.
+        // A double cannot represent either of these values exactly.
         assertThat(parse("90071992547.40993001")).isEqualTo(9_007_199_254_740_993_001L);
         assertThat(parse("\"92233720368.54775807\"")).isEqualTo(Long.MAX_VALUE);
         assertThat(parse("0.00000001")).isEqualTo(1L);
@@ -61,7 +61,6 @@ class AmountsTest {
     @Test
     void shouldRoundAveragesAndValues() {
         assertThat(Amounts.averagePrice(0, 0)).isNull();
-        // 1 / 3
         assertThat(Amounts.averagePrice(100_000_000L, 300_000_000L)).isEqualTo("0.33333333");
         assertThat(Amounts.averagePrice(200_000_000L, 300_000_000L)).isEqualTo("0.66666667");
         assertThat(Amounts.value(150_000_000L, 10_000_000_000L)).isEqualTo("150");

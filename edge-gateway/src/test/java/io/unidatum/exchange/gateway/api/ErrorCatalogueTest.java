@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The catalogue that is made from docs/errors.md has the codes that the exchange sends, and no others. */
+/** Checks that the catalogue generated from docs/errors.md lists exactly the codes that the exchange sends. */
 class ErrorCatalogueTest {
     private static final Pattern WITH_STATUS = Pattern.compile(
             "(?:(?:ApiException|ApiError|Refusal)\\(\\s*(\\d{3}),|(badRequest|unavailable)\\()\\s*\"([A-Z_]+[A-Z])\"");
@@ -32,7 +32,7 @@ class ErrorCatalogueTest {
 
     private static final List<JsonNode> ERRORS = new ArrayList<>();
 
-    /** Of what names its codes. FIX and the Binance-compatible API turn them into numbers. */
+    /** The source code that uses named error codes. FIX and the Binance-compatible API use numeric codes instead. */
     private static String sources;
 
     private static String accounts;
@@ -45,10 +45,10 @@ class ErrorCatalogueTest {
                 .forEach(ERRORS::add);
         accounts = java("../apps/accounts", path -> true);
         sources = accounts
-                // Gateways pass on its refusals.
+                // Gateways forward the errors of the proof package.
                 + java("../ledger-adapter", path -> path.contains("/proof/"))
                 + java(".", path -> !path.matches(".*/(fix|spotapi)/.*"))
-                        // Only those two call it.
+                        // Only FIX and the spot API raise this error.
                         .replace("badRequest(\"UNSUPPORTED\", message)", "");
     }
 
@@ -111,7 +111,7 @@ class ErrorCatalogueTest {
                 .toList();
     }
 
-    /** Those of one section; of all if it is empty. */
+    /** Returns the codes of one API, or of all APIs if the name is empty. */
     private static Set<String> codes(final String api) {
         return new TreeSet<>(ERRORS.stream()
                 .filter(error -> api.isEmpty() || error.get("api").asText().equals(api))

@@ -13,7 +13,7 @@ final class FlowControl {
     static final int MAX_ORDERS_IN_LONG_LISTS = 100_000;
 
     private final Backlog items;
-    /** Counted apart, so that one account's long list does not pause the read model for everybody. */
+    /** Counted separately, so that one account's long list does not pause the read model for all accounts. */
     private final Backlog longLists;
 
     FlowControl(final List<Executor> loops) {

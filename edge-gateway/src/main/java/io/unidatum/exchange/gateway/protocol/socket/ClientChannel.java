@@ -17,8 +17,9 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What one TCP connection uses of the gateway's limits. It is attached to the Netty channel, which outlives protocol
- * upgrades and releases everything when it closes. Vert.x's close handlers are lost in an upgrade. Thread safe.
+ * Tracks one TCP connection's share of the gateway's limits. It is attached to the Netty channel, which outlives
+ * protocol upgrades and releases everything when it closes. Vert.x's close handlers are lost in an upgrade. Thread
+ * safe.
  */
 public final class ClientChannel {
     private static final AttributeKey<ClientChannel> KEY = AttributeKey.valueOf(ClientChannel.class.getName());

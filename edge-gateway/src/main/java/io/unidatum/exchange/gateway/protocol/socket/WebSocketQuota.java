@@ -41,7 +41,7 @@ public final class WebSocketQuota {
         return new Share();
     }
 
-    /** What one socket uses. */
+    /** One socket's share of the quota. */
     public final class Share {
         private final Map<Long, Long> firmsByAccount = new HashMap<>(2);
         private int counted;

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who follows an account hears of all that happens to it, whole and in order, and of no other. */
+/** Checks that a subscriber receives all of its account's events in order, and none of another account. */
 class AccountFeedTest {
     private final PreviewMarket market = new PreviewMarket(2);
     private final AccountFeed feed = new AccountFeed();

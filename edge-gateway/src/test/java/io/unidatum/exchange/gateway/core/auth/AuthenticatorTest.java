@@ -46,7 +46,7 @@ class AuthenticatorTest {
     @Test
     void shouldNotCallASessionEndedBeforeAllKeysAreKnown() {
         final SessionTokens sessions = new SessionTokens(new KeyCheck(new ApiSecrets(MASTER), keys, () -> NOW_MS));
-        // The second has the key of one that ended.
+        // The second token has the key of a session that has ended.
         for (final String unknown : List.of(sessions.text(43, 1, "token"), sessions.text(42, 4, "token"))) {
             keys.completeWhen(() -> false);
             assertThatThrownBy(() -> sessions.find(unknown)).hasMessageContaining("STARTING");

@@ -18,7 +18,7 @@ class LogicalConnectionTest {
         assertThat(connection.needsReport(5)).isFalse();
         assertThat(connection.needsReport(6)).as("a new session").isTrue();
         connection.sending();
-        // Sent through session 6, but there is a session 7 by now.
+        // The command was sent through session 6, which session 7 has since replaced.
         connection.accepted(ConnectionState.OPEN, 6, 120);
         assertThat(connection.needsReport(7)).isTrue();
     }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 
-/** Old orders from a real PostgreSQL with the ledger's own tables. */
+/** Tests history queries against a real PostgreSQL with the ledger's schema. */
 class HistoryTest {
     private static final InstrumentDirectory INSTRUMENTS = new InstrumentDirectory();
 
@@ -232,7 +232,7 @@ class HistoryTest {
         }
     }
 
-    /** Counts how often it is asked. */
+    /** Creates a trade query that counts its executions. */
     private AppendOnlyQuery<Long> trades(final Span span) {
         return new AppendOnlyQuery<>(span, 1, connection -> {
             asked.incrementAndGet();
@@ -258,7 +258,7 @@ class HistoryTest {
         }
     }
 
-    /** As a machine that hangs: it takes the connection, and says nothing. */
+    /** The first server accepts the connection but never responds, like a host that hangs. */
     @Test
     void shouldReadFromTheNextServerWhenTheFirstOneDoesNotAnswer() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());

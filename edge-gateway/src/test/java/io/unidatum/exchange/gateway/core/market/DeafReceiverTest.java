@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A gateway that gets no processor for a moment while others take the feed: Aeron makes it deaf. */
+/** Tests a gateway that stalls while others keep up with the feed, so that Aeron stops delivering to it. */
 @Slow
 class DeafReceiverTest {
     private static final int PORT = FreePorts.basePort(1);
     private static final int ON_THE_WAY = 10;
     private static final long BYTES = 2L * FeedLayout.TERM_LENGTH;
 
-    /** What a gateway knows: its book, the trades it was told, and those that it was told are missing. */
+    /** A gateway's market data: its book, the trades it received, and those reported as missing. */
     private static final class Reader {
         private final FeedSubscriber subscriber;
         private final Set<Long> trades = new HashSet<>();

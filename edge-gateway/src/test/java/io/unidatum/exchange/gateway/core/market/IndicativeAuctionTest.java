@@ -59,7 +59,7 @@ class IndicativeAuctionTest {
         return best;
     }
 
-    /** What would trade at a price: levels that stand before it in the side's own order, and it. */
+    /** Sums a side's quantity at the given price or better. */
     private static long sum(final TreeMap<Long, Long> side, final long price) {
         return side.headMap(price, true).values().stream()
                 .mapToLong(quantity -> quantity)

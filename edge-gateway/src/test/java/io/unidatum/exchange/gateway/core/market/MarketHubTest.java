@@ -21,7 +21,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Books as clients keep them from the hub's messages, against a plain book. */
+/** Compares the books that clients build from the hub's messages with a reference book. */
 class MarketHubTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final long ONE = 100_000_000L;
@@ -50,7 +50,7 @@ class MarketHubTest {
         for (int i = 0; i < 2_000; i++) {
             final List<FeedMessage> batch = new ArrayList<>();
             for (int n = random.nextInt(3); n >= 0; n--) {
-                // Now and then updates were lost and a snapshot comes instead.
+                // Occasionally simulate lost updates by sending a snapshot instead.
                 batch.add(random.nextInt(50) == 0 ? changeAndSnapshot(random) : change(random));
             }
             hub.onMessages(batch);
@@ -149,7 +149,7 @@ class MarketHubTest {
         assertThat(hub.lastUnknownTrade(DEC_USD, 2)).isZero();
         assertThat(hub.lastUnknownTrade(DEC_USD, 3)).isEqualTo(94);
 
-        // Meanwhile one came over the feed, and one that the database has, too.
+        // A new trade arrives on the feed while the database query is running.
         hub.onMessages(List.of(trade(101)));
         hub.addPastTrades(DEC_USD, List.of(trade(95), trade(94), trade(7)));
 
@@ -190,7 +190,7 @@ class MarketHubTest {
             if (random.nextBoolean()) {
                 hub.onMessages(List.of(trade(++fed)));
             } else if (++read % 7 != 0) {
-                // A busy hub misses some.
+                // A busy hub misses some of the early trades.
                 hub.onEarlyTrades(List.of(new TradeShortcut.Early(trade(read), read - 1)));
                 toldEarly += reader.messages - before;
             }

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * A publisher as the md-publisher is, of one market in which each book event is a trade: who comes is sent the book and
- * the latest trades again.
+ * A fake market data publisher for one market in which every book event is a trade. Like the real one, it resends the
+ * book and the latest trades when a receiver joins.
  */
 final class OneTradeFeed implements AutoCloseable {
     private static final int RESENT_TRADES = 200;
@@ -37,7 +37,7 @@ final class OneTradeFeed implements AutoCloseable {
         publication = aeron.addPublication(FeedLayout.publicationChannel("127.0.0.1", port), FeedLayout.STREAM_ID);
     }
 
-    /** Sends the next trade and what is due. */
+    /** Sends the next trade, and a resync if one is due. */
     void doWork() {
         final long nowNs = System.nanoTime();
         final long count = countReceivers();

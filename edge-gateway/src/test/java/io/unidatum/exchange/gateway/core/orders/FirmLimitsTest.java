@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.core.auth.KeyCheck;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Sub-accounts do not multiply what a gateway allows one account. */
+/** Checks that sub-accounts cannot be used to multiply a gateway's per-account limits. */
 class FirmLimitsTest {
     private final ApiKeyDirectory keys = new ApiKeyDirectory();
 

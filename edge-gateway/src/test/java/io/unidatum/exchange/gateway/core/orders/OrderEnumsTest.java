@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What an order can say is understood by its name, and the manual tells of it. */
+/** Checks that every enum value of an order can be parsed by name and is documented. */
 class OrderEnumsTest {
     @Test
     void shouldUnderstandEachValueByItsName() {

@@ -235,7 +235,7 @@ class OrderParserTest {
                 .isPositive();
     }
 
-    /** Damages a text in many ways, and returns how many of the results could still be read. */
+    /** Mutates the text at random, and returns how many of the results were parsed successfully. */
     private static int fuzz(final String original, final int times, final Consumer<ObjectNode> reader) {
         final Random random = new Random(20_261_122);
         final String alphabet = "{}[]\":,.0123456789eE+-truefalsn \\u/\u0000\u00e9";

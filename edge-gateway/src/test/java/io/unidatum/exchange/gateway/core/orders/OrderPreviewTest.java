@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a trial says of an order, and what the state machine then makes of it. */
+/** Compares order previews with the state machine's actual results. */
 class OrderPreviewTest {
     private static final int ACCOUNTS = 4;
     private static final int ORDERS = 500;
@@ -77,7 +77,7 @@ class OrderPreviewTest {
                 .contains("ACCOUNT_QUANTITY_LIMIT", "ACCOUNT_NOTIONAL_LIMIT", "POSITION_LIMIT");
     }
 
-    /** A sale with a stop at the last price of 100 meets one bid, of a stranger or of its own account. */
+    /** A sell stop at the last price of 100 meets one bid, from either the same account or another. */
     @ParameterizedTest
     @CsvSource({"false, 80, false, cancelled", "true, 80, false, new", "true, 99, true, new", "false, 93, false, new"})
     void shouldSayWhetherATriggeredStopStaysOpen(
@@ -127,7 +127,7 @@ class OrderPreviewTest {
         return random.nextInt(4) == 0 ? strange(order, random, now) : order;
     }
 
-    /** With terms that mostly do not go together. */
+    /** Returns a copy of the order with random terms, which are usually incompatible. */
     private static NewOrderRequest strange(final NewOrderRequest order, final Random random, final long now) {
         final SpecialTerms terms = order.terms();
         final TimeInForce timeInForce = LASTS.get(random.nextInt(LASTS.size()));
@@ -180,7 +180,7 @@ class OrderPreviewTest {
 
     private static SpecialTerms terms(final OrderType type, final boolean isByAmount, final Random random) {
         if (type == OrderType.TRAILING_STOP) {
-            // The least rates are less than a tick away.
+            // The smallest trailing rates amount to less than one tick.
             return random.nextBoolean()
                     ? new SpecialTerms(0, 0, 0, 0, random.nextInt(1, 4) * ONE, 0, 0)
                     : new SpecialTerms(0, 0, 0, 0, 0, random.nextInt(1, 300), 0);

@@ -68,7 +68,7 @@ public final class PreviewMarket {
             send(operator, TestCommands.deposit(account, 1, 1_000 * ONE));
             send(operator, TestCommands.deposit(account, 2, 100_000 * ONE));
         }
-        // Positions count from version 2 on.
+        // Positions are tracked from encoding version 2.
         send(operator, TestCommands.setEncodingVersion(2));
         send(operator, TestCommands.setEncodingVersion(3));
     }
@@ -77,7 +77,7 @@ public final class PreviewMarket {
         send(operator, TestCommands.setEncodingVersion(encodingVersion));
     }
 
-    /** Asks the state machine as a gateway does, and throws its reject. */
+    /** Sends a test order as a gateway does, and throws if it is rejected. */
     OrderVerdict test(final long account, final NewOrderRequest order) {
         final Command.Header header =
                 new Command.Header(new CommandOrigin(Caller.ofTestAccount(account), RequestId.random(), 0), timeNs);
@@ -93,7 +93,7 @@ public final class PreviewMarket {
         return OrderVerdict.of(new OrderTestedDecoder().wrapAndApplyHeader(machine.response(), 0, response));
     }
 
-    /** Lets it trade otherwise from now on. */
+    /** Sets the instrument's status. */
     void become(final InstrumentStatus status) {
         send(operator, TestCommands.setInstrumentStatus(1, status));
     }
@@ -133,13 +133,13 @@ public final class PreviewMarket {
                 filled.signum() == 0 ? "null" : Amounts.average(BigInteger.valueOf(placed.filledNotional()), filled),
                 Amounts.text(placed.fee()));
         if (placed.isWaiting() || placed.isOpen() && order.terms().displayQuantity() != 0) {
-            // A trial does not know the effects of other orders that it would trigger, nor what icebergs hide.
+            // Cancel the order, because previews cannot account for triggered orders or hidden iceberg quantity.
             send(gateway, TestCommands.cancelOrder(account, outcome.orderId()));
         }
         return fate;
     }
 
-    /** Places an order, and leaves it whatever trials know of it. */
+    /** Places an order and leaves it open, even if previews cannot account for it. */
     public CommandOutcomeDecoder submit(final long account, final NewOrderRequest order) {
         final TestCommands.Command command = TestCommands.order(
                 account, 1, order.side(), order.type(), order.timeInForce(), order.price(), order.quantity());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** People find their sessions by the names of their browsers. */
+/** Tests the browser names by which users identify their sessions. */
 class BrowserNameTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The agent is stepped by hand on the journal of a real cluster. */
+/** Steps the agent manually against a real cluster's journal. */
 class ReadModelAgentTest {
     private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;
     private static final long ONE = 100_000_000L;

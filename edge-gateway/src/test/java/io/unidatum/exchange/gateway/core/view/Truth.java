@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * What the journal says of accounts: all of it, read from its beginning and never forgotten. Claims of what a gateway
- * said are tried when the reading has got to the event that each is as of. Not thread safe.
+ * The reference state of all accounts, built from the entire journal without eviction. Tests register claims about
+ * gateway responses, and each is checked when the replay reaches its sequence. Not thread safe.
  */
 public final class Truth implements JournalHandler {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -28,12 +28,12 @@ public final class Truth implements JournalHandler {
     private final ExchangeView view = new ExchangeView(Long.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
     private final TreeMap<Long, List<Consumer<Truth>>> claims = new TreeMap<>();
 
-    /** Adds what must hold once the event and the rest of its command have happened. */
+    /** Registers an assertion to run after the command that contains the given event. */
     public void claim(final long sequence, final Consumer<Truth> claim) {
         claims.computeIfAbsent(sequence, s -> new ArrayList<>()).add(claim);
     }
 
-    /** Reads the cluster's journal until all claims have been tried. */
+    /** Reads the cluster's journal until all claims have been checked. */
     public void tryAll(final ExchangeTestCluster cluster) {
         final JournalReaderContext ctx = new JournalReaderContext();
         ctx.members = cluster.members();
@@ -48,7 +48,7 @@ public final class Truth implements JournalHandler {
         }
     }
 
-    /** The global sequence of the last event that has happened. */
+    /** Returns the global sequence of the last applied event. */
     public long sequence() {
         return view.sequence();
     }
@@ -57,7 +57,7 @@ public final class Truth implements JournalHandler {
         return view.account(account);
     }
 
-    /** The JSON of an order as a gateway must tell it. */
+    /** Returns the JSON that a gateway must produce for an order. */
     public ObjectNode order(final long orderId) {
         final OrderView order = view.order(orderId);
         try {
@@ -68,7 +68,7 @@ public final class Truth implements JournalHandler {
         }
     }
 
-    /** The ids of all orders that a filter lets through, but for its limit; newest first. */
+    /** Returns the ids of all orders that match a filter, newest first, ignoring its limit. */
     public List<Long> orders(final OrderFilter filter) {
         final List<OrderView> orders = new ArrayList<>(account(filter.account()).openOrders());
         orders.addAll(account(filter.account()).closedOrders());

@@ -108,7 +108,7 @@ class ViewAgeTest {
         }
     }
 
-    /** As if another thread failed it at that very moment. */
+    /** Simulates a future that another thread fails concurrently. */
     private static final class FailsWhenLookedAt extends CompletableFuture<Long> {
         @Override
         public boolean isDone() {

@@ -31,7 +31,7 @@ class ConsumerLagTest {
 
     @Test
     void shouldStayLateWhenItGoesOnFarBehind() {
-        // A thousand a second are written, and as many consumed, ten seconds later.
+        // The consumer keeps up with 1,000 events a second, but lags by ten seconds.
         for (int second = 0; second < 40; second++) {
             assertThat(isLate(1_000L * second, 1_000L * second + 10_000)).isEqualTo(second > 3);
         }

@@ -25,7 +25,10 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Gateways measure ten minutes around the midnight before last, and PostgreSQL makes one history of them. */
+/**
+ * Checks that PostgreSQL merges several gateways' status samples into one history. The samples cover ten minutes around
+ * the midnight before last.
+ */
 class StatusRecorderTest {
     private static final Set<Service> ALL = EnumSet.allOf(Service.class);
     private static final Set<Service> NO_TRADING = EnumSet.of(Service.MARKET_DATA, Service.FUNDS);
@@ -50,7 +53,7 @@ class StatusRecorderTest {
         see(one, 0, 70, ALL);
         see(one, 70, 130, NO_TRADING);
         see(one, 130, 600, ALL);
-        // It is cut off for longer, and sees the recovery sooner.
+        // The other gateway is cut off for longer, and sees the recovery sooner.
         see(other, 0, 100, NO_TRADING);
         see(other, 100, 200, ALL);
         stop(one);
@@ -75,7 +78,7 @@ class StatusRecorderTest {
         see(one, 50, 130, ALL);
         see(one, 130, 133, NO_TRADING);
         see(one, 133, 140, ALL);
-        // A look that is a little late.
+        // The next sample is slightly late.
         see(one, 143, 250, ALL);
         see(one, 430, 590, ALL);
         stop(one);
@@ -97,7 +100,7 @@ class StatusRecorderTest {
         one.write();
         execute("ALTER TABLE away RENAME TO status_minutes");
         one.write();
-        // As after an answer that was lost.
+        // Record the same minutes again, as a retry after a lost response would.
         execute("SELECT record_status(gateways[1], m) FROM status_minutes m");
 
         assertThat(records.history().at("/days/0").toString())

@@ -54,7 +54,7 @@ class FrameDecoderTest {
             final Random random = new Random(seed);
             final byte[] bytes = new byte[random.nextInt(1500)];
             random.nextBytes(bytes);
-            // Often the beginning is right, so that the rest is looked at.
+            // Usually write a framing header, so that the decoder examines the rest.
             if (bytes.length > 6 && random.nextInt(4) > 0) {
                 SimpleOpenFraming.put(
                         new UnsafeBuffer(bytes), 0, random.nextInt(4) == 0 ? random.nextInt() : random.nextInt(1500));

@@ -17,7 +17,7 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 
-/** The window has the events of all accounts: it must not cost the view's thread much to keep them there. */
+/** Tests the window of recent events. It covers all accounts, so maintaining it must be cheap for the view's thread. */
 class PrivateEventsTest {
     private static final int EVENTS = 10_000;
 

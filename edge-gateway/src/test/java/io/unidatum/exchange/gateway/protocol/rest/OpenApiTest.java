@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** docs/openapi.yaml has each route that the gateway serves with each parameter and field, and no other. */
+/** Checks that docs/openapi.yaml describes exactly the gateway's routes, parameters and fields. */
 class OpenApiTest {
     private static final Set<String> METHODS = Set.of("get", "post", "put", "delete");
 
@@ -39,7 +39,7 @@ class OpenApiTest {
             if (path.startsWith(WebhookEndpoints.SENDER)) {
                 return;
             }
-            // The symbol written with its slash, or behind, is the same resource by another name.
+            // Skip aliases, which have the symbol with a slash or at the end of the path.
             if (!path.contains(":base") && !path.matches(".*/market/[a-z]+/:symbol")) {
                 final Set<String> names = new TreeSet<>();
                 route.parameters().all().forEach(name -> names.add("?" + name));

@@ -6,7 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** However a stream is cut, the client's own bytes come out, and its address if the proxy said it. */
+/** Checks that the client's bytes and any PROXY protocol address are recovered, however the stream is fragmented. */
 class ProxyHeaderTest {
     @ParameterizedTest
     @CsvSource({

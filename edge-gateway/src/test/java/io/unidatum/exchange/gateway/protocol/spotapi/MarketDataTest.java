@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** What clients ask of markets, page by page, answered from a history in memory. */
+/** Tests paged market data queries against an in-memory history. */
 class MarketDataTest {
     private static final FeedMessage.Levels NONE = new FeedMessage.Levels(new long[0], new long[0]);
 
@@ -74,7 +74,7 @@ class MarketDataTest {
     @Test
     void shouldTellEachAggregateWholeAndOnceWhateverThePages() {
         knows(hub, 1);
-        // Orders that traded with 3, 1, 1,500, 2 and 1 others.
+        // Create taker orders with 3, 1, 1,500, 2 and 1 fills.
         long id = 10;
         long timeNs = 1_000_000_000;
         for (final int count : new int[] {3, 1, 1_500, 2, 1}) {
@@ -131,7 +131,7 @@ class MarketDataTest {
         }
     }
 
-    /** Trades, oldest first, read as the tables are. */
+    /** An in-memory list of trades, oldest first, that is queried like the database. */
     private static final class TradeBackfiller implements TradingHistory {
         private final List<FeedMessage.Trade> trades = new ArrayList<>();
         private long candlesFromNs;

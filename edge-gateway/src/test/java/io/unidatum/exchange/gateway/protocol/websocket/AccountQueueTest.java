@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A slow client misses nothing of its account, and costs no more than a gateway can afford. */
+/** Checks that a slow client misses no account events, and that its queue stays bounded. */
 class AccountQueueTest {
     private static final String MEGABYTE = "x".repeat(1 << 20);
 

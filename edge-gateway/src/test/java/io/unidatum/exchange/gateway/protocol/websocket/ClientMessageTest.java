@@ -71,7 +71,7 @@ class ClientMessageTest {
         }
         assertThatThrownBy(() -> parse("{\"type\":\"subscribe\",\"action\":\"unsubscribe\",\"channel\":\"account\"}"))
                 .hasMessageContaining("INVALID_FIELD");
-        // The server's own heartbeat, sent back.
+        // A client may echo the server's heartbeat.
         assertThat(parse("{\"type\":\"heartbeat\",\"time\":\"2026-01-31T12:00:00.123456Z\"}")
                         .kind())
                 .isEqualTo(ClientMessage.Kind.HEARTBEAT);

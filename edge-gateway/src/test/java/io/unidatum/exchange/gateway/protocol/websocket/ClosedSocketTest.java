@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Browsers report an error when data comes behind the end of a WebSocket. */
+/** Checks that no data follows a WebSocket Close frame, because browsers report that as an error. */
 @Timeout(30)
 class ClosedSocketTest {
     private static final String HANDSHAKE = String.join(
@@ -36,7 +36,7 @@ class ClosedSocketTest {
             "",
             "");
     private static final int CLOSE = 0x88;
-    /** An empty frame that closes, as clients send it: masked. */
+    /** An empty Close frame, masked as a client must send it. */
     private static final byte[] ANSWER = {(byte) CLOSE, (byte) 0x80, 0, 0, 0, 0};
 
     private final Vertx vertx = Vertx.vertx();
@@ -90,7 +90,9 @@ class ClosedSocketTest {
         assertThat(plainEnds).hasValue(0);
     }
 
-    /** Connects to a server that does this with each socket, and returns all bytes after the closing frame. */
+    /**
+     * Connects to a server that applies the given action to each socket, and returns all bytes after the closing frame.
+     */
     private byte[] afterTheEnd(final Consumer<ServerWebSocket> server) throws IOException {
         final HttpServer http = vertx.createHttpServer()
                 .connectionHandler(connection -> {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Messages for clients that were cut off: all that they missed, or nothing. */
+/** Checks that a reconnecting client gets either all the messages it missed or none. */
 class RecentMessagesTest {
     private final RecentMessages recent = new RecentMessages(40);
 
@@ -21,7 +21,7 @@ class RecentMessagesTest {
         assertThat(recent.from(1, 99)).isNull();
         assertThat(recent.from(3, 100)).isNull();
 
-        // Ten characters each: the fifth pushes the first one out.
+        // Each message has ten characters, so the fifth evicts the first.
         recent.add(message(2, 103));
         assertThat(recent.from(1, 100)).isNull();
         assertThat(sequences(1, 101)).containsExactly(101L, 102L);

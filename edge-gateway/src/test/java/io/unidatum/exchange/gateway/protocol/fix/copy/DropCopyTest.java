@@ -30,7 +30,7 @@ import quickfix.Group;
 import quickfix.Message;
 import quickfix.field.MsgType;
 
-/** Who may follow which accounts, and what they are told. */
+/** Tests the authorisation and the reports of drop copy sessions. */
 class DropCopyTest {
     private static final long ONE = 100_000_000L;
     private static final ApiKeyView FIRST = new ApiKeyView(7, 1001, 1, true, false, false, true);

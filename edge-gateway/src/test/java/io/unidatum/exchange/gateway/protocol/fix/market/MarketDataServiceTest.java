@@ -29,7 +29,7 @@ import quickfix.Message;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.MsgType;
 
-/** Books, best prices and trades as a client of FIX keeps them, against a plain book. */
+/** Compares the books, best prices and trades that a FIX client receives with a reference book. */
 class MarketDataServiceTest {
     private static final long ONE = 100_000_000L;
     private static final Instrument DEC_USD = new Instrument(
@@ -111,7 +111,7 @@ class MarketDataServiceTest {
     void shouldNotTellOldTradesThatTheDatabaseKnowsAsNewOnes() throws Exception {
         feed(List.of(snapshot()));
         ask(request("trades", '1', 0, "2", "DEC/USD"));
-        // Somebody asked for them over REST, and the database knew the third before the feed told of it.
+        // A REST query loads the third trade from the database before it arrives on the feed.
         hub.addPastTrades(DEC_USD, List.of(trade(3), trade(2), trade(1)));
         feed(List.of(trade(3)));
         feed(List.of(trade(4)));
@@ -267,7 +267,7 @@ class MarketDataServiceTest {
                 side.values().stream().mapToLong(Long::longValue).toArray());
     }
 
-    /** What a client writes down. */
+    /** A client's local copy of the market data. */
     private static final class Book {
         private final int depth;
         private final Map<Double, Double> bids = new TreeMap<>();

@@ -10,7 +10,7 @@ import quickfix.field.MsgType;
 import quickfix.field.OrdStatus;
 
 class StandardMessagesTest {
-    /** A price off the tick, too fast, in doubt; not known, closed. */
+    /** The codes mean: price off tick, rate limited, in doubt, unknown order, and closed order. */
     @ParameterizedTest
     @CsvSource({"-1013, 0", "-1015, 0", "-1007, 0", "-2013, 8", "-2011, 8"})
     void shouldNotCallAnOrderRejectedThatStaysOpen(final int errorCode, final char status) throws FieldNotFound {

@@ -17,14 +17,14 @@ import quickfix.field.SendingTime;
 import quickfix.field.TargetCompID;
 
 /**
- * A client whose messages are kept as it would read them: each goes over the wire, and must agree with the dictionary.
+ * A client that records the messages sent to it. Each is serialised, parsed again and validated against the dictionary.
  * Not thread safe.
  */
 public final class RecordedClient implements FixClient {
     public final Deque<Message> received = new ArrayDeque<>();
     public boolean hasRoom = true;
     public String loggedOut;
-    /** Says whom an API key acts for, given its signature. */
+    /** Resolves an API key and its signature to a caller. */
     public BiFunction<String, String, Caller> keys;
 
     private final DataDictionary dictionary;

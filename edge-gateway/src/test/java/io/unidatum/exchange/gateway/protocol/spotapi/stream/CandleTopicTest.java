@@ -36,7 +36,7 @@ class CandleTopicTest {
         assertThat(told).containsExactly("5 false", "5 true", "6 true", "7 true", "8 true", "9 false");
     }
 
-    /** Has a candle for each second up to now. */
+    /** Returns a history with one candle for each second up to now. */
     private TradingHistory history() {
         return (TradingHistory) Proxy.newProxyInstance(
                 TradingHistory.class.getClassLoader(),
