@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
-/** Deposits and withdrawals on Bitcoin, from the node to the books and back. */
+/** Tests Bitcoin deposits and withdrawals end to end. */
 class BitcoinTest extends NetworkHarness {
     private static final String OUTSIDE = TestNetwork.bitcoinAddress(2);
     private static final String COLD = TestNetwork.bitcoinAddress(3);
@@ -112,7 +112,7 @@ class BitcoinTest extends NetworkHarness {
                 .isEqualTo(text("SELECT transaction_ids[1] FROM network_payouts WHERE withdrawal_id = " + second));
         assertThat(text("SELECT string_agg(reason, '; ' ORDER BY withdrawal_id) FROM withdrawals WHERE state = 3"))
                 .isEqualTo("too little for bitcoin; not an address of bitcoin");
-        // The change is there for the next ones, in several coins.
+        // The change is split into several outputs for later withdrawals.
         assertThat(text("SELECT count(*) FROM network_coins WHERE spent_height IS NULL"))
                 .isEqualTo("4");
         assertReconciled();
@@ -240,7 +240,7 @@ class BitcoinTest extends NetworkHarness {
         btcd.mine(6);
         runUntil(() -> Files.readAllLines(folder.resolve("signed")).size(), 2);
         btcd.mine(1);
-        // 60 are more than the 50 that may stay, so that half of these do.
+        // The balance of 60 exceeds the hot wallet's maximum of 50, so all but 25 move to cold storage.
         runUntil("SELECT sum(units) FROM network_coins WHERE account_id = -1", "" + 35 * ONE);
         assertReconciled();
         final ColdReturn back = new ColdReturn(settings);
@@ -251,7 +251,7 @@ class BitcoinTest extends NetworkHarness {
                 .hasMessageContaining("has only 35");
     }
 
-    /** What happens depends on the moment, so it cannot be recorded. */
+    /** Needs a real btcd, because the calls depend on timing and cannot be replayed from a recording. */
     @Test
     @EnabledIfEnvironmentVariable(named = "BTCD", matches = ".+")
     void shouldCreditAndPayOnceWhateverHappens() throws Exception {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A program of the operator's books deposits and pays withdrawals. */
+/** Tests the API through which an operator's program credits deposits and pays withdrawals. */
 class CustodianApiTest {
     private static final String SECRET = "the bank's secret";
     private static final long ALICE = 1_001;

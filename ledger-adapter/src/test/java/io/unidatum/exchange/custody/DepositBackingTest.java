@@ -26,7 +26,7 @@ class DepositBackingTest extends PayingHarness {
         assertThat(shown(ALICE)).containsExactly(ONE_OF_TWO);
         runUntilItSays("does not back transaction");
 
-        // A true deposit neither waits behind the false one nor makes up for it.
+        // A genuine deposit is not blocked by the false one, and does not count as backing for it.
         anvil.pay(address(ALICE), ether(3));
         mineUntil(() -> shown(ALICE), List.of("credited 3", ONE_OF_TWO));
         decideHeld("deposit", State.RELEASED, "ann", "ann");

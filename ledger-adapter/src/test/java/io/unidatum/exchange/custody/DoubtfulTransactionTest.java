@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A transaction that the nodes cannot report alike is set aside, and everything else goes on. */
+/** Checks that a transaction that the nodes report inconsistently is set aside without blocking the others. */
 class DoubtfulTransactionTest extends EthereumHarness {
     private static final String SET_ASIDE =
             "SELECT coalesce(string_agg(array_to_string(transaction_ids, ' '), ' '), '') FROM network_doubts";

@@ -8,7 +8,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
 
-/** With a real Ethereum node. */
+/** A network harness with a real Ethereum node. */
 abstract class EthereumHarness extends NetworkHarness {
     static final BigInteger FINNEY = BigInteger.TEN.pow(15);
     static final BigInteger ETHER = BigInteger.TEN.pow(18);
@@ -16,7 +16,7 @@ abstract class EthereumHarness extends NetworkHarness {
 
     EthereumDevnet anvil;
 
-    /** Settings in JSON that all of a class's tests have, each with a comma behind it. */
+    /** Returns the JSON settings common to a class's tests, each followed by a comma. */
     abstract String usual();
 
     @Override
@@ -31,7 +31,7 @@ abstract class EthereumHarness extends NetworkHarness {
         restart();
     }
 
-    /** As the issuer of a token can. */
+    /** Freezes an address, as a token's issuer can. */
     final void freeze(final String address) throws IOException {
         anvil.send(
                 EthereumDevnet.TOKEN,

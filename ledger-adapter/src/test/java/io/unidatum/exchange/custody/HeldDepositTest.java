@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Deposits of awkward tokens, or by nodes that lack a trace or old state, on an exchange without wallets. */
+/** Tests deposits of non-standard tokens, and nodes that lack traces or old state. The exchange has no hot wallets. */
 class HeldDepositTest extends EthereumHarness {
     private static final BigInteger HUNDRED = BigInteger.valueOf(100_000_000);
     private static final String IMMOVABLE =
@@ -149,7 +149,7 @@ class HeldDepositTest extends EthereumHarness {
         }
     }
 
-    /** The node keeps the state of 128 blocks, so it never has that of a confirmed one. */
+    /** The node keeps the state of only 128 blocks, so a block's state is pruned before the block is confirmed. */
     @Test
     void shouldNeedNoArchiveEvenWhenCatchingUp() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {

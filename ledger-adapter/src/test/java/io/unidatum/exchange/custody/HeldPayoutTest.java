@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A doubtful withdrawal is held with a reason, and the others go on. */
+/** Checks that a doubtful withdrawal is held with a reason, without blocking the others. */
 class HeldPayoutTest extends PayingHarness {
     private static final String HELD = "SELECT count(*) FROM held_items_open";
     private static final String OTHER = "0x27b1fdb04752bbc536007a920d24acb045561c26";

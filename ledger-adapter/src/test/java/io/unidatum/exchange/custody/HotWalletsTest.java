@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Money on its way between the exchange's own addresses, and what reconciliation says of it. */
+/** Tests transfers between the exchange's own addresses, and their reconciliation. */
 class HotWalletsTest extends PayingHarness {
     @Test
     void shouldBringDepositsToTheWalletsAndStoreWhatIsTooMuch() throws Exception {
@@ -27,16 +27,16 @@ class HotWalletsTest extends PayingHarness {
         mineUntil("SELECT count(*) FROM network_deposits WHERE swept_height > 0", "2");
         assertThat(anvil.balance(address(BOB), true)).isZero();
         assertThat(anvil.balance(address(ALICE), false)).isLessThan(FINNEY);
-        // 70 ether are more than the 50 that may stay, so that half of these do.
+        // The balance of 70 ether exceeds the hot wallets' maximum of 50, so all but 25 move to cold storage.
         mineUntil(() -> anvil.balance(COLD, false).divide(ETHER), BigInteger.valueOf(44));
-        // What pays for a token's way is no deposit.
+        // The gas funding of a token sweep must not be credited as a deposit.
         anvil.mine(3);
         assertReconciled();
         assertThat(exchange.deposits()).isEqualTo(2);
         assertThat(reconcile(true).text()).contains("= ledger 30 + reserve 40 - costs 0.000");
     }
 
-    /** What is left of a dear fee is more than the smallest deposit, and must not be swept again and again. */
+    /** With high gas prices, the unused fee exceeds the minimum deposit. It must not be swept repeatedly. */
     @Test
     void shouldSweepEtherAndTokensOfOneAddressWhileGasIsDear() throws Exception {
         settings = NetworkFile.parse(
@@ -67,7 +67,7 @@ class HotWalletsTest extends PayingHarness {
         assertThat(anvil.balance(COLD, false)).isZero();
     }
 
-    /** As a token does that takes a fee, or changes balances. */
+    /** Simulates a fee-on-transfer or rebasing token. */
     @Test
     void shouldFindThatATokenHasLessThanItsEventsSay() throws Exception {
         anvil.call(
@@ -80,7 +80,7 @@ class HotWalletsTest extends PayingHarness {
     void shouldSweepOthersWhileAnAddressIsFrozen() throws Exception {
         anvil.mint(address(ALICE), BigInteger.valueOf(5_000_000));
         anvil.mint(address(BOB), BigInteger.valueOf(5_000_000));
-        // The credit is on its way, and the sweep has not begun.
+        // Freeze the address while the credit is in flight, before the sweep starts.
         exchange.lagging(true);
         mineUntil(exchange::deposits, 2L);
         freeze(address(ALICE));
@@ -89,7 +89,7 @@ class HotWalletsTest extends PayingHarness {
         runUntilItSays("USD stays at the address of account 1001");
     }
 
-    /** Neither wallet has enough, and the one that has to give tokens cannot pay for that. */
+    /** Neither wallet can cover the withdrawal, and the one that must supply tokens lacks the gas to send them. */
     @Test
     void shouldBringTogetherWhatAWithdrawalNeeds() throws Exception {
         withdraw(ETH, 39 * ONE, OUTSIDE);
@@ -126,7 +126,7 @@ class HotWalletsTest extends PayingHarness {
         assertThat(reconcile(false).text()).contains("DIFFERENCE networks", "ETH on ethereum", "missing 1\n");
     }
 
-    /** Without traces, ether out of a contract is not seen. */
+    /** Without traces, ether sent by a contract is not detected. */
     @Test
     void shouldShowWhatAnAddressHasWithoutADeposit() throws Exception {
         restart("\"traces\": false,");

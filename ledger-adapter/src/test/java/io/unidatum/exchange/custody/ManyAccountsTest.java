@@ -9,7 +9,7 @@ import io.unidatum.exchange.network.TestNetwork;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The work on a network follows the addresses that are in use, and not the number of accounts. */
+/** Checks that the work on a network scales with the addresses in use, not with the number of accounts. */
 class ManyAccountsTest extends SolvencyHarness {
     private static final String BALANCE_CALLS = "eth_getBalance|eth_call";
 

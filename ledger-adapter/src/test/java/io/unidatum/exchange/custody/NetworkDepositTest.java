@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Ether from a real node into the books, whatever the chain, the node, PostgreSQL and the cluster do. */
+/** Tests ether deposits from a real node, with faults in the chain, the node, PostgreSQL and the cluster. */
 class NetworkDepositTest extends EthereumHarness {
     private static final String STATES =
             "SELECT string_agg(state, ' ' ORDER BY account_id, block_height) FROM network_deposits";
@@ -36,7 +36,7 @@ class NetworkDepositTest extends EthereumHarness {
 
     @Test
     void shouldShowADepositAtOnceAndCreditItOnceWhenItIsCertain() throws Exception {
-        // What is finer than the exchange counts stays the exchange's.
+        // The exchange keeps any remainder below its precision of eight decimals.
         anvil.pay(address(ALICE), ETHER.add(BigInteger.TEN.pow(10)).subtract(BigInteger.ONE));
         runUntil(STATES, "seen");
         anvil.mine(1);
@@ -66,7 +66,7 @@ class NetworkDepositTest extends EthereumHarness {
         for (int i = 0; i < 4; i++) {
             anvil.pay(address(ALICE), FINNEY.shiftLeft(2));
         }
-        // Less than a hundredth of the smallest deposit is not worth a row.
+        // Dust below 1% of the minimum deposit is not recorded.
         anvil.pay(address(ALICE), BigInteger.TEN.pow(12));
         anvil.pay(address(BOB), FINNEY.shiftLeft(2));
         anvil.mine(3);
@@ -84,7 +84,7 @@ class NetworkDepositTest extends EthereumHarness {
         anvil.mine(3);
         anvil.pay(address(ALICE), ETHER);
         runUntil(STATES, "seen");
-        // The newest block goes, and with it the payment; the new one is empty.
+        // A reorg replaces the payment's block with an empty one.
         anvil.call("anvil_reorg", 1, List.of());
         runUntil(STATES, "gone");
         anvil.mine(5);
@@ -129,7 +129,7 @@ class NetworkDepositTest extends EthereumHarness {
         assertThat(watch.health()).containsEntry("alarm", true);
     }
 
-    /** A deposit that was credited is copied with one thing changed, or gets another asset's number. */
+    /** Forges rows by copying a credited deposit with one field changed, or by giving it another asset id. */
     @Test
     void shouldNotBelievePostgres() throws Exception {
         anvil.pay(address(ALICE), ETHER);
@@ -200,7 +200,7 @@ class NetworkDepositTest extends EthereumHarness {
             anvil.pay(address(ALICE), ETHER);
             runUntil(STATES, "small small seen");
             node.lie("debug_.*", ".+", "{\"error\":{\"message\":\"historical state is not available\"}}");
-            // A process that has read the trace itself would not need it again.
+            // Restart, because a process that has already read the trace would not request it again.
             restart();
             anvil.mine(2);
             runUntil(STATES, "credited due credited");
@@ -227,7 +227,7 @@ class NetworkDepositTest extends EthereumHarness {
         }
     }
 
-    /** No node here has validators. */
+    /** The test node has no validators, so the withdrawal is injected into its response. */
     @Test
     void shouldCreditWhatAValidatorWithdraws() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {

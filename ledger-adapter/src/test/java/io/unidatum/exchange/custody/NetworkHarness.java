@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A network's node, a real PostgreSQL, a vault and a scripted exchange; the network's thread is stepped by hand. */
+/** Runs a chain node, PostgreSQL, a vault and a scripted exchange. Tests step the network's agent manually. */
 abstract class NetworkHarness {
     static final long ALICE = 1_001;
     static final long BOB = 1_002;
@@ -69,7 +69,7 @@ abstract class NetworkHarness {
         prepare();
         vault = new TestVault(TestNetwork.SEED, settings, folder.resolve("signed"));
         restart();
-        // Reading begins behind the newest block.
+        // Scanning starts after the current chain tip.
         runUntil("SELECT count(*) FROM network_scans", "1");
     }
 
@@ -84,7 +84,7 @@ abstract class NetworkHarness {
         CloseHelper.closeAll(vault, dataSource);
     }
 
-    /** As after a crash of the adapter, with the settings as they are now. */
+    /** Simulates a crash and restart of the adapter, with the current settings. */
     final void restart() {
         if (watch != null) {
             watch.onClose();
@@ -112,7 +112,7 @@ abstract class NetworkHarness {
         }
     }
 
-    /** Alice asks for a withdrawal, which is accepted. */
+    /** Requests a withdrawal for Alice and marks it as accepted. */
     final long withdraw(final int asset, final long amount, final String address) throws SQLException {
         final long id = exchange.requestWithdrawal(ALICE, asset, amount, 0, address);
         tellVault(id, amount, address);
@@ -148,13 +148,13 @@ abstract class NetworkHarness {
         }
     }
 
-    /** Has each held deposit checked once more, without waiting for its turn. */
+    /** Rechecks every held deposit immediately, skipping its back-off. */
     final void retryHeld() throws Exception {
         execute("UPDATE held_items SET checked_at = 'epoch', attempts = 0 WHERE kind = 'deposit'");
         runUntil("SELECT count(*) FROM held_items_open WHERE checked_at = 'epoch'", "0");
     }
 
-    /** Status, amount and reason of an account's deposits as REST has them, the newest first. */
+    /** Returns the status, amount and reason of an account's deposits as REST reports them, newest first. */
     final List<String> shown(final long account) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
             return FundsQueries.deposits(connection, account, null, 100, watch.routes()).stream()
@@ -164,7 +164,7 @@ abstract class NetworkHarness {
         }
     }
 
-    /** Keeps the networks' tables as they are now. */
+    /** Backs up the networks' tables. */
     final void backUp() throws SQLException {
         execute("CREATE SCHEMA night");
         for (final String table : tables()) {
@@ -172,7 +172,7 @@ abstract class NetworkHarness {
         }
     }
 
-    /** Brings them back; the books follow the journal. */
+    /** Restores the networks' tables. The ledger's tables stay current, because they follow the journal. */
     final void restore() throws SQLException {
         for (final String table : tables()) {
             execute("TRUNCATE " + table + "; INSERT INTO " + table + " SELECT * FROM night." + table);
@@ -180,7 +180,7 @@ abstract class NetworkHarness {
         restart();
     }
 
-    /** Enough of them to do whatever would be done at once. */
+    /** Runs a fixed number of duty cycles, so that any work that is already due gets done. */
     final void runFor(final int steps) {
         for (int i = 0; i < steps; i++) {
             committed.onCommitted(exchange.sequence());
@@ -207,14 +207,14 @@ abstract class NetworkHarness {
         runUntil(() -> (watch.health().get("message") + " " + watch.health().get("troubles")).contains(words), true);
     }
 
-    /** What reconciliation says, once the chain was read to its end. */
+    /** Scans up to the chain tip and returns the reconciliation report. */
     final Report reconcile(final boolean isComplete) throws Exception {
         final long height = NetworkFile.open(settings).get(0).head().height();
         runUntil(() -> Long.parseLong(text("SELECT next_height FROM network_scans")) > height, true);
         return NetworkReports.of(settings, dataSource, isComplete);
     }
 
-    /** To the last unit, whether the node is asked for each address or not. */
+    /** Checks that both a full and a quick reconciliation balance exactly. */
     final void assertReconciled() throws Exception {
         for (final boolean isComplete : List.of(true, false)) {
             assertThat(reconcile(isComplete).text())

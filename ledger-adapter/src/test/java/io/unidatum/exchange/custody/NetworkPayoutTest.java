@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Withdrawals out of the books onto a real node, signed by the vault, whatever happens on the way. */
+/** Tests vault-signed withdrawals on a real node, with injected faults. */
 class NetworkPayoutTest extends PayingHarness {
     @Test
     void shouldPayWithinAMomentAndEndItWhenThatIsCertain() throws Exception {
@@ -35,7 +35,7 @@ class NetworkPayoutTest extends PayingHarness {
     @Test
     void shouldGiveBackWhatCanNeverBePaid() throws Exception {
         final String greedy = "0x7777777777777777777777777777777777777777";
-        // Stores twenty words, at the cost of whoever pays it.
+        // This contract writes twenty storage slots at the sender's expense.
         anvil.call(
                 "anvil_setCode",
                 greedy,
@@ -64,7 +64,7 @@ class NetworkPayoutTest extends PayingHarness {
         assertThat(text(SENT)).isEqualTo("0");
     }
 
-    /** One recipient begins to refuse once the payment is on its way; the token only returns false. */
+    /** The recipient starts reverting while the payment is pending. The token fails by returning false instead. */
     @Test
     void shouldGiveBackWhatFailsOnTheChain() throws Exception {
         anvil.call("evm_setAutomine", false);
@@ -78,7 +78,7 @@ class NetworkPayoutTest extends PayingHarness {
         assertThat(balance(ALICE, ETH)).isZero();
     }
 
-    /** Whoever writes to PostgreSQL changes neither the address nor the amount, and invents no withdrawal. */
+    /** Write access to PostgreSQL must not be enough to change an address or amount, or to forge a withdrawal. */
     @Test
     void shouldPayWhatTheJournalSaysAndNotWhatPostgresSays() throws Exception {
         final String thief = "0x27b1fdb04752bbc536007a920d24acb045561c26";
@@ -92,7 +92,7 @@ class NetworkPayoutTest extends PayingHarness {
         assertThat(anvil.balance(thief, false)).isZero();
     }
 
-    /** As when a changed row passes it off as one of an asset that others give back. */
+    /** A tampered row could assign a signed withdrawal to an asset whose refunds another component handles. */
     @Test
     void shouldLetNobodyElseGiveBackWhatWasSigned() throws Exception {
         final long paid = withdraw(ETH, ONE, OUTSIDE);
@@ -106,7 +106,7 @@ class NetworkPayoutTest extends PayingHarness {
         assertThat(text(STATES)).isEqualTo("1 3");
     }
 
-    /** The recipient refuses at first, and accepts while the refund has not got through. */
+    /** The recipient reverts at first, and starts accepting while the refund is still pending. */
     @Test
     void shouldNotPayWhatIsBeingGivenBack() throws Exception {
         runFor(1);
@@ -178,7 +178,7 @@ class NetworkPayoutTest extends PayingHarness {
         assertReconciled();
     }
 
-    /** The operator has paid it by hand: the nonce is given to nothing, so that those behind it go on. */
+    /** After a manual payout, an empty transaction consumes the nonce so that later payments can proceed. */
     @Test
     void shouldFreeTheNonceOfAWithdrawalThatWasEndedByHand() throws Exception {
         anvil.call("evm_setAutomine", false);

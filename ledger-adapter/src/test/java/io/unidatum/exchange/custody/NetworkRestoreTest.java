@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Yesterday's backup pays nothing twice, and finds what has arrived since. */
+/** Checks that restoring an old backup pays nothing twice, and that later deposits are found. */
 class NetworkRestoreTest extends PayingHarness {
     @Test
     void shouldFindWhatArrivedSinceAndCreditNothingTwice() throws Exception {
@@ -23,7 +23,7 @@ class NetworkRestoreTest extends PayingHarness {
         assertReconciled();
     }
 
-    /** The address book is yesterday's, too, so that the checks now refuse what was paid. */
+    /** The restored address book is also out of date, so the checks now refuse a withdrawal that was paid. */
     @Test
     void shouldNeitherPayAgainNorGiveBackWhatWasSigned() throws Exception {
         backUp();
@@ -33,13 +33,13 @@ class NetworkRestoreTest extends PayingHarness {
         runUntil(SENT, "2");
         restore();
         decide(refused, "refused");
-        // Nor does it help to hide the payments.
+        // Hiding the payments from the scan must not cause a second payout either.
         execute("UPDATE network_scans SET payments_from = 1e18");
         mineUntil(STATES, "2 2");
         assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ether(2));
     }
 
-    /** The nodes are yesterday's, too: the money of a withdrawal is back in its account. */
+    /** The cluster is restored as well, so a paid withdrawal's funds are back in the account. */
     @Test
     void shouldPayNothingUntilWhatTheBooksHaveForgottenIsTakenOff() throws Exception {
         backUp();

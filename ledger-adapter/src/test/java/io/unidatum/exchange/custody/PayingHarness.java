@@ -7,7 +7,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** With two wallets of 20 ether and 20,000 dollars each. */
+/** A harness with two hot wallets, each holding 20 ether and 20,000 USD. */
 abstract class PayingHarness extends EthereumHarness {
     static final String COLD = "0xde709f2102306220921060314715629080e2fb77";
     static final String STATES = "SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals";
@@ -30,7 +30,7 @@ abstract class PayingHarness extends EthereumHarness {
         }
     }
 
-    /** Makes a block for each step. */
+    /** Runs until the value equals the expected one, mining a block at each step. */
     final void mineUntil(final Callable<?> value, final Object expected) throws Exception {
         runUntil(
                 () -> {
@@ -48,7 +48,7 @@ abstract class PayingHarness extends EthereumHarness {
         return ETHER.multiply(BigInteger.valueOf(whole));
     }
 
-    /** Where the test token keeps an address's balance. */
+    /** Returns the test token's storage slot for an address's balance. */
     final String slot(final String address) throws IOException {
         return anvil.call("web3_sha3", "0x" + "0".repeat(24) + address.substring(2) + "%064x".formatted(1))
                 .asText();

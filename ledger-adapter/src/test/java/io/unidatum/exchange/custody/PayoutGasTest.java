@@ -24,7 +24,7 @@ class PayoutGasTest extends PayingHarness {
         }
     }
 
-    /** The first fails unless gas is free, and the second makes an invalid jump. */
+    /** The first contract fails unless gas is free, and the second makes an invalid jump. */
     @ParameterizedTest
     @ValueSource(strings = {"0x3a600557005bfe", "0x600256"})
     void shouldRefundWithoutSigningIfTheRecipientWouldFail(final String code) throws Exception {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 
-/** What a customer sees of withdrawals, and what operators do with held ones. */
+/** Helpers that read a customer's withdrawals and apply operators' decisions to held ones. */
 public record PayoutViews(DataSource dataSource, long account) {
     /** A withdrawal as the API lists it. */
     public Map<String, Object> withdrawal(final long id) throws SQLException {

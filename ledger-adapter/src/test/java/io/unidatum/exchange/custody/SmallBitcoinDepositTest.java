@@ -14,7 +14,7 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Small deposits, from an imitated node that prunes its blocks and does not serve its pool. */
+/** Tests small deposits with a fake node that prunes its blocks and does not serve its mempool. */
 class SmallBitcoinDepositTest extends NetworkHarness {
     private static final String STATES = "SELECT string_agg(state, ' ' ORDER BY block_height) FROM network_deposits";
 

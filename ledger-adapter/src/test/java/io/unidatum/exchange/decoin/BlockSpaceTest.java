@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** On a stock node, whose blocks carry 900,000 base units: one more and nothing is ever mined again. */
+/**
+ * Tests settlement on a stock node, whose blocks carry at most 900,000 base units. Exceeding that stops mining for
+ * good.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class BlockSpaceTest {
     private static final String OUTSIDER = "DEC" + "0".repeat(40);

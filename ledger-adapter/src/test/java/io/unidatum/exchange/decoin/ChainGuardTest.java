@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Over a development node that answers what is asked at any time, while blocks are found by other questions. */
+/** Tests the guard against a development node, while other requests discover new blocks concurrently. */
 class ChainGuardTest {
     private static final long FAR_AHEAD = 1_000_000;
 
@@ -22,7 +22,7 @@ class ChainGuardTest {
                 DecoinNodeClient client = new DecoinNodeClient(URI.create(node.url()), Duration.ofSeconds(10))) {
             final ChainGuard guard = new ChainGuard(SettlementHarness.fastContext(), client, 0, Optional.empty());
             guard.doWork(0);
-            // A block that came after the node had read its height, and whose news was faster.
+            // This block was mined after the node read its height, but is reported before that response arrives.
             guard.seen(new NodeBlock(FAR_AHEAD, "hash", "previous", List.of(), List.of()));
             await().until(() -> guard.doWork(0) == 1);
             assertThat(guard.verdict()).isNull();

@@ -28,11 +28,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * A database of its own with the ledger's tables on a real PostgreSQL with fsync on, a development node over HTTP, and
- * an agent that subclasses make and tests step by hand.
+ * Provides a private ledger database on a real PostgreSQL, and a development node over HTTP. Subclasses create the
+ * agent, and tests step it manually.
  */
 public abstract class ChainHarness implements AutoCloseable {
-    /** Of all wallets of the exchange. */
+    /** Signs for all of the exchange's wallets. */
     public static final TransferSigner SIGNER = new LocalTransferSigner(MasterSeed.of(new byte[32]));
 
     /** One DEC in base units. */
@@ -50,12 +50,7 @@ public abstract class ChainHarness implements AutoCloseable {
     private DecoinNodeClient client;
     private long outsideNonce = 1_000_000_000L;
 
-    /**
-     * Makes the database and starts the node.
-     *
-     * @param nodeContext settings of the node.
-     * @throws Exception if something does not start.
-     */
+    /** Creates the database and starts the node. */
     protected ChainHarness(final DecoinDevnetContext nodeContext) throws Exception {
         this.nodeContext = nodeContext;
         final TestPostgres postgres = TestPostgres.shared();
@@ -72,7 +67,7 @@ public abstract class ChainHarness implements AutoCloseable {
         return ctx;
     }
 
-    /** {@return settings of a settlement that waits for nothing for long} */
+    /** Returns settlement settings with short intervals and timeouts. */
     public static SettlementContext fastContext() {
         final SettlementContext ctx = new SettlementContext();
         ctx.signer = SIGNER;
@@ -90,11 +85,7 @@ public abstract class ChainHarness implements AutoCloseable {
 
     // The node -------------------------------------------------------------------------------------------------------
 
-    /**
-     * Starts the node, again on the port that it had.
-     *
-     * @throws IOException if it does not start.
-     */
+    /** Starts the node, reusing its previous port. */
     public final void startNode() throws IOException {
         node = DecoinDevnet.launch(nodeContext);
         if (client != null) {
@@ -103,23 +94,15 @@ public abstract class ChainHarness implements AutoCloseable {
         client = new DecoinNodeClient(URI.create(node.url()), Duration.ofSeconds(10));
     }
 
-    /** {@return the node} */
     public final DecoinDevnet node() {
         return node;
     }
 
-    /** {@return a client of the node} */
     public final DecoinNodeClient client() {
         return client;
     }
 
-    /**
-     * Money from outside, signed by whoever has it.
-     *
-     * @param address that it goes to.
-     * @param amount in base units.
-     * @return the transfer.
-     */
+    /** Pays an amount in base units from an external wallet, with a signed transfer. */
     public final Transfer payFromOutside(final String address, final long amount) {
         final byte[] publicKey = OUTSIDE.publicKey(OUTSIDE_PATH);
         mint(Transfer.SYSTEM, DecoinAddress.of(publicKey), amount);
@@ -131,12 +114,11 @@ public abstract class ChainHarness implements AutoCloseable {
     }
 
     /**
-     * Money from nothing.
+     * Mints funds.
      *
      * @param minter one of the senders that need no signature.
-     * @param address that it goes to.
      * @param amount in base units.
-     * @return what was posted, to be posted again.
+     * @return the request body, so that a test can post it again.
      */
     public final String mint(final String minter, final String address, final long amount) {
         final String body = new Transfer(Transfer.SYSTEM, address, amount, noFee(), ++outsideNonce, TIME)
@@ -147,12 +129,8 @@ public abstract class ChainHarness implements AutoCloseable {
     }
 
     /**
-     * Somebody else has the key of a wallet.
-     *
-     * @param path of the key.
-     * @param recipient address.
-     * @param amount in base units.
-     * @param nonce of the transfer.
+     * Spends from one of the exchange's wallets without a record, as a thief with its key would. The amount is in base
+     * units.
      */
     public final void spendBehindTheBack(
             final KeyPath path, final String recipient, final long amount, final long nonce) {
@@ -162,12 +140,7 @@ public abstract class ChainHarness implements AutoCloseable {
                 .join();
     }
 
-    /**
-     * Asks the node.
-     *
-     * @param address of a wallet.
-     * @return its balance in base units.
-     */
+    /** Returns an address's on-chain balance in base units. */
     public final long balance(final String address) {
         return client.balance(address).join();
     }
@@ -184,20 +157,15 @@ public abstract class ChainHarness implements AutoCloseable {
     /** Ends the agent as a crash would. */
     public abstract void crash();
 
-    /** {@return what a failed test shows of the state} */
+    /** Describes the current state for failure messages. */
     protected abstract String describe();
 
-    /** {@return the agent's part of the health} */
+    /** Returns the agent's health report. */
     public final Map<String, Object> health() {
         return agent().health();
     }
 
-    /**
-     * Steps the agent until something is so.
-     *
-     * @param what is waited for.
-     * @param condition asked before each step.
-     */
+    /** Steps the agent until the condition holds. {@code what} describes the condition in a timeout message. */
     public final void runUntil(final String what, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         while (!condition.getAsBoolean()) {
@@ -211,11 +179,8 @@ public abstract class ChainHarness implements AutoCloseable {
     }
 
     /**
-     * Whether all that the ledger has up to a sequence is on chain. The records are asked too: what health says is up
-     * to 200 ms old, in which a transfer can be made and confirmed.
-     *
-     * @param sequence of the ledger's last event.
-     * @return whether it is.
+     * Whether everything in the ledger up to a sequence is settled on chain. This also queries the records, because the
+     * health report can be 200 ms old, which is long enough to create and confirm a transfer.
      */
     protected final boolean isSettledUpTo(final long sequence) {
         final Map<String, Object> facts = health();
@@ -228,16 +193,10 @@ public abstract class ChainHarness implements AutoCloseable {
 
     // PostgreSQL -----------------------------------------------------------------------------------------------------
 
-    /** {@return connections to the database} */
     public final HikariDataSource dataSource() {
         return dataSource;
     }
 
-    /**
-     * Carries out a statement.
-     *
-     * @param sql of it.
-     */
     public final void execute(final String sql) {
         try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement()) {
@@ -247,12 +206,7 @@ public abstract class ChainHarness implements AutoCloseable {
         }
     }
 
-    /**
-     * Asks for a column.
-     *
-     * @param sql of the question.
-     * @return the first column of all rows.
-     */
+    /** Returns the first column of a query's rows. */
     public final List<String> column(final String sql) {
         try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement();
@@ -267,23 +221,13 @@ public abstract class ChainHarness implements AutoCloseable {
         }
     }
 
-    /**
-     * Asks for a value.
-     *
-     * @param sql of the question.
-     * @return the first row's first column, or null.
-     */
+    /** Returns a query's first value, or null if there are no rows. */
     public final String text(final String sql) {
         final List<String> values = column(sql);
         return values.isEmpty() ? null : values.get(0);
     }
 
-    /**
-     * Asks for a number.
-     *
-     * @param sql of the question.
-     * @return the first row's first column, 0 for none.
-     */
+    /** Returns a query's first value as a number, or 0 if there is none. */
     public final long number(final String sql) {
         final String text = text(sql);
         return text == null ? 0 : Long.parseLong(text);

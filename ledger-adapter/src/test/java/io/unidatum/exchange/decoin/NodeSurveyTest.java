@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import org.junit.jupiter.api.Test;
 
-/** What is told of a node that is not launched as an exchange needs it. */
+/** Tests the diagnostics for a node that is not configured as the exchange requires. */
 class NodeSurveyTest {
     @Test
     void shouldTellOfANodeThatIsNotAloneAndOfOneWhoseStakeIsTheStockOne() throws Exception {

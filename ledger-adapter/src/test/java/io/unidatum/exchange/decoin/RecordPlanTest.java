@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a window writes must not take longer the more transfers are open, whatever the statistics say. */
+/**
+ * Checks that a window's writes do not slow down with the number of open transfers, whatever the planner's statistics.
+ */
 class RecordPlanTest {
     private static final String BATCHES = """
             INSERT INTO settlement_batches (batch_id, chain, journal_sequence, after_trade_id, last_trade_id, trades,

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One sender's transfers that a killed process left, over a development node; time is the test's. */
+/** Tests the recovery of one sender's transfers after a crash, with a development node and a simulated clock. */
 class SenderQueueTest {
     private static final long IN_DOUBT_MS = 5_000;
     private static final long START_MS = 1_000_000;
@@ -81,7 +81,7 @@ class SenderQueueTest {
         assertThat(findings.accepted()).hasSize(LEFT);
     }
 
-    /** Time stands still while the node thinks. */
+    /** Runs one duty cycle. The clock does not advance while a response is pending. */
     private void step() {
         queue.doWork(nowMs, true, true);
         if (!queue.awaitsResponse()) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Death at every step: the records tell how to go on, nothing is paid twice and the node is never jammed. */
+/** Crashes settlement at every step. It must recover from its records without paying twice or jamming the node. */
 @Execution(ExecutionMode.CONCURRENT)
 class SettlementCrashTest {
     private static final int ACCOUNTS = 16;
@@ -176,10 +176,10 @@ class SettlementCrashTest {
         harness.trade(seller, 1_000 + random.nextInt(ACCOUNTS), quantity);
     }
 
-    /** Somebody pays into a wallet: the surplus is the clearing wallets'. */
+    /** Makes an external payment into a clearing wallet, where it becomes surplus. */
     private void payFromOutside() {
         final String address = harness.address(WalletLayout.FIRST_CLEARING);
-        // One at a time: those that are found together are written together, and are one step.
+        // Pay one at a time, because payments that are found together are recorded in a single step.
         if (address != null && paid < MOST_PAID && isFound(paid)) {
             harness.payFromOutside(address, ++paid);
             outside += paid;
@@ -190,7 +190,7 @@ class SettlementCrashTest {
         return harness.number("SELECT count(*) FROM settlement_external_flows") == payments;
     }
 
-    /** With development funding, what exists on chain was minted once. */
+    /** With development funding, all funds on chain must have been minted exactly once. */
     private void assertSettledExactlyOnce() {
         harness.runUntil(
                 "what others paid is found",

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every way in which the node misbehaves, by its switches: the ledger goes on, the operator is told, all heals. */
+/**
+ * Injects each of the development node's faults. The ledger must continue, health must report the fault, and settlement
+ * must recover.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class SettlementFaultTest {
     private static final int ACCOUNTS = 10;
@@ -92,7 +95,7 @@ class SettlementFaultTest {
         assertThat(windows).isPositive();
         harness.runUntilSettled();
         final long elapsedMs = (System.nanoTime() - startNs) / 1_000_000;
-        // Each window waits for the node's answer to the last of the one before, and each transfer takes 50 ms.
+        // Each window waits for the response to the previous window's last transfer, and each transfer takes 50 ms.
         assertThat(harness.number("SELECT count(*) FROM settlement_batches WHERE transfers > 0") - before)
                 .isBetween(1L, elapsedMs / 50 + 1);
         assertHealed();

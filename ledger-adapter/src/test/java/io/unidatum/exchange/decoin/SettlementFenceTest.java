@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A settlement that is paused between its records and its posts, replaced, and wakes: it posts nothing more. */
+/**
+ * Pauses an agent between recording and posting its transfers, and replaces it. It must post nothing when it resumes.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class SettlementFenceTest {
     private static final String SECRET = "a secret for this test alone";
@@ -29,8 +31,8 @@ class SettlementFenceTest {
                 DecoinGate gate = gate(harness)) {
             final URI address = URI.create("http://127.0.0.1:" + gate.port());
             final Terms first = term(harness, 1);
-            // It retries so seldom that it does not see first that its lock has gone. It would wait as long after a
-            // request that ran out of time, so none does.
+            // The long retry interval keeps the agent from noticing the lost lock first. The same interval follows a
+            // timed-out request, so the request timeout is long as well.
             final SettlementContext ctx = SettlementHarness.fastContext();
             ctx.gateUrl = address;
             ctx.gateSecret = SECRET;

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import javax.sql.DataSource;
 
-/** Settlement alone, on a ledger that is written by hand. */
+/** Runs settlement in isolation, on ledger rows that the test writes. */
 final class SettlementHarness extends ChainHarness {
     private static final int ASSET = 1;
     private static final int INSTRUMENT = 1;
@@ -120,7 +120,7 @@ final class SettlementHarness extends ChainHarness {
         return balances.getOrDefault(account, 0L);
     }
 
-    /** Refuses an overdraft, as the state machine does: no wallet could ever follow it below zero. */
+    /** Rejects an overdraft as the state machine does, because a wallet cannot mirror a negative balance. */
     private void add(final Connection connection, final long account, final long amount) throws SQLException {
         if (balances.merge(account, amount, Long::sum) < 0) {
             throw new AssertionError("the test overdraws account " + account);
@@ -147,7 +147,7 @@ final class SettlementHarness extends ChainHarness {
         return text("SELECT address FROM settlement_wallets WHERE wallet_id = " + walletId);
     }
 
-    /** Compares the chain itself with the ledger and with the records: to the last base unit, and nothing twice. */
+    /** Checks that the chain matches the ledger and the records exactly, with no duplicate transfers. */
     void assertChainEqualsLedger() {
         final String mapped =
                 context.custodyMode == CustodyMode.POOLED ? "account_id % " + context.custodyWallets : "account_id";

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Nodes that are gone, slow, jammed or not what they were. */
+/** Tests settlement with a node that is down, slow, jammed or inconsistent with the records. */
 @Execution(ExecutionMode.CONCURRENT)
 class SettlementNodeTest {
     @TempDir
@@ -74,10 +74,9 @@ class SettlementNodeTest {
         }
         final long elapsedMs = (System.nanoTime() - startNs) / 1_000_000;
         final long windows = harness.number("SELECT count(*) FROM settlement_batches WHERE transfers > 0") - before;
-        // Every window that has something to post takes at least one answer, so of the 100 that 2 s could hold there
-        // are a few.
+        // Each non-empty window waits for at least one response, so far fewer than the possible 100 fit into 2 s.
         assertThat(windows).isBetween(1L, elapsedMs / 150 + 1);
-        // The agent's steps do not wait for the node: the one that posts is never the one that opens the next window.
+        // The agent does not block on the node, so it never posts and opens the next window in the same step.
         assertThat(windows).isLessThanOrEqualTo(trades / 2 + 1);
         harness.runUntilSettled();
         harness.assertChainEqualsLedger();
@@ -167,7 +166,9 @@ class SettlementNodeTest {
         assertThat(String.valueOf(harness.health().get("message"))).contains("is not in the records");
     }
 
-    /** PostgreSQL went over to a replica that lacked the last commit; what the wallet sent before is still pending. */
+    /**
+     * PostgreSQL fails over to a replica that lacks the last commit, while the wallet's previous transfer is pending.
+     */
     @Test
     void shouldStopWhenTheRecordsLackATransferBehindOneThatIsPending() throws Exception {
         final SettlementContext ctx = SettlementHarness.fastContext();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** PostgreSQL that fails, above all in the moment of a commit, when it is not known what was committed. */
+/** Tests PostgreSQL failures, especially commits whose outcome is unknown. */
 @Execution(ExecutionMode.CONCURRENT)
 class SettlementPostgresTest {
     private SettlementHarness harness;
@@ -73,8 +73,8 @@ class SettlementPostgresTest {
     }
 
     /**
-     * One commit in five fails, before or after it took effect. Which one is drawn: exactly every fifth could be the
-     * same one of five in each attempt for ever, so that no attempt would get beyond it.
+     * Fails one commit in five, before or after it takes effect. The choice is random, because failing exactly every
+     * fifth could hit the same commit on each retry and prevent progress.
      */
     private DataSource failingCommits(final AtomicInteger commits, final boolean committed) {
         final Random random = new Random(20_261_122);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Settlement when nothing goes wrong. */
+/** Tests settlement without faults. */
 @Execution(ExecutionMode.CONCURRENT)
 class SettlementTest {
     private static final long DEC = SettlementHarness.DEC;
@@ -116,7 +116,7 @@ class SettlementTest {
         harness.deposit(3, 1_000);
         harness.deposit(1_000, 500);
         final SettlementContext ctx = SettlementHarness.fastContext();
-        // No block comes for as long as the test takes, and no transfer may count as stuck meanwhile.
+        // Mining is suspended in this test, and no transfer may be considered stuck meanwhile.
         ctx.stuckAfterMs = 60_000;
         harness.startAgent(ctx);
         harness.runUntilSettled();

@@ -28,7 +28,7 @@ class TradeMerkleTreeTest {
         assertThat(tree.leaves()).isEqualTo(130);
     }
 
-    /** As RFC 6962 writes it. */
+    /** Computes the root as RFC 6962 defines it. */
     private static byte[] rootOf(final List<String> trades) throws Exception {
         if (trades.size() == 1) {
             return sha256(0, trades.get(0).getBytes(US_ASCII));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** From a trade's id to the root that its batch's transfers carry on chain. */
+/** Tests the proofs that link a trade to the Merkle root in its batch's on-chain transfers. */
 @Execution(ExecutionMode.CONCURRENT)
 class TradeProofTest {
     @Test
@@ -81,7 +81,7 @@ class TradeProofTest {
                                 + proof.transfers().get(0).transactionId() + "'"))
                         .contains("\"root\": \"" + proof.merkleRoot() + "\"");
             }
-            // What is changed afterwards does not fit any more.
+            // Tampering with the stored root invalidates the proof.
             harness.execute("UPDATE settlement_batches SET merkle_root = '\\x" + "00".repeat(32) + "'");
             assertThat(proof(proofs, 4).flaw()).contains("another root");
             assertThat(HexFormat.of().parseHex(proof(proofs, 4).merkleRoot())).hasSize(32);

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** When rows reach PostgreSQL, by a clock that the test moves. */
+/** Tests the timing of batch writes with a simulated clock. */
 class BatchPaceTest {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final String HELD_LOCKS = "SELECT 1 FROM pg_locks JOIN pg_database d ON d.oid = database"
@@ -62,7 +62,7 @@ class BatchPaceTest {
         assertThat(isWrittenAfter(50)).isTrue();
 
         ledger.close();
-        // PostgreSQL frees the lock a moment later, and a writer whose clock stands still does not ask twice.
+        // Wait for PostgreSQL to release the lock, because a writer with a frozen clock never retries.
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> postgres.query(database, HELD_LOCKS).isEmpty());
         start();
@@ -139,7 +139,7 @@ class BatchPaceTest {
         assertThat(isWrittenAfter(10)).isTrue();
     }
 
-    /** Lets the ledger read all there is, moves the clock on, and lets it write what is due. */
+    /** Reads the whole journal, advances the clock, and returns whether the writer has then committed. */
     private boolean isWrittenAfter(final long ms) {
         ledger.stepUntil(() -> ledger.follower.received().equals(journal.end()));
         nowNs += TimeUnit.MILLISECONDS.toNanos(ms);

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tables hold the codes of enumerations; functions of the migrations turn them into words. */
+/** Tests the SQL functions that map stored enum codes to names. */
 class CodeNamesTest {
     private final TestPostgres postgres = TestPostgres.shared();
 

@@ -6,26 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the tables must hold after a journal's events. {@link PlainLedger} is the oracle of the batched writer. */
+/** Checks the tables against a journal's events. {@link PlainLedger} is the oracle of the batched writer. */
 final class ExpectedTables {
     private ExpectedTables() {}
 
-    /**
-     * Compares a database with a journal.
-     *
-     * @param journal with all events.
-     * @param sequence up to which the database should have them.
-     * @param postgres the server.
-     * @param database to compare.
-     * @return what differs, empty if nothing does.
-     */
+    /** Compares a database with a journal up to the given sequence, and returns the differences. */
     static List<String> differences(
             final TestJournal journal, final long sequence, final TestPostgres postgres, final String database)
             throws SQLException {
         final PlainLedger expected = new PlainLedger(sequence);
         final JournalSource.Feed feed = journal.open(JournalPoint.START, expected);
         while (feed.poll() > 0) {
-            // Until all has been handed on.
+            // Drain the feed.
         }
         final List<String> found = new ArrayList<>();
         compare(

@@ -72,7 +72,7 @@ class FundsClusterTest {
                         .path("address")
                         .asText();
                 pay(chain, address);
-                // The cluster loses a member, and the chain's node is away for a while.
+                // The cluster loses a member, and the chain's node is unavailable for a while.
                 cluster.abort(cluster.awaitLeader());
                 cluster.awaitLeader();
                 node.faults().reads(Fault.ANSWER_500);
@@ -187,7 +187,7 @@ class FundsClusterTest {
                         .timeout(Duration.ofSeconds(20))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
-        // An adapter that has just been started says that it is not there yet, and that shows no field.
+        // An adapter that is still starting responds with 503, without the expected fields.
         assertThat(answer.statusCode()).as(answer.body()).isIn(200, 503);
         return new ObjectMapper().readTree(answer.body());
     }

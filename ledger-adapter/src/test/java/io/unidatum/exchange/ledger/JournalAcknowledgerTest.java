@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What the cluster is told of the ledger's progress, and when. */
+/** Tests when the ledger acknowledges its journal position to the cluster. */
 class JournalAcknowledgerTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 

@@ -35,7 +35,7 @@ import io.unidatum.exchange.sbe.event.TradeEncoder;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** Writes a journal by hand, event by event, with no state behind it: what is written here is what is so. */
+/** Writes scripted journal events. No state machine validates them. */
 final class JournalScript {
     static final long T0_NS = 1_700_000_000_123_456_789L;
 
@@ -60,7 +60,7 @@ final class JournalScript {
         requestLow++;
     }
 
-    /** Lets time pass. */
+    /** Advances the time of the following events. */
     JournalScript later(final long ns) {
         timeNs += ns;
         return this;
@@ -241,7 +241,7 @@ final class JournalScript {
         return this;
     }
 
-    /** A trade; fill in the balances and leaves on what is returned. */
+    /** Appends a trade. The caller sets the balances and open quantities on the returned encoder. */
     TradeEncoder trade(
             final long trade,
             final long instrument,
@@ -320,7 +320,7 @@ final class JournalScript {
         return this;
     }
 
-    /** An event of a kind that nobody knows yet. */
+    /** Appends an event with an unknown template id. */
     JournalScript unknown() {
         header.wrap(buffer, length).blockLength(8).templateId(999).schemaId(2).version(9);
         length += MessageHeaderEncoder.ENCODED_LENGTH + 8;
@@ -328,7 +328,7 @@ final class JournalScript {
         return this;
     }
 
-    /** An event of any kind; set all its fields but its origin on what is returned. */
+    /** Appends an event. The caller sets all fields except the origin on the returned encoder. */
     <E extends MessageEncoderFlyweight> E event(final E event) {
         header.wrap(buffer, length)
                 .blockLength(event.sbeBlockLength())

@@ -23,7 +23,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The adapter with its threads, its pool and its status port. */
+/** Tests the complete adapter, including its threads, connection pool and status port. */
 class LedgerAdapterTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final ObjectMapper MAPPER = new ObjectMapper();

@@ -19,7 +19,7 @@ import javax.sql.DataSource;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** From a cluster of three real nodes through their archives into PostgreSQL. */
+/** Tests the ledger end to end, from a three-node cluster's archives to PostgreSQL. */
 class LedgerClusterTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int ACCOUNTS = 4;
@@ -71,7 +71,7 @@ class LedgerClusterTest {
             ctx.adapterKey = cluster.adapterKey();
             try (LedgerAdapter adapter = LedgerAdapter.launch(ctx)) {
                 await().atMost(DEADLINE).until(() -> (Long) adapter.health().get("acknowledgedSequence") > 0);
-                // The acknowledgement is an event itself, and comes back by the journal.
+                // The acknowledgement is itself an event, which reaches the ledger through the journal.
                 await().atMost(DEADLINE).until(() -> postgres.query(
                                 database,
                                 "SELECT count(*) FROM journal_consumers"

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whatever dies at whichever step: every event is in the database once. */
+/** Checks that every event is stored exactly once after a crash at any step. */
 class LedgerCrashTest {
     private static final int OTHER_LOCK = 42;
 
@@ -72,7 +72,8 @@ class LedgerCrashTest {
         market.trade(20);
         final boolean[] interfere = {true};
         try (StepwiseLedger slower = new StepwiseLedger(LedgerContexts.of(postgres, database), journal, step -> {
-            // Between reading the position and moving it another adapter writes that does not see this one's lock.
+            // Let another adapter, which does not see this one's lock, write between the read and the update of the
+            // position.
             if (step == WriteStep.BEFORE_POSITION && interfere[0]) {
                 interfere[0] = false;
                 journal.limit(journal.frames().size() / 2);
@@ -211,7 +212,7 @@ class LedgerCrashTest {
                         + "' AND pid <> pg_backend_pid()");
     }
 
-    /** As good as kill -9: nothing catches it. */
+    /** Simulates kill -9: production code never catches it. */
     private static final class SuddenDeath extends Error {
         private static final long serialVersionUID = 1L;
     }

@@ -16,7 +16,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.Test;
 
-/** PostgreSQL slow, full, failed over to its replica, restored: the adapter waits, says so, and loses nothing. */
+/**
+ * Tests a PostgreSQL that is slow, full, failed over or restored. The adapter must wait, report the problem and lose
+ * nothing.
+ */
 class LedgerFaultTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -24,7 +27,7 @@ class LedgerFaultTest {
     private final TestJournal journal = market.journal();
     private final TestPostgres postgres = TestPostgres.shared();
 
-    /** The server's own words and code for a full disk, raised in the middle of a batch. */
+    /** Raises PostgreSQL's own disk-full error in the middle of a batch. */
     @Test
     void shouldWaitWhileTheDiskIsFullAndGoOnWhenThereIsRoom() throws Exception {
         final String database = openWithRows(postgres);
@@ -37,7 +40,7 @@ class LedgerFaultTest {
                     "RAISE EXCEPTION 'could not extend file \"base/1/2\": No space left on device' USING ERRCODE ="
                             + " 'disk_full'");
             market.trade(100);
-            // Between two attempts it has a connection, and for that moment no problem.
+            // Poll, because the reported problem clears briefly each time the adapter reconnects.
             await().atMost(DEADLINE).untilAsserted(() -> {
                 final Map<String, Object> health = adapter.health();
                 assertThat(String.valueOf(health.get("postgresProblem"))).contains("No space left");
@@ -92,12 +95,12 @@ class LedgerFaultTest {
                 final String term = "SELECT token FROM ledger_term";
                 final List<String> before = primary.query(database, term);
 
-                // Without the replica no commit is confirmed, so nothing may be built upon it.
+                // Without the replica no commit is confirmed, so the adapter must not advance.
                 replica.kill();
                 market.trade(20);
                 await().atMost(DEADLINE)
                         .until(() -> "DOWN".equals(adapter.health().get("postgres")));
-                // Its calls end before PostgreSQL does with them: it must not take its own sessions for another
+                // Timed-out calls keep running in PostgreSQL. The adapter must not mistake those sessions for another
                 // adapter.
                 await().atMost(DEADLINE)
                         .until(() -> !primary.query(database, term).equals(before));
@@ -109,7 +112,7 @@ class LedgerFaultTest {
                 final AtomicBoolean goesOn = new AtomicBoolean(true);
                 final Thread trading = new Thread(() -> {
                     while (goesOn.get()) {
-                        // No more than a slow disk can catch up with afterwards.
+                        // Limit the backlog, so that a slow disk can catch up afterwards.
                         if (journal.end().sequence() - adapter.committedSequence() < 2_000) {
                             market.trade(1);
                         } else {
@@ -133,7 +136,7 @@ class LedgerFaultTest {
         }
     }
 
-    /** The journal is kept for longer than backups are old: rows and acknowledgements go back, and come again. */
+    /** The journal is retained for longer than backups, so the lost rows and acknowledgements are written again. */
     @Test
     void shouldFillUpADatabaseRestoredFromLastNight() throws Exception {
         final String database = openWithRows(postgres);
@@ -167,7 +170,7 @@ class LedgerFaultTest {
         assertNoDifferences(postgres, database);
     }
 
-    /** A database for what has been traded in the beginning. */
+    /** Makes some initial trades and creates a database for them. */
     private String openWithRows(final TestPostgres server) throws SQLException {
         market.open();
         market.trade(20);

@@ -14,7 +14,7 @@ import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An adapter that is paused, replaced, and wakes: it writes nothing more, whatever it was about to do. */
+/** Pauses an adapter and replaces it. It must write nothing when it resumes. */
 class LedgerFenceTest {
     private static final int TAKE_OVER_MS = 200;
 
@@ -98,7 +98,7 @@ class LedgerFenceTest {
                 .containsExactly("1", "2", "4");
     }
 
-    /** As when a connection breaks while its commit waits for a standby, or without a word. */
+    /** A connection can break silently, or while its commit waits for a standby, and leave the lock held. */
     @Test
     void shouldTakeTheLockFromItsOwnConnectionThatHasBroken() throws SQLException {
         final LedgerContext context = LedgerContexts.of(postgres, database);

@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The tables against the state machine's own final state, over random flows and batch sizes. */
+/** Compares the tables with the state machine's final state, for random commands and batch sizes. */
 class LedgerPropertyTest {
     private static final int COMMANDS = 600;
 
@@ -51,7 +51,7 @@ class LedgerPropertyTest {
                 List.of("65536"));
     }
 
-    /** The seed is one whose history has all that is asserted here. */
+    /** The seed is chosen so that the history covers every case asserted here. */
     @Test
     void shouldKeepTheBooksOfFirms() throws SQLException {
         final RandomExchange exchange = new RandomExchange(3, EncodingVersions.LASTING_STOPS);

@@ -13,9 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A scripted journal and every row that it must become, whether it is written command by command or as one batch.
- */
+/** Checks every row produced by a scripted journal, written both command by command and as one batch. */
 class LedgerRowsTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
@@ -293,7 +291,7 @@ class LedgerRowsTest {
         script.stateHash(-9).end();
     }
 
-    /** Order 2 of Bob takes from order 1 of Alice at 100 USD; quantities in whole DEC. */
+    /** Matches Bob's order 2 against Alice's resting order 1 at 100 USD. Quantities are in whole DEC. */
     private void trade(
             final long tradeId,
             final long quantity,

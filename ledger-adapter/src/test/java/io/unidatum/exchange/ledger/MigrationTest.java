@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Databases of before, with rows in them, brought up to date. */
+/** Tests the migration of populated databases from older schema versions. */
 class MigrationTest {
     private static final long SEEDS = 3;
     private static final String TRADE_COLUMNS_OF_2 =
@@ -63,7 +63,7 @@ class MigrationTest {
         assertThat(postgres.query(old, "SELECT * FROM position_differences")).isEmpty();
     }
 
-    /** All rows but those of new tables are copied into tables of V3, then migrated; they must be the same. */
+    /** Copies the rows into a V3 schema, except for newer tables, and checks that migrating leaves them unchanged. */
     @Test
     void shouldKeepEveryRowWhenTablesAreCutIntoPartitions() throws SQLException {
         final String upToDate = write(5);
@@ -120,7 +120,7 @@ class MigrationTest {
                         + " WITH ORDINALITY AS minutes (minute, n);"
                         + "SELECT sum_up_candles('2026-02-01 01:00Z')");
         postgres.migrate(old, "latest");
-        // Those of three minutes come bit by bit.
+        // The three-minute candles are backfilled incrementally.
         for (int i = 0; i < 6; i++) {
             postgres.execute(old, "SELECT sum_up_candles('2026-02-01 01:00Z')");
         }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Events of encoding version 2 and every row that they must become, command by command or as one batch. */
+/** Checks every row produced by events of encoding version 2, written both command by command and as one batch. */
 class OrderTermsRowsTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;

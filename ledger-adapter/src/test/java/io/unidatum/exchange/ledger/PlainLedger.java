@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
-/** A journal's events, taken the plain way: one after the other on maps. Rows are columns with bars between. */
+/** A reference ledger that applies events one at a time to maps. Rows are strings with {@code |} between columns. */
 final class PlainLedger implements JournalHandler {
     private final Map<Long, long[]> assets = new TreeMap<>();
     final Map<Long, Order> orders = new TreeMap<>();
@@ -144,7 +144,7 @@ final class PlainLedger implements JournalHandler {
             case WithdrawalEndedDecoder.TEMPLATE_ID ->
                 onWithdrawalEnded(sequence, new WithdrawalEndedDecoder().wrap(buffer, offset, blockLength, version));
             default -> {
-                // Administration: LedgerRowsTest.
+                // LedgerRowsTest covers administrative events.
             }
         }
     }

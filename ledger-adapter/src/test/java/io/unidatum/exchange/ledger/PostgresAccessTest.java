@@ -23,17 +23,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Several PostgreSQL servers, the first of which is a machine without power: nothing there even refuses. */
+/** Tests failover between PostgreSQL servers when the first host silently drops connection attempts. */
 @Execution(ExecutionMode.CONCURRENT)
 class PostgresAccessTest {
-    /** Long enough for a pool that looks by itself to have come to its longest pauses. */
+    /** Long enough for a pool that reconnects in the background to reach its maximum back-off. */
     private static final long OUTAGE_MS = 3_000;
 
     private final TestPostgres postgres = TestPostgres.shared();
     private final List<Socket> waiting = new CopyOnWriteArrayList<>();
     private ServerSocket dead;
 
-    /** A full queue of connections: the system drops every further one without a word. */
+    /** Fills the accept backlog, so that the kernel silently drops further connection attempts. */
     @BeforeEach
     void fillQueue() throws IOException {
         dead = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -93,7 +93,7 @@ class PostgresAccessTest {
         }
     }
 
-    /** Hands connections on to the real server. */
+    /** Forwards connections to the real server. */
     private void forward(final ServerSocket from) {
         try {
             while (true) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The real state machine under random commands, its journal in memory, and its own word on its state. */
+/** Runs random commands through the real state machine, and exposes its journal and its final state. */
 final class RandomExchange {
     private static final int SNAPSHOT_ONLY_FLAGS =
             OrderFlagsEncoder.interrupted((short) 0, true) | OrderFlagsEncoder.standby((short) 0, true);
@@ -58,8 +58,8 @@ final class RandomExchange {
     }
 
     /**
-     * Open orders as the state machine has them, {@code id|account|price|quantity|filled|notional|fee|flags}, and what
-     * only some have: {@code display|expires (us)|waits in}.
+     * Open orders as the state machine has them, {@code id|account|price|quantity|filled|notional|fee|flags}, and the
+     * optional fields: {@code display|expires (us)|waits in}.
      */
     List<String> openOrders() {
         final OrderStateDecoder decoder = new OrderStateDecoder();
@@ -74,7 +74,7 @@ final class RandomExchange {
         });
     }
 
-    /** Positions that there are or were, {@code account|instrument|quantity|cost|realised}. */
+    /** Open and closed positions, {@code account|instrument|quantity|cost|realised}. */
     List<String> positions() {
         final PositionStateDecoder decoder = new PositionStateDecoder();
         return lines(PositionStateDecoder.TEMPLATE_ID, (buffer, header) -> {

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two accounts that were funded with DEC and USD and have traded once, on a real PostgreSQL; a state machine and a node
- * that say what they should. Then one thing at a time is made wrong.
+ * Starts with two funded accounts and one trade in PostgreSQL, and a fake state machine and node that agree with it.
+ * Each test then introduces one discrepancy.
  */
 class ReconcilerTest {
     private static final long SEQUENCE = 5;
@@ -248,7 +248,7 @@ class ReconcilerTest {
                         "1001|2|5|4000",
                         "1002|1|5|390",
                         "1002|2|5|6000");
-        // A trade behind the checkpoints, and damage before them.
+        // Add a trade after the checkpoints, and corrupt data before them.
         tamper("INSERT INTO ledger_entries VALUES (7, 1001, -5, '2026-11-22 12:01:00Z', 1, 0, 1),"
                 + " (7, 1002, 5, '2026-11-22 12:01:00Z', 1, 1, 1);"
                 + " UPDATE balances SET held = 5, sequence = 7 WHERE account_id = 1001 AND asset_id = 1;"

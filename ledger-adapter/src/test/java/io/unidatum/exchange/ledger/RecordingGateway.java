@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A cluster that remembers what it was told of the journal and answers as it is told to. */
+/** A fake cluster that records journal acknowledgements and returns a configurable response. */
 final class RecordingGateway implements CommandGateway {
     final List<String> told = new ArrayList<>();
     final List<Long> sequences = new ArrayList<>();

@@ -19,7 +19,7 @@ import java.util.Random;
 
 /**
  * A small market that writes its own journal: sellers rest one order each, buyers take half of the oldest, at 100 USD,
- * fee-free for makers and 0.2 % for takers. Its money adds up.
+ * fee-free for makers and 0.2 % for takers. Its balances are consistent.
  */
 final class ScriptedMarket {
     private static final int DEC = 1;
@@ -65,7 +65,7 @@ final class ScriptedMarket {
         }
     }
 
-    /** Rounds of one resting order and one that takes half of the oldest. */
+    /** In each round, places one resting order and one that fills half of the oldest. */
     void trade(final int rounds) {
         for (int i = 0; i < rounds; i++) {
             rest(FIRST_ACCOUNT + turn % ACCOUNTS);

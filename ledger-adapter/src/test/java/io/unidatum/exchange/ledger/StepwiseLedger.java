@@ -7,7 +7,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** The follower and the writer, stepped by the test on its own thread, so that they stop exactly where it says. */
+/** Steps the follower and the writer on the test's thread, so that the test can stop them at an exact point. */
 final class StepwiseLedger implements AutoCloseable {
     private static final long DEADLINE_NS = 30_000_000_000L;
 
@@ -73,7 +73,7 @@ final class StepwiseLedger implements AutoCloseable {
         }
     }
 
-    /** Steps until everything of the journal is in the database. */
+    /** Steps until the whole journal is in the database. */
     void catchUp(final TestJournal journal) {
         stepUntil(() -> committed() == journal.end().sequence() || fault() != null);
         if (fault() != null) {
@@ -81,7 +81,7 @@ final class StepwiseLedger implements AutoCloseable {
         }
     }
 
-    /** Steps one that stands by until it has read everything, and dropped it because it is in the database. */
+    /** Steps a standby until it has read the whole journal and discarded the batches that are already stored. */
     void readAlong(final TestJournal journal) {
         final int[] idleSteps = {0};
         stepUntil(() -> {

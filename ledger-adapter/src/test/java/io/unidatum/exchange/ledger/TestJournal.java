@@ -12,7 +12,7 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A journal in memory that is read as the archives' is. One thread appends; any number of feeds read. */
+/** An in-memory substitute for the archived journal. One thread appends, and any number of feeds read. */
 final class TestJournal implements JournalSource {
     private final List<Frame> frames = new CopyOnWriteArrayList<>();
     private volatile JournalPoint end = JournalPoint.START;
@@ -43,12 +43,12 @@ final class TestJournal implements JournalSource {
         return frames;
     }
 
-    /** Has feeds see no more than so many frames. */
+    /** Limits the number of frames that are visible to feeds. */
     void limit(final int newLimit) {
         limit = newLimit;
     }
 
-    /** Has feeds hand on so many frames a step. */
+    /** Sets the number of frames that a feed delivers per poll. */
     void framesPerPoll(final int newFramesPerPoll) {
         framesPerPoll = newFramesPerPoll;
     }

@@ -15,7 +15,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Withdrawals, candles, partitions and what concerns the journal itself, from scripted events. */
+/** Tests the rows for withdrawals, candles, partitions and journal administration, using scripted events. */
 class WithdrawalRowsTest {
     private final TestPostgres postgres = TestPostgres.shared();
 

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemEpochClock;
 
-/** A vault over HTTP that believes a test instead of a journal. */
+/** An HTTP vault whose open withdrawals come from the test instead of a journal. */
 public final class TestVault implements AutoCloseable {
     public static final String SECRET = "the vault's secret";
 
@@ -38,12 +38,12 @@ public final class TestVault implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.port());
     }
 
-    /** The journal has a new withdrawal. */
+    /** Simulates the journal event of a new withdrawal. */
     public void request(final Payment.Withdrawal withdrawal, final String asset, final String address) {
         open.put(withdrawal.id(), new OpenWithdrawal(withdrawal, asset, address));
     }
 
-    /** The journal says that it has ended. */
+    /** Simulates the journal event that ends a withdrawal. */
     public void end(final long id) {
         open.remove(id);
     }

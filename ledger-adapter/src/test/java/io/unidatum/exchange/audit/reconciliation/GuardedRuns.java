@@ -42,7 +42,7 @@ public final class GuardedRuns {
         return database.transact(WithdrawalPauses::assets);
     }
 
-    /** One operator's decision to resume all assets. */
+    /** Records one operator's decision to resume withdrawals of all assets. */
     public void release(final String operator) throws SQLException {
         database.change(connection -> {
             for (final HeldDecisions.Entry entry : HeldDecisions.list(connection)) {

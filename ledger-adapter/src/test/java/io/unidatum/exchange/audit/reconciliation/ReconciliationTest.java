@@ -8,7 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ReconciliationTest {
-    /** Otherwise no alert would notice that none ever ends. */
+    /** Otherwise no alert would fire if the first run never finished. */
     @Test
     void shouldAgeBeforeTheFirstRunHasEnded() {
         assertThat(new Reconciliation(Duration.ZERO, null, List.of(), Set::of, false).health())

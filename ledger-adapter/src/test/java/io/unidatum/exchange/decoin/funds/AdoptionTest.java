@@ -15,7 +15,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The records are last night's, the chain is not: one word of an operator, and everything goes on. */
+/**
+ * Restores records that are older than the chain, and checks that settlement resumes after an operator's adopt command.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class AdoptionTest {
     private static final long FEE = 1_000;
@@ -78,7 +80,7 @@ class AdoptionTest {
         assertThat(harness.number("SELECT count(*) FROM settlement_transfers WHERE state = 'failed'"))
                 .isZero();
 
-        // Nobody asks for the address again: it is in its owner's address book.
+        // The customer reuses a saved deposit address without requesting it again.
         harness.pay(handedOut, 4 * DEC);
         final String next = harness.outsider();
         final long id = withdraw(FIRST + 1, 3 * DEC, next);
@@ -147,7 +149,7 @@ class AdoptionTest {
         harness.assertChainEqualsLedger();
     }
 
-    /** The chain has transfers that only had blocks made, of a deposit address among others. */
+    /** The chain has transfers that were sent only to trigger blocks, including one from a deposit address. */
     @Test
     void shouldAdoptWhatHadBlocksMade() throws Exception {
         final FundsContext patient = FundsHarness.fastFunds();
@@ -174,7 +176,7 @@ class AdoptionTest {
         harness.assertChainEqualsLedger();
     }
 
-    /** The nodes were restored, too: a deposit is credited anew, a payment is left to be taken off its account. */
+    /** The cluster was restored too, so a deposit is credited again and a payout remains to be debited. */
     @Test
     void shouldAdoptWhatARestoredExchangeHasNeverHeardOf() throws Exception {
         start(CustodyMode.POOLED);
@@ -192,7 +194,7 @@ class AdoptionTest {
         exchange.forgetDeposit(FIRST + 2, 5 * DEC, credited);
         exchange.forgetWithdrawal(FIRST, 2 * DEC, lost);
 
-        // Nobody mints what is missing.
+        // Disable development funding, which would mint any shortfall.
         final SettlementContext ctx = FundsHarness.fastSettlement();
         ctx.developmentFunding = false;
         harness.start(FundsHarness.fastFunds(), ctx);

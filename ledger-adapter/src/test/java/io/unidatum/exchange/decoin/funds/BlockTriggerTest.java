@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** On a chain on which nobody else does anything: it makes a block only when there is a transfer to put into it. */
+/** Tests an otherwise idle chain, which produces a block only when it has a transfer to include. */
 @Execution(ExecutionMode.CONCURRENT)
 class BlockTriggerTest {
     private static final int CONFIRMATIONS = 6;
@@ -28,7 +28,7 @@ class BlockTriggerTest {
         harness.close();
     }
 
-    /** The first day: no wallet has anything to send. */
+    /** On a new exchange, no wallet has funds with which to trigger a block. */
     @Test
     void shouldCreditTheVeryFirstDeposit() throws Exception {
         final FundsContext ctx = FundsHarness.fastFunds();

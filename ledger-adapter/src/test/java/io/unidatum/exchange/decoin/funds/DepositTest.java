@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** From a transfer on chain to a credited account and a swept address. */
+/** Tests the detection, crediting and sweeping of deposits. */
 @Execution(ExecutionMode.CONCURRENT)
 class DepositTest {
     private FundsHarness harness;
@@ -67,7 +67,7 @@ class DepositTest {
         harness.assertChainEqualsLedger();
     }
 
-    /** PostgreSQL went over to a replica that lacked the last commits. */
+    /** PostgreSQL fails over to a replica that lacks the last commits. */
     @Test
     void shouldNotTakeASweepThatTheRecordsLackForMoneyOfOthers() throws Exception {
         harness.start();

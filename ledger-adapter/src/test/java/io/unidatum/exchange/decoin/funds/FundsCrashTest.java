@@ -23,7 +23,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Death before and after each commit, post and command: every deposit is credited once, every withdrawal paid once. */
+/**
+ * Crashes before and after each commit, post and command. Every deposit and withdrawal must take effect exactly once.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class FundsCrashTest {
     private static final long FEE = 100;
@@ -142,11 +144,11 @@ class FundsCrashTest {
         harness.crash();
     }
 
-    /** A deposit, a withdrawal, and money that changes its owner. */
+    /** Makes a deposit, a withdrawal and a transfer between accounts. */
     private void move(final Random random) throws SQLException {
         final long account = FIRST + random.nextInt(4);
         final long amount = 1_000 + random.nextInt(1_000_000);
-        // What others post arrives.
+        // Suspend the fault, so that the external payment arrives.
         harness.node().faults().post(Fault.NONE);
         harness.pay(harness.depositAddress(account), amount);
         harness.node().faults().post(fault);

@@ -151,7 +151,7 @@ class FundsEndpointsTest {
         assertThat(code(400, "/internal/withdrawals?account=1001&status=lost")).isEqualTo("INVALID_PARAMETER");
     }
 
-    /** Who is paid by hand must be checked, whatever the chain of another asset does. */
+    /** Manually paid withdrawals must be screened even while another asset's chain is unavailable. */
     @Test
     void shouldDecideOfOtherAssetsWhileTheNodeIsAway() throws Exception {
         harness.node().close();
@@ -169,7 +169,10 @@ class FundsEndpointsTest {
                 .isEqualTo("NOT_YET");
     }
 
-    /** The gateway asks the other adapter then, and must not wait here for what only that one hears of. */
+    /**
+     * The gateway must be able to retry at the active adapter, instead of waiting for data that a standby never
+     * receives.
+     */
     @Test
     void shouldSayThatItStandsByOnceAnotherAdapterWrites() throws Exception {
         final Terms terms = new Terms();

@@ -23,11 +23,11 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** A scripted exchange, and an adapter's settlement with funds that is stepped by hand, dies and starts again. */
+/** Runs settlement and funds against a scripted exchange. Tests step, crash and restart the agent. */
 final class FundsHarness extends ChainHarness {
     static final long FIRST = 1_001;
 
-    /** Each after those that it refers to. */
+    /** Settlement's tables, in foreign key order. */
     private static final List<String> RECORDS = List.of(
             "settlement_control",
             "settlement_wallets",
@@ -84,7 +84,7 @@ final class FundsHarness extends ChainHarness {
 
     // The node -------------------------------------------------------------------------------------------------------
 
-    /** An address that nobody of the exchange has the key of, another one each time. */
+    /** Returns a new address that does not belong to the exchange. */
     String outsider() {
         return DecoinAddress.of(OUTSIDE.publicKey(new KeyPath(KeyPath.Branch.DEPOSIT, ++outsiders)));
     }
@@ -94,7 +94,7 @@ final class FundsHarness extends ChainHarness {
         return payFromOutside(address, amount).id();
     }
 
-    /** Somebody else has the key of a custody wallet. */
+    /** Spends from a custody wallet without a record, as a thief with its key would. */
     void spendBehindTheBack(final int custody, final String recipient, final long amount) {
         spendBehindTheBack(
                 new KeyPath(KeyPath.Branch.CUSTODY, custody),
@@ -103,7 +103,7 @@ final class FundsHarness extends ChainHarness {
                 number("SELECT next_nonce FROM settlement_wallets WHERE wallet_id = " + custody));
     }
 
-    /** What an address received, from all blocks. */
+    /** Counts the confirmed transfers to an address. */
     long received(final String address) {
         return client().transactions(address).join().stream()
                 .filter(transaction ->
@@ -174,21 +174,21 @@ final class FundsHarness extends ChainHarness {
         });
     }
 
-    /** Keeps what settlement's records say now, as a backup does. */
+    /** Backs up settlement's tables. */
     void backUpRecords() {
         execute("CREATE SCHEMA night");
         RECORDS.forEach(table -> execute("CREATE TABLE night." + table + " AS TABLE " + table));
         SEQUENCES.forEach(name -> execute("CREATE TABLE night." + name + " AS SELECT last_value FROM " + name));
     }
 
-    /** Has the records say that again, while the books follow the journal. The adapter must not run. */
+    /** Restores settlement's tables and leaves the ledger current. The adapter must be stopped. */
     void restoreRecords() {
         execute("TRUNCATE " + String.join(", ", RECORDS));
         RECORDS.forEach(table -> execute("INSERT INTO " + table + " SELECT * FROM night." + table));
         SEQUENCES.forEach(name -> execute("SELECT setval('" + name + "', last_value) FROM night." + name));
     }
 
-    /** As 'exchange settlement adopt' does. */
+    /** Requests a resumption, as {@code exchange settlement adopt} does. */
     void resume(final String word) {
         execute("UPDATE settlement_control SET resume = '" + word + "', resume_sequence = " + exchange.sequence());
     }
@@ -198,8 +198,8 @@ final class FundsHarness extends ChainHarness {
     }
 
     /**
-     * What the exchange's wallets hold on chain is what the ledger says, to the last base unit, once what was found but
-     * cannot be credited is left out; records and chain agree on each wallet.
+     * Checks that the wallets' on-chain total equals the ledger exactly, excluding funds that cannot be credited, and
+     * that the records match the chain for each wallet.
      */
     void assertChainEqualsLedger() throws SQLException {
         long chain = 0;

@@ -9,14 +9,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A wallet can send on only what is in a block: the rest must follow once it is, though nobody trades any more. */
+/**
+ * A wallet can spend only confirmed funds. The remainder must be sent once it is confirmed, even if trading has
+ * stopped.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class JustArrivedTest {
     private static final int ROUNDS = 4;
-    /** Longer than a window, a block and an answer of the node take: each step finds all that it waits for. */
+    /** Longer than a window, a block interval and a node response, so that each step finds its inputs ready. */
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(30);
 
-    /** The last trade comes right before the step that finds the block and opens a window: one step or two after it. */
+    /** The last trade comes one or two steps before the step that finds the block and opens a window. */
     @Test
     void shouldSendOnWhatHasJustArrived() throws Exception {
         try (FundsHarness harness = new FundsHarness()) {
@@ -42,7 +45,7 @@ class JustArrivedTest {
         }
     }
 
-    /** To an account whose DEC is in another wallet, which is empty at first. */
+    /** Transfers DEC to an account in another custody wallet, which starts empty. */
     private static void give(final FundsHarness harness, final long amount) {
         harness.exchange().book(FIRST, -amount);
         harness.exchange().book(FIRST + 1, amount);

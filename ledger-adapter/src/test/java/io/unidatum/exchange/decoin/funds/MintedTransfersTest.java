@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** DEC that nobody signed for: every node makes it from nothing, for anybody who reaches it. */
+/** Tests unsigned transfers, with which any client of a DeCoin node can mint DEC. */
 @Execution(ExecutionMode.CONCURRENT)
 class MintedTransfersTest {
     private static final String CREDITED = "SELECT count(*) FROM chain_deposits WHERE state = 'credited'";

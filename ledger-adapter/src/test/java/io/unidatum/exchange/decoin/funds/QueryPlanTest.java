@@ -11,11 +11,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 
-/** What is asked all the time must not be asked the slower the longer the exchange runs. */
+/** Checks that frequent queries do not slow down as the tables grow. */
 class QueryPlanTest {
     private static final int ROWS = 20_000;
 
-    /** Plans that were made while there was nothing, and are kept, as a session keeps its own. */
+    /** The plans are cached while the tables are empty, as they are in a long-lived session. */
     @Test
     void shouldReadFewRowsOfTablesThatHaveGrown() throws Exception {
         final TestPostgres postgres = TestPostgres.shared();
@@ -73,7 +73,7 @@ class QueryPlanTest {
         statement.execute("PREPARE " + name + types + " AS " + numbered);
     }
 
-    /** All is done but for one of each. */
+    /** Fills the tables with finished items, and one open item of each kind. */
     private static void fill(final Statement statement) throws SQLException {
         final String numbers = " FROM generate_series(1, " + ROWS + ") g";
         statement.execute("INSERT INTO assets VALUES (1, 'DEC', 1, now())");
@@ -95,7 +95,7 @@ class QueryPlanTest {
                 + " CASE g WHEN 1 THEN 'pending' ELSE 'credited' END" + numbers);
     }
 
-    /** {@return of all steps of a plan, the most rows that one read, filtered ones included} */
+    /** Returns the maximum number of rows read by any node of the plan, including filtered rows. */
     private static long mostRows(final Statement statement, final String execute) throws SQLException {
         long most = 0;
         try (ResultSet plan =

@@ -32,9 +32,9 @@ import javax.sql.DataSource;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A cluster and a ledger in one, as far as money goes: carries commands out by the rules and writes what follows into
- * PostgreSQL, at once or, while it lags, later. It outlives the adapters that crash. It forgets request ids, so that
- * only what a command is about keeps it from taking effect twice.
+ * A fake cluster and ledger for funding commands. It validates each command and writes the result to PostgreSQL,
+ * immediately or after a simulated lag, and it survives adapter crashes. It ignores request ids, so only the deposit or
+ * withdrawal id prevents a duplicate.
  */
 public final class ScriptedExchange implements CommandGateway {
     static final int DEC = 1;
@@ -82,12 +82,12 @@ public final class ScriptedExchange implements CommandGateway {
         return ends;
     }
 
-    /** Whether anybody answers. */
+    /** Sets whether the cluster is unreachable. */
     public synchronized void away(final boolean value) {
         away = value;
     }
 
-    /** Whether PostgreSQL is written later. */
+    /** Sets whether writes to PostgreSQL are deferred. */
     public synchronized void lagging(final boolean value) {
         lagging = value;
         while (!lagging && !unwritten.isEmpty()) {
@@ -114,12 +114,12 @@ public final class ScriptedExchange implements CommandGateway {
                 execute(connection, "INSERT INTO accounts VALUES (" + account + ", 1, 0, 0, 0, 1, now(), now())"));
     }
 
-    /** What an operator books without the chain. */
+    /** Books an operator's off-chain adjustment. */
     synchronized void book(final long account, final long amount) {
         append(connection -> move(connection, account, amount, 0));
     }
 
-    /** As an exchange that was restored to the time before a deposit. */
+    /** Simulates a restore to a point before a deposit. */
     synchronized void forgetDeposit(final long account, final long amount, final String id) {
         depositIds.remove(id);
         append(connection -> {
@@ -128,7 +128,7 @@ public final class ScriptedExchange implements CommandGateway {
         });
     }
 
-    /** As an exchange that was restored to the time before a withdrawal, which has been paid since. */
+    /** Simulates a restore to a point before a withdrawal that has since been paid. */
     public synchronized void forgetWithdrawal(final long account, final long amount, final long id) {
         append(connection -> {
             move(connection, account, amount, 0);
@@ -137,13 +137,13 @@ public final class ScriptedExchange implements CommandGateway {
     }
 
     private static void forget(final Connection connection, final String rows) throws SQLException {
-        // The tables are append-only to everybody else.
+        // Disable the triggers that make the tables append-only.
         execute(connection, "SET LOCAL session_replication_role = replica");
         execute(connection, "DELETE FROM " + rows);
         execute(connection, "SET LOCAL session_replication_role = origin");
     }
 
-    /** Has the amount and the fee held, and returns the withdrawal's id. */
+    /** Holds the amount and the fee, and returns the withdrawal's id. */
     public synchronized long requestWithdrawal(
             final long account, final int asset, final long amount, final long fee, final String address) {
         final long id = nextWithdrawal++;
@@ -253,7 +253,7 @@ public final class ScriptedExchange implements CommandGateway {
         return RejectReason.NONE;
     }
 
-    /** Also for an operator. */
+    /** Ends a withdrawal, on behalf of the adapter or an operator. */
     public synchronized RejectReason end(
             final long account,
             final long withdrawalId,
@@ -332,7 +332,7 @@ public final class ScriptedExchange implements CommandGateway {
                 "INSERT INTO balances VALUES (" + account + ", " + asset + ", " + available + ", " + held
                         + ", 0) ON CONFLICT (account_id, asset_id) DO UPDATE SET"
                         + " available = balances.available + excluded.available, held = balances.held + excluded.held");
-        // What settlement may read instead of balances: the entries of the event.
+        // Also write the event's ledger entry, which settlement may read instead of the balances.
         execute(
                 connection,
                 "INSERT INTO ledger_entries (sequence, account_id, amount, booked_at, asset_id, entry, kind) SELECT"

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Another custody seed takes the place of the first, and all DEC goes to its wallets while people trade. */
+/** Tests the rotation of the custody seed, which moves all DEC to new wallets while trading continues. */
 @Execution(ExecutionMode.CONCURRENT)
 class SeedChangeTest {
     private static final long FEE = 1_000;
@@ -68,7 +68,7 @@ class SeedChangeTest {
         harness.assertChainEqualsLedger();
     }
 
-    /** The wallet that DEC passes through is one of the old seed itself then. */
+    /** In a second rotation, the previous transit wallet itself belongs to the old seed. */
     @Test
     void shouldChangeTheSeedAgain() throws Exception {
         start(CustodyMode.POOLED, 0);
@@ -107,7 +107,7 @@ class SeedChangeTest {
         harness.assertChainEqualsLedger();
     }
 
-    /** Somebody has the old seed, and is not done. */
+    /** A thief has the old seed and is still draining its wallets. */
     @Test
     void shouldSaveFromAThiefWhatIsLeft() throws Exception {
         start(CustodyMode.POOLED, 0);
@@ -143,11 +143,11 @@ class SeedChangeTest {
         settlementContext.developmentFunding = oldSeeds.length == 0;
         harness.start(
                 ctx,
-                // Nobody mints what gets lost on the way.
+                // After a rotation, development funding is off, so it cannot hide a loss.
                 settlementContext);
     }
 
-    /** The first is that of the harness, which hands out deposit addresses. */
+    /** Returns a numbered seed. The first is the harness's own, from which it derives deposit addresses. */
     private static MasterSeed seed(final int number) {
         final byte[] bytes = new byte[32];
         Arrays.fill(bytes, (byte) number);

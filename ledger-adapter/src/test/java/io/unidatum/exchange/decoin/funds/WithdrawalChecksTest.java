@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Nothing is paid that the account's address book or the operator's program does not accept. */
+/** Checks that a withdrawal is paid only if both the address book and the operator's screening program accept it. */
 @Execution(ExecutionMode.CONCURRENT)
 class WithdrawalChecksTest {
     private static final long DEC = 100_000_000;
@@ -101,7 +101,7 @@ class WithdrawalChecksTest {
             harness.runFor(200);
             assertThat(harness.balance(address)).isZero();
 
-            // As 'exchange admin checks withdrawal ... --accept' does.
+            // Simulate 'exchange admin checks withdrawal ... --accept'.
             harness.execute("UPDATE withdrawal_checks SET state = 'accepted' WHERE state = 'waiting'");
             runUntilEnded(2);
             assertThat(harness.text("SELECT string_agg(state || coalesce(' ' || reason, ''), '; ' ORDER BY"

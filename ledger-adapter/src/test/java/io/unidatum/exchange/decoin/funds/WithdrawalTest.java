@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** From a request that the books hold to a payment on chain and the withdrawal's end. */
+/** Tests withdrawals from the hold in the ledger to payment on chain and completion. */
 @Execution(ExecutionMode.CONCURRENT)
 class WithdrawalTest {
     private static final long FEE = 1_000;
@@ -385,7 +385,7 @@ class WithdrawalTest {
         final String address = harness.outsider();
         assertThat(DecoinAddress.isValid(address)).isTrue();
         harness.crash();
-        // A wallet's transfer that no record knows: the audit cannot see it while another one is pending.
+        // Make an unrecorded transfer, which the audit cannot detect while another one is pending.
         harness.spendBehindTheBack(0, address, 7);
         final SettlementContext ctx = FundsHarness.fastSettlement();
         ctx.auditMs = 60_000;

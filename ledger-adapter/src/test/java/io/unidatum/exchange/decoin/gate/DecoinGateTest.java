@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The gate before a real development node, over HTTP. */
+/** Tests the gate over HTTP, in front of a development node. */
 class DecoinGateTest {
     private static final String SECRET = "a secret for this test alone";
     private static final String ADDRESS = "DEC4dc74d361ff245706ca27106e0e28e8ef3da2dbd";
@@ -272,7 +272,7 @@ class DecoinGateTest {
                 Transfer.SYSTEM, ADDRESS, 5, new TreeMap<>(Map.of("fee", 0L)), nonce++, 1_700_000_000L + nonce);
     }
 
-    /** As good as kill -9 of what serves the request. */
+    /** Simulates a kill of the process that is serving the request. */
     private static final class SuddenDeath extends Error {
         private static final long serialVersionUID = 1L;
 

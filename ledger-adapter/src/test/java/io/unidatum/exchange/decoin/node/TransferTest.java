@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What is signed and posted, against vectors of a real node. */
+/** Checks signed bytes and request bodies against test vectors from a real node. */
 class TransferTest {
     private static final String ALICE = "DEC4dc74d361ff245706ca27106e0e28e8ef3da2dbd";
     private static final String BOB = "DECe3af753323e7676550bc0a056c6ddd9569a122f9";
@@ -27,7 +27,7 @@ class TransferTest {
                 .isEqualTo(BOB);
     }
 
-    /** The vectors' recipients are not addresses, so that a transfer to them is not constructed here. */
+    /** The vectors' recipients are not valid addresses, so this test cannot construct a Transfer for them. */
     @Test
     void shouldSignAndNameWhatTheNodeExpects() {
         final byte[] first = ("{\"amount\": 25, \"metadata\": {\"fee\": 1, \"note\": \"hi\"}, \"nonce\": 0,"

@@ -69,7 +69,7 @@ class NonceFinderTest {
         return ChainTransfer.of(json(signed, timestamp), 7);
     }
 
-    /** As the node shows it. */
+    /** Renders a transfer as the node's API does. */
     private static JsonNode json(final Transfer signed, final JsonNode timestamp) {
         final ObjectNode node = new ObjectMapper().createObjectNode();
         node.put("transaction_id", signed.id()).put("sender", signed.sender()).put("recipient", signed.recipient());

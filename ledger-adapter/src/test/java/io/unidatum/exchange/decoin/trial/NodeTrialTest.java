@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The development node passes what a real one does. */
+/** Checks that the development node passes the same compatibility checks as a real one. */
 class NodeTrialTest {
     private final List<Finding> findings = new ArrayList<>();
     private DecoinDevnet node;
