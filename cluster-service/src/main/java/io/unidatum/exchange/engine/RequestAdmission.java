@@ -15,8 +15,8 @@ import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 
 /**
- * Decides whether the request store has room for a new request. The reserve is counted apart from the rest, so that no
- * flood of requests, not even of cancels, can take it from the firms that send few.
+ * Decides whether the request store has room for a new request. The reserve is counted separately, so that a flood of
+ * requests, even of cancels, cannot take it from low-volume firms.
  */
 final class RequestAdmission {
     /** Protective commands are remembered until they exceed the limit by a quarter. */

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 
 /**
- * What the node provides for writing snapshots.
+ * The node's resources for writing snapshots.
  *
  * @param temporaryFile exists only while a large snapshot is sorted.
  * @param wakeArchive wakes the threads of the media driver and the archive.
