@@ -19,8 +19,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * An order under a connection without a grace period goes when its client is gone, and never because of a disk, a
- * restart or an election.
+ * Checks that an order without a grace period is cancelled when its client disconnects, but never because of a disk
+ * stall, a restart or an election.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class CancelOnDisconnectTest {
@@ -30,7 +30,7 @@ class CancelOnDisconnectTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(25);
     private static final long TELLING_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(90);
-    /** Time-out of a session, and of its gateway. */
+    /** The time after which both a session and its gateway have timed out. */
     private static final int GATEWAY_GONE_S = 20;
 
     private ExchangeTestCluster cluster;
@@ -63,7 +63,7 @@ class CancelOnDisconnectTest {
         assertThat(health("openOrders")).isEqualTo(1);
     }
 
-    /** Its first act as leader is to end all sessions. */
+    /** A restarted node closes all sessions when it becomes leader. */
     @Test
     @Slow
     void shouldKeepOrdersWhenARestartedNodeLeads() {
@@ -96,7 +96,7 @@ class CancelOnDisconnectTest {
     }
 
     private void launch() {
-        // The archive has a thread of its own then, as where disks matter.
+        // Sync level 1 gives the archive its own thread, as in a durable deployment.
         cluster = ExchangeTestCluster.launch(1, ctx -> ctx.fileSyncLevel = 1);
         cluster.bootstrap(1);
         driver = ClientDriver.launch(new ClientDriverContext());
@@ -132,7 +132,7 @@ class CancelOnDisconnectTest {
         cluster.awaitSameJournals();
     }
 
-    /** Does meanwhile what a gateway does: says that its client lives, in each session anew. */
+    /** Waits for a condition. Meanwhile it reports the connection as open in each new session, as a gateway does. */
     private void await(final String what, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         while (!condition.getAsBoolean()) {

@@ -42,7 +42,7 @@ class ClusterClientFailoverTest {
     private ClientDriver driver;
     private ClusterClient client;
 
-    /** What the client told of one order. */
+    /** Records the client's callbacks for one order. */
     private static final class Told implements CommandListener {
         private final long requestIdHigh;
         private final AtomicInteger calls = new AtomicInteger();
@@ -150,7 +150,7 @@ class ClusterClientFailoverTest {
         assertThat(hopeless.calls).hasValue(1);
     }
 
-    /** A new leader does not know whose the sessions are that it has from the log. */
+    /** A new leader does not know the principals of the sessions that it recovers from the log. */
     @Test
     void shouldTakeASnapshotThatIsAskedForAfterAnElection() throws Exception {
         final ClusterClientContext ctx = new ClusterClientContext();

@@ -115,7 +115,7 @@ class ClusterClientTest {
 
     @Test
     void shouldCancelAConnectionsOrdersOnceItsGatewayIsGoneForLongerThanItsGrace() {
-        // It moves the clock, which the other tests must not see.
+        // Use a separate cluster, because this test advances the clock.
         try (ExchangeTestCluster own = ExchangeTestCluster.launch(1)) {
             own.bootstrap(1);
             final CommandResult order;
@@ -133,7 +133,7 @@ class ClusterClientTest {
                     .equals(own.node(0).health().get("sessions")));
             own.awaitSameJournals();
 
-            // No command brings the time: the cluster's own timer does.
+            // Send no command, so that only the cluster's timer can advance the engine's time.
             own.advanceTime(Duration.ofSeconds(12));
 
             final ExchangeView view = new ExchangeView();

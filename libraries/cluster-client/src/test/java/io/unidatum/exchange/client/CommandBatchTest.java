@@ -19,7 +19,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Commands submitted together: one message on the way there, each by itself in everything else. */
+/** Checks that batched commands share one message but are otherwise independent. */
 class CommandBatchTest {
     private static final long RESEND_NS = 100;
     private static final long TIMEOUT_NS = 10_000;
@@ -112,7 +112,7 @@ class CommandBatchTest {
         sent.clear();
         window.tick(this::offer, true, 1);
         assertThat(sent).containsExactly(List.of(1L), List.of(2L));
-        // The refused copies are through: what is not remembered counts as soon as it is answered.
+        // No refused copies remain in flight, so even a reject that the cluster does not remember is final.
         answer(1, RejectReason.RATE_LIMITED);
         answer(2, RejectReason.NONE);
         assertThat(told).containsExactly("1 RATE_LIMITED", "2 NONE");

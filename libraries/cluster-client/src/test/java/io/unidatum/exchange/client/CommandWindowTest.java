@@ -91,7 +91,7 @@ class CommandWindowTest {
         for (long now = 0; now <= TIMEOUT_NS + 10; now += 10) {
             window.tick(transport, true, now);
         }
-        // At 0, 100, 200, 400, 800, then every 800.
+        // The command is sent at 0, 100, 200, 400 and 800 ms, and then every 800 ms.
         assertThat(sent).hasSizeBetween(10, 17);
         assertThat(told).containsExactly("1 IN_DOUBT");
         assertThat(window.size()).isZero();
@@ -254,7 +254,7 @@ class CommandWindowTest {
         });
         assertThat(outcomes[0]).isEqualTo(21 * commands);
         assertThat(queue.pending()).isZero();
-        // A single object for each command would be 16,000 bytes.
+        // Allocating even one object per command would take 16,000 bytes.
         assertThat(allocated).isLessThan(4_000);
     }
 

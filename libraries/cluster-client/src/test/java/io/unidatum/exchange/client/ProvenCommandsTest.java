@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Callers need not know which commands prove who sent them, nor whether the cluster asks for it yet. */
+/** Checks that the client adds proofs automatically, whether or not the cluster requires them yet. */
 class ProvenCommandsTest {
     private static final long ONE = 100_000_000L;
     private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;

@@ -42,7 +42,7 @@ class SubmissionQueueTest {
         assertThat(queue.submit(command, 0, 100, 0, null)).isTrue();
     }
 
-    /** Threads submit while the queue is closed: what was taken in is ended, what was not is refused. */
+    /** Closes the queue during concurrent submissions. Each must be either refused or completed. */
     @RepeatedTest(20)
     void shouldForgetNoListenerAtClose() throws InterruptedException {
         final AtomicInteger accepted = new AtomicInteger();

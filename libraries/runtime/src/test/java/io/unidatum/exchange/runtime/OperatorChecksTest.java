@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With an operator's program of its own on this machine. */
+/** Tests the checks against a local fake of the operator's screening program. */
 class OperatorChecksTest {
     private static final String SECRET = "a secret of the operator's";
 

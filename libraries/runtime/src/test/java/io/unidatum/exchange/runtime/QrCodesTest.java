@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** A camera finds a code by three squares of 7 by 7 in its corners, and by nothing around them. */
+/** Scanners locate a QR code by the three 7 by 7 finder patterns in its corners, and by the quiet zone around it. */
 class QrCodesTest {
     private static final Pattern RUN = Pattern.compile("M(\\d+) (\\d+)h(\\d+)v1h-\\3z");
 

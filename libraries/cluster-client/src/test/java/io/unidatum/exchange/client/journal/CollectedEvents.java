@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.sbe.event.OrderRestedDecoder;
 import org.agrona.DirectBuffer;
 
-/** Checks that what a reader passes on has neither gap nor duplicate, and keeps how far it came. */
+/** Checks that a reader delivers events without gaps or duplicates, and records its position. */
 final class CollectedEvents implements JournalHandler {
     private final OrderRestedDecoder event = new OrderRestedDecoder();
     private final long startAfter;

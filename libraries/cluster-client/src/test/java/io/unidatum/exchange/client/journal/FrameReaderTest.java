@@ -45,7 +45,7 @@ class FrameReaderTest {
     void shouldNameAnEncodingVersionThatItDoesNotKnow() {
         final TestFrames frames = new TestFrames();
         frames.next(1, 7);
-        // The field's place in the block: behind first sequence, time, hash and count.
+        // The field follows the first sequence, the time, the hash and the count.
         frames.buffer().putShort(8 + 26, (short) EncodingVersions.LAST);
         reader.wrap(frames.buffer(), 0, frames.length());
         for (final short unknown : new short[] {0, (short) (EncodingVersions.LAST + 1)}) {
@@ -80,7 +80,7 @@ class FrameReaderTest {
         });
     }
 
-    /** The buffer is exactly as long as the frame, so a read outside throws something else than the reader's own. */
+    /** The buffer is exactly as long as the frame, so an out-of-bounds read fails with an unexpected exception. */
     private void readOrRefuse(final byte[] bytes) {
         final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
         try {

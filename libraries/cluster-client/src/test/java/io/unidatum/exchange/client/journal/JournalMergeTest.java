@@ -77,7 +77,7 @@ class JournalMergeTest {
                 pass(merged, feeds[1], journal.get(i));
             }
         });
-        // 2,000 frames: a single object each would be 32,000 bytes.
+        // Allocating even one object for each of the 2,000 frames would take 32,000 bytes.
         assertThat(allocated).isLessThan(8_000);
     }
 

@@ -155,7 +155,7 @@ class JournalReaderTest {
         read(events, JournalPoint.START, 2);
         stepUntil(() -> reader.status().memberIds().size() == 2);
 
-        // The second lags behind, then the first dies: what only the second has must come, and nothing twice.
+        // The second member lags, and then the first fails. The remaining frames must arrive exactly once.
         append(frames, 20, first, second);
         first.freeze();
         append(frames, 20, second);

@@ -69,7 +69,7 @@ class SnapshotReaderTest {
             if (!checked.isComplete()) {
                 return;
             }
-            // Only the end's own version field is not looked at.
+            // The only unchecked field is the version of the end message.
             assertThat(message).isEqualTo(3);
             assertThat(index).isBetween(6, 7);
         });

@@ -109,7 +109,7 @@ class StateImageTest {
         final Optional<JournalPoint> point =
                 StateImage.load(ctx, (templateId, buffer, offset, blockLength, version) -> {
                     if (received.incrementAndGet() == 1) {
-                        // A receiver that needs longer for a part of it than a member may stand still.
+                        // Simulate a handler that blocks for longer than a member's silence timeout.
                         LockSupport.parkNanos(1_500_000_000L);
                     }
                 });
@@ -149,7 +149,7 @@ class StateImageTest {
     private StateImageContext context() {
         final StateImageContext ctx = new StateImageContext();
         ctx.aeronDirectoryName = driver.aeronDirectoryName();
-        // A member that does not run costs a second of waiting.
+        // Omit members that are not running, because each adds a second of waiting.
         ctx.members = members.size() == 1 ? endpoints.subList(0, 1) : endpoints;
         return ctx;
     }
@@ -166,7 +166,7 @@ class StateImageTest {
 
     private static void record(final TestMember member, final List<UnsafeBuffer> messages) {
         final ExclusivePublication publication = member.startSnapshot();
-        // Aeron's own messages stand before the exchange's; any of another schema will do.
+        // Aeron's own messages precede the exchange's. Any message of another schema can represent them.
         final UnsafeBuffer foreign = new UnsafeBuffer(new byte[64]);
         foreign.putShort(4, (short) 111);
         member.offer(publication, foreign, 0, foreign.capacity());

@@ -19,7 +19,7 @@ class TermSearchTest {
             final int terms = inputs.draw("terms", integers(0, 70));
             final long wanted = inputs.draw("wanted", longs(1, 8_000));
 
-            // One event every 32nd of a term: what stands at a position follows from it.
+            // There are 32 events per term, so the sequence can be computed from the position.
             final long start = firstTerm * TERM + startInTerm * TERM / 4;
             final long recorded = start + terms * TERM / 2 + 32;
             final TermSearch search = new TermSearch(start, recorded, wanted);

@@ -24,8 +24,8 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * A member as far as readers can tell: a media driver and an archive that records what this writes. Its one thread can
- * be frozen: to the others that is a machine that died.
+ * A fake cluster member that consists of a media driver and an archive. Freezing its single thread simulates a host
+ * failure.
  */
 final class TestMember implements AutoCloseable {
     private final MemberEndpoints endpoints;
@@ -125,7 +125,7 @@ final class TestMember implements AutoCloseable {
         }
     }
 
-    /** From now on nothing is heard of this member. */
+    /** Makes this member stop responding. */
     void freeze() {
         isFrozen = true;
     }

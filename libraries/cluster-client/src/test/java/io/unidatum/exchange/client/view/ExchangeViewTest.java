@@ -160,7 +160,7 @@ class ExchangeViewTest {
                         "end true");
     }
 
-    /** Random orders around one price by four accounts, some of which trade, some rest, some are refused; cancels. */
+    /** Sends random orders and cancels around one price for four accounts. Orders may trade, rest or be rejected. */
     private static void trade(final StateMachineFixture exchange, final Random random, final int commands) {
         final List<long[]> orders = new ArrayList<>();
         for (int i = 0; i < commands; i++) {

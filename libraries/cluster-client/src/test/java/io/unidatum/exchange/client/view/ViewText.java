@@ -12,7 +12,7 @@ import java.util.List;
 public final class ViewText {
     private ViewText() {}
 
-    /** Writes down what the view holds, one line for each thing. */
+    /** Describes the view, with one line per item. */
     public static List<String> of(final ExchangeView view) {
         final List<String> lines = new ArrayList<>();
         lines.add("sequence " + view.sequence() + " initialised " + view.isInitialised() + " " + view.clusterName());
@@ -91,7 +91,10 @@ public final class ViewText {
                 + terms(view, order);
     }
 
-    /** A trailing stop's trigger moves without events. An image does not tell of a pair's leg that is gone. */
+    /**
+     * Omits terms that may differ: a trailing stop's trigger moves without events, and an image omits a pair's closed
+     * leg.
+     */
     private static SpecialTerms terms(final ExchangeView view, final OrderView order) {
         final SpecialTerms terms = order.specialTerms();
         final OrderView linked = view.order(terms.linkedOrderId());
@@ -106,7 +109,7 @@ public final class ViewText {
                 terms.list());
     }
 
-    /** Events do not tell it of exits, or of levels that a mass quote leaves as they are. */
+    /** Events do not report the charged key of exits, or of levels that a mass quote leaves unchanged. */
     private static long chargedKey(final OrderView order) {
         return order.massQuote() || order.specialTerms().list().isExit(order.orderId()) ? 0 : order.chargedKey();
     }

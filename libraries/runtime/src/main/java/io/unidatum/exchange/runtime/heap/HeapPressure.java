@@ -14,8 +14,8 @@ import javax.management.NotificationEmitter;
 import javax.management.openmbean.CompositeData;
 
 /**
- * Decides from the results of garbage collections whether a process is starved of heap. The use between collections
- * says nothing, because it includes garbage. Thread safe.
+ * Decides from the results of garbage collections whether a process is starved of heap. Usage between collections is
+ * not meaningful, because it includes garbage. Thread safe.
  */
 final class HeapPressure {
     private static final double FULL_HEAP = 0.9;

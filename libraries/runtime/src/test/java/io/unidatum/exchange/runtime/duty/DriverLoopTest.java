@@ -99,7 +99,7 @@ class DriverLoopTest {
                     driver.context().systemCounters().get(SystemCounterDescriptor.HEARTBEATS_RECEIVED);
             final long first = heartbeats.get();
             while (heartbeats.get() < first + 12) {
-                // As if it were about to wait.
+                // Simulate a thread that is about to block.
                 sleeper.pollAgain();
                 sleeper.idle(0);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));

@@ -64,7 +64,7 @@ class HeapMonitorTest {
                 .contains("of 128 MiB in use; raise TEST_HEAP_MB");
     }
 
-    /** Fills its heap to the given size, and prints what the monitor says. */
+    /** Fills its heap to the given size, and prints the monitor's report. */
     static final class Filler {
         private static final List<byte[]> LIVE = new ArrayList<>();
 

@@ -52,7 +52,7 @@ class BoundedVertxClientTest {
     @EnumSource(names = "FLOODS", mode = EnumSource.Mode.EXCLUDE)
     void shouldHangUpAtTheDeadline(final Mode mode) throws IOException {
         try (StallingServer server = new StallingServer(mode)) {
-            // A busy machine may use up the time before it has connected.
+            // On a busy machine, the timeout may expire before the client has connected.
             await().untilAsserted(
                             () -> assertThatThrownBy(client.get(server.url().toString(), SHORT)::await)
                                     .isInstanceOf(HttpTimeoutException.class));

@@ -24,7 +24,7 @@ final class OlderGrantor {
     /** The process before this one may have granted a lease just now. */
     private long grantedNs = System.nanoTime();
 
-    /** What the file says. */
+    /** The state stored in the file. */
     enum State {
         UNUSED,
         GRANTING,
@@ -32,7 +32,7 @@ final class OlderGrantor {
     }
 
     /**
-     * Goes on from a file, which need not exist.
+     * Resumes from a file, which need not exist.
      *
      * @throws IOException if it cannot be read.
      */
@@ -41,7 +41,7 @@ final class OlderGrantor {
         state = Files.exists(file) ? State.valueOf(Files.readString(file).strip()) : State.UNUSED;
     }
 
-    /** Begins to answer; the secret is that of those who may revoke. */
+    /** Registers the endpoints. The secret authorises revocations. */
     void serveAt(final StatusServer server, final String secret) {
         server.serve(GRANT, request -> grant()).command(REVOKE, secret, request -> revoke());
     }
@@ -50,16 +50,19 @@ final class OlderGrantor {
         return state;
     }
 
-    /** When a lease was last granted, by whichever process, ms since 1970; 0 if never. The file's time keeps it. */
+    /**
+     * Returns the time of the last grant by any process in epoch milliseconds, or 0. It is stored as the file's
+     * modification time.
+     */
     synchronized long lastGrantMs() {
         return file.toFile().lastModified();
     }
 
     /**
-     * Has another process revoke its leases.
+     * Revokes another grantor's leases.
      *
-     * @return how long ago it may have granted the last one.
-     * @throws IOException if it has not.
+     * @return the time since it may last have granted one.
+     * @throws IOException if the revocation fails.
      */
     static Duration revokeAt(final JsonClient client, final String endpoint, final String secret) throws IOException {
         return Duration.ofMillis(client.post(endpoint, REVOKE, secret, new byte[0])

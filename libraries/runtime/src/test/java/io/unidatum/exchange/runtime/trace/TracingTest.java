@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** With a receiver of OTLP that keeps what it is sent. */
+/** Tests tracing against an OTLP receiver that records its requests. */
 class TracingTest {
     private static final long HIGH = 0x0102_0304_0506_0708L;
     private static final long LOW = 40;
@@ -30,7 +30,7 @@ class TracingTest {
     void receive() throws IOException {
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/v1/traces", exchange -> {
-            // As Latin 1 each byte is a character.
+            // Latin-1 maps each byte to one character.
             received.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.ISO_8859_1));
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
