@@ -13,8 +13,8 @@ final class RedisImager {
     static final int LISTED_TRADES = 100;
 
     /**
-     * The number of levels, trades and minutes after which an image rewrites no further market. Redis serves nobody
-     * else during a write, and a day of hundreds of markets would take longer than the lease lasts.
+     * The number of levels, trades and minutes after which an image rewrites no further market. Redis blocks other
+     * clients during a write, and a day of hundreds of markets would take longer than the lease lasts.
      */
     static final int REWRITE_SLICE = 20_000;
 

@@ -21,7 +21,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** The publisher's books against the real state machine's, over random histories of all features. */
+/** Compares the publisher's books with the state machine's, over random histories that use all features. */
 class BookHistoryTest implements JournalHandler, MarketListener {
     private static final int COMMANDS = 400;
 

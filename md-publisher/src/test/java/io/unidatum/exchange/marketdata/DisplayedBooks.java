@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
-/** What a state machine's orders display, added up from a snapshot of it. */
+/** Aggregates the displayed quantities of the orders in a state machine's snapshot. */
 final class DisplayedBooks {
     record Book(
             InstrumentStatus status,
@@ -83,7 +83,7 @@ final class DisplayedBooks {
                 }
             }
             default -> {
-                // Not of the books.
+                // Other messages do not affect the books.
             }
         }
     }

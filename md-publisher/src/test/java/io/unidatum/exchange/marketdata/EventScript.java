@@ -13,11 +13,11 @@ import org.agrona.BitUtil;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Writes journal frames as a node does: numbered, chained, cut at the largest frame. */
+/** Writes journal frames as a node does: sequenced, hash-chained, and split at the maximum frame length. */
 final class EventScript {
     private static final int FRAME_HEADER = MessageHeaderEncoder.ENCODED_LENGTH + JournalFrameEncoder.BLOCK_LENGTH;
 
-    /** A finished frame and the journal's point behind it. */
+    /** A finished frame and the journal's point after it. */
     record Frame(
             byte[] bytes, long firstSequence, int count, long time, long positionAfter, long hashAfter, boolean last) {
         long lastSequence() {
@@ -58,7 +58,7 @@ final class EventScript {
     private long position;
     private long chainHash = ChainHash.INITIAL;
 
-    /** Begins a command at a time. */
+    /** Begins a command with the given timestamp. */
     void begin(final long timeNs) {
         time = timeNs;
         command.clear();
@@ -93,7 +93,7 @@ final class EventScript {
         return chainHash;
     }
 
-    /** Position behind the last frame. */
+    /** The position after the last frame. */
     long position() {
         return position;
     }

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
-/** A receiver that does just what the schema and {@link FeedLayout} tell it to. */
+/** A feed receiver implemented only from the schema and {@link FeedLayout}. */
 final class FeedReceiver implements AutoCloseable {
     /** One instrument as received. */
     static final class Book {

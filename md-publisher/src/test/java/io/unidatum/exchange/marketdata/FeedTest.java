@@ -140,7 +140,7 @@ class FeedTest implements JournalHandler {
         try (FeedReceiver receiver = new FeedReceiver(aeron, port)) {
             until(receiver, () -> receiver.book(1).sequence() >= 0);
             final long sequenceBefore = receiver.book(1).sequence();
-            // Far more than the receiver's window takes; it does not poll meanwhile.
+            // Send far more than fits into the receiver's window while it is not polling.
             for (int i = 0; i < 20_000; i++) {
                 deliver(model.order(
                         1, i % 2 == 0 ? Side.BUY : Side.SELL, (100 + i % 7) * TICK, Decimal8.ONE, i % 3 == 0));

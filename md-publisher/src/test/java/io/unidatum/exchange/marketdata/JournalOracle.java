@@ -110,7 +110,7 @@ final class JournalOracle {
                 }
             }
             default -> {
-                // Not of the books; amendments are not sent by this test.
+                // Other events do not affect the books, and this test sends no amendments.
             }
         }
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class MarketsPropertyTest {
     private static final int COMMANDS = 300;
 
-    /** Feeds markets and keeps what they report. */
+    /** Applies events to the markets and records their output. */
     private static final class Follower implements JournalHandler, MarketListener {
         private final Map<String, List<LastTrade>> trades = new HashMap<>();
         private final Map<String, Long> flushedTo = new HashMap<>();

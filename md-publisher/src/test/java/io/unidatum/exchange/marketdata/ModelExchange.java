@@ -24,13 +24,13 @@ import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A plain exchange: lists of orders, matched by looking at all of them. Writes the journal and knows the right answer.
+ * A reference exchange that matches orders by linear search. It writes a journal and computes the expected market data.
  */
 final class ModelExchange {
     static final String[] SYMBOLS = {"DEC/USD", "BTC/USD", "ETH/USD"};
     private static final long TICK = Decimal8.ONE / 100;
 
-    /** A level as it should be. */
+    /** An expected price level. */
     record Level(long quantity, int orders) {}
 
     private static final class Order {
@@ -72,7 +72,7 @@ final class ModelExchange {
         return time;
     }
 
-    /** Sets the time of what follows. */
+    /** Sets the timestamp of the following commands. */
     void time(final long timeNs) {
         time = timeNs;
     }
@@ -106,7 +106,7 @@ final class ModelExchange {
         return script.end();
     }
 
-    /** Carries out one command of a kind and with values that the dice say. */
+    /** Executes one random command. */
     List<EventScript.Frame> randomCommand(final Random random) {
         time += random.nextInt(2_000_000_000);
         script.begin(time);

@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import redis.embedded.RedisServer;
 import redis.embedded.core.RedisServerBuilder;
 
-/** A real Redis 6.2 on a free port that can be taken down and brought back, and a client of its own to look into it. */
+/** Runs a real Redis 6.2 that tests can stop and restart, with a separate client for inspecting it. */
 final class RedisRig implements AutoCloseable {
     private final int port = FreePorts.basePort(1);
     private final String password;
@@ -27,7 +27,7 @@ final class RedisRig implements AutoCloseable {
         return port;
     }
 
-    /** Brings it up, empty. */
+    /** Starts an empty server. */
     void start() {
         try {
             final RedisServerBuilder builder = RedisServer.newRedisServer()
@@ -51,7 +51,7 @@ final class RedisRig implements AutoCloseable {
         connection = client.connect();
     }
 
-    /** Takes it down; it forgets everything. */
+    /** Stops the server, which loses all its data. */
     void stop() {
         connection.close();
         client.shutdown();

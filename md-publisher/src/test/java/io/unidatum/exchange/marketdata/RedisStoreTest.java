@@ -244,7 +244,7 @@ class RedisStoreTest implements MarketListener {
         assertThat(write(true)).isTrue();
         try (RedisStore standby = RedisStore.connect(context)) {
             assertThat(standby.lead(POINT.sequence(), 0)).isFalse();
-            // As time does when the writer is paused.
+            // Simulate the expiry of a paused writer's lease.
             redis.commands().del("md:writer");
             assertThat(standby.lead(POINT.sequence(), 1)).isTrue();
             final RedisImage stale = imager.image(markets, true, POINT, TIME);
