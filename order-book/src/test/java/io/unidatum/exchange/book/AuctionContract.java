@@ -5,7 +5,7 @@ import static io.unidatum.exchange.book.BookSide.BUY;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What every order book does in a call auction. */
+/** Call auction tests that every order book implementation must pass. */
 abstract class AuctionContract extends OrderBookFixture {
     @Test
     void shouldTradeAtOnePriceInAnAuction() {

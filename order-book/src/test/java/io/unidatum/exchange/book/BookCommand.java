@@ -1,6 +1,6 @@
 package io.unidatum.exchange.book;
 
-/** One random call of the property tests, readable when a failing case is shown. */
+/** One random call in a property test. It prints readably in a counterexample. */
 record BookCommand(Kind kind, long id, BookSide side, long price, long quantity, long owner, Extras extras) {
     enum Kind {
         LIMIT,
@@ -16,7 +16,7 @@ record BookCommand(Kind kind, long id, BookSide side, long price, long quantity,
         UNCROSS
     }
 
-    /** What only some calls need. */
+    /** Arguments that only some calls use. */
     record Extras(Prevention prevention, long display, boolean odd) {}
 
     void applyTo(final OrderBook book) {

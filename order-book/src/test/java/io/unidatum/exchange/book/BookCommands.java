@@ -12,11 +12,11 @@ import io.unidatum.exchange.testing.property.Generator;
 import java.util.List;
 import java.util.Map;
 
-/** Random flows of calls, of every kind. */
+/** Generators of random sequences of order book calls. */
 final class BookCommands {
     private BookCommands() {}
 
-    /** Few prices, few owners, small quantities: everything meets everything. */
+    /** Uses few prices, few owners and small quantities, so that orders interact often. */
     static Generator<List<BookCommand>> nearTheTouch() {
         return commands(longs(95, 105), longs(1, 12), longs(0, 4));
     }
@@ -24,7 +24,7 @@ final class BookCommands {
     static Generator<List<BookCommand>> overAllPrices() {
         final Generator<Long> prices = oneOf(List.of(
                 longs(), longs(-1, 70), integers(0, 62).map(bit -> 1L << bit), longs(4090, 4100), longs(1, 300_000)));
-        // Not far from the largest only where displays are large, too: an iceberg of 2^63 is refilled for years.
+        // Huge quantities need huge display sizes, or refilling an iceberg of 2^63 would take years.
         final Generator<Long> quantities = oneOf(List.of(
                 longs(-1, 20),
                 longs(1, 1000),

@@ -7,7 +7,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** A stranger needs nothing but the JDK and Agrona. */
+/** Checks that the library depends only on the JDK and Agrona. */
 @AnalyzeClasses(packages = "io.unidatum.exchange.book", importOptions = ImportOption.DoNotIncludeTests.class)
 class BookDependencyTest {
     @ArchTest

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** What is true of a book after every call. */
+/** The invariants that a book must satisfy after every call. */
 final class BookInvariants {
     private BookInvariants() {}
 
@@ -37,7 +37,7 @@ final class BookInvariants {
         return count;
     }
 
-    /** All orders of a side, those of the first level at the front. */
+    /** All orders of a side, starting with the best level. */
     private static final class Orders implements OrderBook.OrderVisitor {
         private final Deque<Long> prices = new ArrayDeque<>();
         private final Deque<Long> visible = new ArrayDeque<>();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The events tell everything: a book kept from them alone is the same, in the same order. */
+/** Checks that the events alone suffice to rebuild the book, including its order priority. */
 class EventMirrorTest {
     @Test
     void shouldTellEverythingByEvents() {
@@ -25,7 +25,7 @@ class EventMirrorTest {
         });
     }
 
-    /** What a reader of the events knows of an order. */
+    /** An order as reconstructed from the events. */
     private static final class Known {
         private BookSide side;
         private long price;

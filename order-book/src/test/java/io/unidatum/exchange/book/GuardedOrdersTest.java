@@ -15,13 +15,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Guarded orders, as reduce-only ones are: an owner's guarded orders together never trade more than it has, and what
- * the book says beforehand is what comes.
+ * Tests guarded orders, such as reduce-only ones. Together they never trade more than their owner's position, and the
+ * book's estimates match the actual fills.
  */
 class GuardedOrdersTest {
     private static final int OWNERS = 4;
 
-    /** An order, readable when a failing case is shown. Nobody's orders are not guarded. */
+    /** An order that prints readably in a counterexample. Orders without an owner are not guarded. */
     record Maker(long price, long quantity, long display, int owner, boolean guarded, BookSide side) {}
 
     @Test
@@ -85,7 +85,7 @@ class GuardedOrdersTest {
         });
     }
 
-    /** Step by step for each of them it would be 5 * 10^11 steps, for any fill-or-kill order that anybody sends. */
+    /** A quadratic estimate would take 5 * 10^11 steps for every fill-or-kill order. */
     @Test
     void shouldEstimateQuicklyHoweverManyAreGuarded() {
         final MatchingBook<BookOrder> book = new MatchingBook<>(new Positions(List.of(0L, 30L, 30L, 30L)));
@@ -141,7 +141,7 @@ class GuardedOrdersTest {
         return order;
     }
 
-    /** What each owner has. All its orders use it up; only guarded ones must not go below nothing. */
+    /** Tracks each owner's position. All orders consume it, but only guarded ones must stop at zero. */
     private static final class Positions implements MatchListener<BookOrder> {
         private final List<String> events = new ArrayList<>();
         private final long[] left = new long[2 * OWNERS];
@@ -155,7 +155,7 @@ class GuardedOrdersTest {
             }
         }
 
-        /** Each side's apart: no order of the one reduces what the other's may trade. */
+        /** Positions are tracked per side, so that buys and sells do not limit each other. */
         private static int slot(final BookOrder order) {
             return (int) order.owner() + (order.side() == BookSide.BUY ? OWNERS : 0);
         }

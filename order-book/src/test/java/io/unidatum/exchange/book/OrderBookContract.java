@@ -6,7 +6,7 @@ import static io.unidatum.exchange.book.BookSide.SELL;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What every order book does; {@link AuctionContract} has what it does in auctions. */
+/** Tests that every order book implementation must pass. {@link AuctionContract} covers auctions. */
 abstract class OrderBookContract extends OrderBookFixture {
     @Test
     void shouldLetAnOrderRestThatCrossesNothing() {

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A book of any kind, and what it says. */
+/** Holds the book under test and records its events. */
 abstract class OrderBookFixture {
     final RecordedEvents events = new RecordedEvents();
     final OrderBook book = newBook(events);

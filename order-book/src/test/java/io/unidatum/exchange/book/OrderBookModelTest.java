@@ -6,7 +6,7 @@ import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The fast book and the plain one do the same, event by event, under any commands. */
+/** Checks that the optimised book emits the same events as the reference book for random commands. */
 class OrderBookModelTest {
     @Test
     void shouldDoWhatTheReferenceDoesNearTheTouch() {

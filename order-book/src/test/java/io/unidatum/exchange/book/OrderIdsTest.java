@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OrderIdsTest {
     private final OrderIds ids = new OrderIds();
 
-    /** Ids that count upwards, that leave out some, whose last bits are all the same, and such that are anything. */
+    /** Covers ids that are sequential, have gaps, share their low bits, or are pseudo-random. */
     @ParameterizedTest
     @CsvSource({"1,0", "3,0", "-1,0", "4096,7", "1099511627776,5", "6364136223846793005,1"})
     void shouldKnowEveryIdInUseAndNoOther(final long step, final long start) {

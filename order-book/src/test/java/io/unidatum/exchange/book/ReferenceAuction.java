@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The obviously right auction: tries every limit price and sorts them by the rules. */
+/** A reference auction that evaluates every limit price and ranks the results by the auction rules. */
 record ReferenceAuction(long price, long volume, long surplus) {
     static ReferenceAuction of(final List<ReferenceOrder> bids, final List<ReferenceOrder> asks, final long reference) {
         return Stream.concat(bids.stream(), asks.stream())

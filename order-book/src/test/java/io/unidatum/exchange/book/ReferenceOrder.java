@@ -40,12 +40,12 @@ final class ReferenceOrder {
         return new ReferenceOrder(this);
     }
 
-    /** Shows its display quantity, or all it has. */
+    /** Refills the visible quantity, up to the display size if there is one. */
     void show() {
         visible = display == 0 ? leaves : Math.min(display, leaves);
     }
 
-    /** Loses a quantity without having been refilled. */
+    /** Reduces the open quantity without refilling the visible part. */
     void shrinkTo(final long newLeaves) {
         leaves = newLeaves;
         visible = Math.min(visible, leaves);

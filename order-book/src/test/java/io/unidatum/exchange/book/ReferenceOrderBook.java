@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The obviously right order book: two lists of orders, sorted by price and then by arrival. The oracle of the fast one.
- */
+/** A simple order book that serves as the oracle for the optimised one. It keeps two lists in price-time priority. */
 final class ReferenceOrderBook implements OrderBook {
     private final OrderBookListener listener;
     private final List<ReferenceOrder> bids = new ArrayList<>();
@@ -189,7 +187,7 @@ final class ReferenceOrderBook implements OrderBook {
         return terms.market && opposite.isEmpty() ? RejectCause.NO_LIQUIDITY : null;
     }
 
-    /** On a copy of the book: is nothing left of it, all of it traded? */
+    /** Matches the order against a copy of the book, and returns whether it fills completely. */
     private boolean wouldFill(final ReferenceOrder taker) {
         final long[] traded = new long[1];
         final RecordedEvents silent = new RecordedEvents() {
@@ -211,7 +209,7 @@ final class ReferenceOrderBook implements OrderBook {
         return traded[0] == taker.leaves;
     }
 
-    /** Returns whether it came to its end with something left that may rest. */
+    /** Matches the order, and returns whether it has a remainder that may rest. */
     private boolean match(final ReferenceOrder taker) {
         final List<ReferenceOrder> makers = queue(taker.side.opposite());
         while (taker.leaves > 0 && !makers.isEmpty() && reaches(taker.side, taker.price, makers.get(0))) {
@@ -239,7 +237,7 @@ final class ReferenceOrderBook implements OrderBook {
         return taker.leaves > 0;
     }
 
-    /** Returns whether the taker is gone. */
+    /** Returns whether the taker was cancelled. */
     private boolean preventSelfTrade(final ReferenceOrder maker, final ReferenceOrder taker) {
         if (taker.prevention == Prevention.DECREMENT_AND_CANCEL) {
             final long quantity = Math.min(maker.leaves, taker.leaves);
@@ -273,7 +271,7 @@ final class ReferenceOrderBook implements OrderBook {
         }
     }
 
-    /** Behind all that trade before it. */
+    /** Inserts the order after all orders with a higher priority. */
     private void insert(final ReferenceOrder order) {
         final List<ReferenceOrder> queue = queue(order.side);
         int index = 0;
