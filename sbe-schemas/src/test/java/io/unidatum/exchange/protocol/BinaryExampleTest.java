@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** The bytes that docs/binary-api.md shows are those that the encoders make. */
+/** Checks that the example bytes in docs/binary-api.md match the encoders' output. */
 class BinaryExampleTest {
     private static final int MESSAGE = SimpleOpenFraming.HEADER_LENGTH;
     private static final int BLOCK = MESSAGE + MessageHeaderEncoder.ENCODED_LENGTH;

@@ -26,7 +26,7 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
-/** Every message of every schema comes out of its bytes as it went in, and says in its header what it is. */
+/** Checks that every message of every schema survives a round trip and has the correct header. */
 class CodecRoundTripTest {
     private static final String[] SCHEMAS = {
         "order-entry", "events", "market-data", "snapshot", "session", "public-data"

@@ -10,7 +10,7 @@ import java.util.Random;
 
 /**
  * Writes random values into every field of any generated encoder, and reads every field of any generated decoder, in
- * the same order, by what the generated methods are called.
+ * the same order, by reflection on the generated method names.
  */
 final class CodecWalker {
     private static final String OFFSET_SUFFIX = "EncodingOffset";
@@ -61,7 +61,7 @@ final class CodecWalker {
         return lines;
     }
 
-    /** Reads what {@link #fill} wrote. The encoder's class says which fields, choices and groups there are. */
+    /** Reads what {@link #fill} wrote. The encoder's class determines which fields, choices and groups there are. */
     static List<String> read(final Object decoder, final Object encoder, final String path) {
         final List<String> lines = new ArrayList<>();
         for (final String name : fields(encoder.getClass())) {

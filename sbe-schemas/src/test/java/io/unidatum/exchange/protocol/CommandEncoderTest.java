@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.junit.jupiter.api.Test;
 
-/** Writes commands byte by byte, without any codec, so that a fault of the encoder cannot hide itself. */
+/** Writes commands byte by byte, without any codec, so that the expected bytes do not depend on the encoder. */
 class CommandEncoderTest {
     private static final int OFFSET = 3;
     private static final int FIRST_ANSWER = 100;

@@ -43,7 +43,7 @@ class Decimal8Test {
     void shouldFormatAsBigDecimalDoes() {
         final Random random = new Random(7);
         for (int i = 0; i < 100_000; i++) {
-            // Of any length, and with any number of zeros at its end.
+            // Vary both the magnitude and the number of trailing zeros.
             final long value =
                     (random.nextLong() >> random.nextInt(64)) / POWERS[random.nextInt(9)] * POWERS[random.nextInt(9)];
             assertEquals(

@@ -43,7 +43,7 @@ class PositionTest {
         position.fill(true, 2, 200);
         position.fill(false, 5, 601);
 
-        // 2 of the 5 close: floor(601 x 2 / 5) = 240.
+        // The trade closes 2 of the 5, which releases a cost of floor(601 x 2 / 5) = 240.
         assertIs(-3, 361, 40);
     }
 
