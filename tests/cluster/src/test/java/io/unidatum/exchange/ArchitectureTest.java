@@ -22,7 +22,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Random;
 
-/** Which package may depend on which: the engine on no Aeron, clock or log. */
+/** Checks package dependencies. In particular, the engine must not use Aeron, clocks or logging. */
 @AnalyzeClasses(packages = "io.unidatum.exchange", importOptions = ArchitectureTest.NodeModules.class)
 class ArchitectureTest {
     private static final List<Class<?>> ONE_OF_EACH_MODULE =

@@ -59,7 +59,7 @@ class AccountLimitsTest {
         refused(RejectReason.ACCOUNT_NOTIONAL_LIMIT, exchange.limit(ALICE, SELL, "10", "100.01"));
         accept(exchange.limit(ALICE, SELL, "10", "100"));
         refused(RejectReason.ACCOUNT_NOTIONAL_LIMIT, exchange.amend(ALICE, 1, "100.01", "0"));
-        // A market order counts at its protection price: 100 and the band of 10 %.
+        // A market order counts at its protection price: 100 plus the band of 10 %.
         limits(BOB, 0, "0", "1099.99", "0");
         refused(RejectReason.ACCOUNT_NOTIONAL_LIMIT, exchange.market(BOB, BUY, "10"));
         limits(BOB, 0, "0", "1100", "0");
@@ -72,7 +72,7 @@ class AccountLimitsTest {
         accept(exchange.limit(ALICE, BUY, "4", "90"));
         accept(exchange.limit(ALICE, BUY, "6", "91"));
         refused(RejectReason.POSITION_LIMIT, exchange.limit(ALICE, BUY, "0.01", "80"));
-        // The other side counts by itself.
+        // Each side is limited separately.
         accept(exchange.limit(ALICE, SELL, "10", "110"));
         refused(RejectReason.POSITION_LIMIT, exchange.limit(ALICE, SELL, "0.01", "120"));
         // Long 6 now, and 4 may still be bought.
@@ -122,7 +122,7 @@ class AccountLimitsTest {
         accept(exchange.limit(ALICE, BUY, "8", "90"));
         accept(exchange.limit(BOB, SELL, "3", "90"));
         limits(ALICE, DEC_USD, "0", "0", "10");
-        // Long 3, and 5 are still open.
+        // The position is long 3, with open orders for 5 more.
         refused(RejectReason.POSITION_LIMIT, exchange.limit(ALICE, BUY, "2.01", "80"));
         accept(exchange.limit(ALICE, BUY, "2", "80"));
     }

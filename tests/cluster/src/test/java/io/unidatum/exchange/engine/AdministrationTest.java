@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** Administration: what it writes, and what it refuses. */
+/** Tests the events and rejects of administrative commands. */
 class AdministrationTest {
     private final Exchange exchange = Exchange.opened();
 
@@ -177,7 +177,7 @@ class AdministrationTest {
         exchange.commands.account = 0;
         exchange.commands.validUntil = exchange.now + Exchange.SECOND;
         final byte[] message = exchange.commands.recordStateHash();
-        // The time is part of the state: let it be what it will be when the command comes.
+        // The time is part of the state, so advance the twin to the command's timestamp.
         final RecordedJournal journal = new RecordedJournal();
         final ExchangeStateMachine twin = new ExchangeStateMachine(journal);
         exchange.log.forEach(

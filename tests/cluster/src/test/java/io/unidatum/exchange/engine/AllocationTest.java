@@ -35,7 +35,7 @@ class AllocationTest {
         exchange.log.forEach(entry -> machine.onCommand(
                 entry.time(), entry.key(), new UnsafeBuffer(entry.message()), 0, entry.message().length));
 
-        // Rounds of other requests on the same orders of magnitude: what grows has grown after the first.
+        // Each round sends different requests of similar size, so the tables stop growing after the first.
         long allocated = Long.MAX_VALUE;
         for (int round = 0; round < 6 && allocated != 0; round++) {
             final List<DirectBuffer> commands = encode(round, machine.state().nextOrderId);
@@ -79,7 +79,7 @@ class AllocationTest {
         log.forEach(entry -> commands.add(new UnsafeBuffer(entry.message())));
         final ExchangeStateMachine machine = new ExchangeStateMachine((b, o, l, sequence, count, hash, position) -> {});
 
-        // What grows has grown after some of it.
+        // Measure in windows, because the tables still grow during the first ones.
         final int window = COMMANDS / 10;
         long allocated = Long.MAX_VALUE;
         for (int from = 0; from + window <= log.size() && allocated != 0; from += window) {

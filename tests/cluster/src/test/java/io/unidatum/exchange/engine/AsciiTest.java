@@ -10,7 +10,7 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Whether a field is printable is what a look at one byte after the other says. */
+/** Compares the check for printable fields with a byte-by-byte implementation. */
 class AsciiTest {
     private static final int LENGTH = 36;
 

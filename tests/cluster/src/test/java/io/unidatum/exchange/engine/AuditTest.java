@@ -25,13 +25,13 @@ import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Every command of an operator that is accepted leaves an event that names the command. */
+/** Checks that every accepted operator command writes an event that identifies it. */
 class AuditTest {
     private static final int MAX_TEMPLATE_ID = 63;
     private static final int GENESIS = 1;
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
 
-    /** By template id. Each is acceptable where account 1001 has a resting order and a withdrawal. */
+    /** Sample commands by template id. They are valid if account 1001 has a resting order and a withdrawal. */
     private final Map<Integer, Function<Commands, byte[]>> samples = new LinkedHashMap<>();
 
     AuditTest() {

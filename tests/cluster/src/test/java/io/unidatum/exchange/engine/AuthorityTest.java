@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each command is for the keys of its roles alone. */
+/** Checks that each command is accepted only from keys with a permitted role. */
 class AuthorityTest {
     private static final PrincipalKey STRANGER = new PrincipalKey(0, 0, 0, 1);
 

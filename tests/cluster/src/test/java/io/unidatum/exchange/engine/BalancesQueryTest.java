@@ -11,7 +11,7 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Balances, page by page. */
+/** Tests the paged query for balances. */
 class BalancesQueryTest {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.agrona.collections.MutableLong;
 import org.junit.jupiter.api.Test;
 
-/** An account's balances are what two plain maps say. */
+/** Compares an account's balances with a reference built from two maps. */
 class BalancesTest {
     private static final int ASSETS = 64;
 

@@ -21,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Many commands in one message: each as if it had come alone. */
+/** Checks that each command in a batch behaves as if it had been sent alone. */
 class BatchTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
@@ -62,7 +62,7 @@ class BatchTest {
         assertThat(answers.stream().map(Answer::orderId)).containsExactly(1L, 2L, 0L, 1L, 1L);
         assertThat(answers.stream().map(Answer::account)).containsExactly(ALICE, BOB, ALICE, ALICE, ALICE);
         assertThat(answers.get(3).firstSequence()).isEqualTo(answers.get(1).lastSequence() + 1);
-        // Each has frames of its own.
+        // Each command gets its own frames.
         assertThat(exchange.journal.frames).hasSize(frames + 4);
     }
 
@@ -100,7 +100,7 @@ class BatchTest {
         assertThat(answers.get(2).reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
         assertThat(answers.get(3).filledQuantity()).isEqualTo(d("1"));
         assertThat(answers.get(4)).isEqualTo(answers.get(0));
-        // The same id with other content, and the same command alone.
+        // Reuse the id with different content, and then resend the original outside a batch.
         final byte[] changed = first.clone();
         changed[changed.length - 1] ^= 1;
         assertThat(batch(changed).get(0).reason()).isEqualTo(RejectReason.REQUEST_ID_REUSED);
@@ -144,13 +144,13 @@ class BatchTest {
         malformed(exchange.commands.batch(order, with(cancel, 0, cancel.length - 9)));
         malformed(exchange.commands.batch(order, with(cancel, 0, 0xffff)));
         malformed(exchange.commands.batch(order, with(cancel, 0, 0)));
-        // Another template, another schema.
+        // Corrupt the template id and then the schema id.
         malformed(exchange.commands.batch(order, with(cancel, 2, 14)));
         malformed(exchange.commands.batch(order, with(cancel, 2, 17)));
         malformed(exchange.commands.batch(order, with(cancel, 2, 2)));
         malformed(exchange.commands.batch(order, with(cancel, 4, 2)));
         malformed(exchange.commands.batch(exchange.commands.batch(order)));
-        // An account beyond 63 bits.
+        // The account id does not fit in 63 bits.
         malformed(exchange.commands.batch(order, with(cancel, 8 + 22, 0x8000)));
         assertThat(exchange.machine.rememberedRequestCount()).isEqualTo(remembered);
         accept(batch(order).get(0));

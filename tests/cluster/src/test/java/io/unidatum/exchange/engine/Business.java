@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.snapshot.SnapshotEndDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import java.util.List;
 
-/** A digest of the state without what every command may change: the time and what is remembered of requests. */
+/** A digest of the state that excludes the time and the remembered requests, which any command may change. */
 record Business(long stateHash, List<Long> counters) {
     static Business of(final ExchangeStateMachine machine) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Call auctions: at which price, who trades with whom, and what both pay. */
+/** Tests the price, matching and fees of call auctions. */
 class CallAuctionTest {
     private final Market market = new Market();
 
@@ -107,7 +107,7 @@ class CallAuctionTest {
                 "status 1 OPEN (auction is over) by itself");
     }
 
-    /** Orders of an auction: price, quantity, and above 50 a bid. */
+    /** Each random number encodes a price and a side: the upper half of the range gives bids. */
     @Test
     void shouldFindThePriceThatASearchOfAllPricesFinds() {
         Property.tries(300).check(inputs -> {
@@ -154,7 +154,7 @@ class CallAuctionTest {
         });
     }
 
-    /** Price, volume and surplus, found by looking at every price there is. */
+    /** Finds the price, volume and surplus by exhaustive search. */
     private static long[] search(final List<long[]> bids, final List<long[]> asks, final long lastPrice) {
         long[] best = {0, 0, 0};
         for (long price = 1; price <= 50; price++) {

@@ -24,7 +24,10 @@ import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.Test;
 
-/** At a limit, growth is refused by name and everything else continues. */
+/**
+ * Checks that a command that would exceed a limit is rejected with the limit's name, and that other commands still
+ * work.
+ */
 class CapacityTest {
     private final Market market = Market.newest();
     private final Exchange exchange = market.exchange;

@@ -19,8 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Damaged commands of every template, with lengths, counts and nested headers that lie: never an exception, an answer
- * to each, and nothing changed where it is MALFORMED.
+ * Fuzzes every command template with false lengths, counts and nested headers. The engine must respond to each command
+ * without throwing, and a MALFORMED command must change nothing.
  */
 class CommandFuzzTest {
     private static final int HEADER = 8;
@@ -100,7 +100,7 @@ class CommandFuzzTest {
             case 2 -> putShort(message, 0, length);
             case 3 -> putShort(message, 0, message.length - HEADER - random.nextInt(3));
             case 4 -> putShort(message, 2 * random.nextInt(4), random.nextInt(120));
-            // Counts of a batch and of a group, block lengths of the first nested header and of the group.
+            // Corrupt the count or the block length of a batch or a repeating group.
             case 5 -> putShort(message, (random.nextBoolean() ? BATCH_BLOCK : MASS_QUOTE_BLOCK) + 2, length);
             case 6 -> putShort(message, random.nextBoolean() ? BATCH_BLOCK - 2 : MASS_QUOTE_BLOCK, length);
             default -> {
@@ -131,7 +131,7 @@ class CommandFuzzTest {
         final int templateId =
                 new MessageHeaderDecoder().wrap(exchange.machine.response(), 0).templateId();
         if (templateId != CommandOutcomeDecoder.TEMPLATE_ID) {
-            // A query for the time, or for balances.
+            // The mutation has produced a query for the time or for balances.
             assertThat(Business.of(exchange.machine)).as(context).isEqualTo(before);
             return;
         }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What makes money or changes rules takes effect only with its sender's proof, once encoding version 4 is on. */
+/** From encoding version 4, commands that credit funds or change rules require their sender's proof. */
 class CommandProofTest {
     private static final Set<SampleCommands> FROM_GATEWAYS = EnumSet.of(
             SampleCommands.NEW_LIMIT,
@@ -47,7 +47,7 @@ class CommandProofTest {
 
     private final Exchange exchange = exchange();
 
-    /** Stands for signatures: a proof is a hash of the message, under the sender's key. */
+    /** Replaces signature verification: in this test, a proof is a hash of the message and the sender's key. */
     private static boolean isGenuine(
             final PrincipalKey sender, final DirectBuffer buffer, final int offset, final int length) {
         final byte[] message = new byte[length];
@@ -135,7 +135,7 @@ class CommandProofTest {
         assertThat(Business.of(exchange.machine)).isEqualTo(after);
     }
 
-    /** The request id of what is valid for longer than it is remembered could be used again. */
+    /** A command that stays valid for longer than its request id is remembered could be replayed. */
     @Test
     void shouldRefuseAProvenCommandThatIsValidForTooLong() {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));
@@ -156,7 +156,7 @@ class CommandProofTest {
         accept(exchange.operate(1001, c -> c.massCancel(0, Side.SELL)));
     }
 
-    /** A request that was carried out before the switch, and whose answer was lost, is asked for again with a proof. */
+    /** A request is executed before the switch, its response is lost, and it is retried with a proof. */
     @Test
     void shouldKnowARequestAgainThatWasCarriedOutWithoutAProof() {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));

@@ -30,7 +30,7 @@ class ConnectionTest {
         exchange.fund(BOB, "100", "10000");
         exchange.journal.take();
         exchange.clusterSessionId = GATEWAY_SESSION;
-        // So that times in seconds do not round.
+        // Start in the middle of a second, so that rounding does not affect the expected times.
         exchange.now = Exchange.START + SECOND / 2;
     }
 
@@ -71,7 +71,7 @@ class ConnectionTest {
                         "rested 1: 1 at 90",
                         "connection 7 of 1001 LOST, session 1, due at 10 s",
                         "connection 7 of 1001 OPEN, session 2");
-        // The session that was superseded has no say any more.
+        // The superseded session can no longer change the connection.
         assertThat(set(ALICE, 7, 1, 0, LOST).reason()).isEqualTo(RejectReason.UNKNOWN_CONNECTION);
         assertThat(set(ALICE, 7, 1, 0, CLOSED).reason()).isEqualTo(RejectReason.UNKNOWN_CONNECTION);
         assertThat(exchange.machine.openOrderCount()).isEqualTo(1);
@@ -166,7 +166,7 @@ class ConnectionTest {
                         "by itself: connection 7 of 1002 CLOSED, session 1",
                         "cancelled 2: 1 at 89, DISCONNECT, held 0");
 
-        // What the gateway itself says of a client's end holds at once.
+        // A disconnect that the gateway itself reports takes effect immediately.
         accept(set(ALICE, 7, 1, 0, LOST));
         assertThat(EventTexts.take(exchange))
                 .containsExactly("connection 7 of 1001 CLOSED, session 1", "cancelled 1: 1 at 90, DISCONNECT, held 0");
@@ -309,7 +309,7 @@ class ConnectionTest {
         return answer;
     }
 
-    /** Buys 1 under a connection. */
+    /** Places a buy order for one unit on a logical connection. */
     private void order(final long account, final long connection, final String price) {
         exchange.commands.connectionId = connection;
         accept(exchange.trade(

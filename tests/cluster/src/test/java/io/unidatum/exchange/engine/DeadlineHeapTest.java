@@ -10,7 +10,7 @@ import java.util.List;
 import org.agrona.collections.MutableLong;
 import org.junit.jupiter.api.Test;
 
-/** What is due comes by time, then by ids, whatever was moved or taken out before. */
+/** Checks that due items are ordered by time and then by id, after any sequence of updates and removals. */
 class DeadlineHeapTest {
     private static final int ITEMS = 100;
 

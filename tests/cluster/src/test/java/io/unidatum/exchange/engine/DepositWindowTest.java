@@ -30,7 +30,7 @@ class DepositWindowTest {
         }
         assertThat(exchange.machine.usage(Resource.DEPOSIT_IDS)).isEqualTo(WINDOW);
 
-        // Each is sent again as by a database that was restored to just before it.
+        // Resend each deposit, as an adapter would whose database was restored to just before it.
         final Exchange restarted = restart();
         checkedById.forEach((id, checked) -> {
             final RejectReason expected =

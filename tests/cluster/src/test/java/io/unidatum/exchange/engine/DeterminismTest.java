@@ -8,7 +8,7 @@ import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The same log gives the same frames, answers and state, with or without a snapshot on the way. */
+/** Checks that the same log gives the same frames, responses and state, with or without an intermediate snapshot. */
 class DeterminismTest {
     @Test
     void shouldGoOnFromASnapshotAsIfItHadNeverStopped() {
@@ -42,7 +42,7 @@ class DeterminismTest {
         });
     }
 
-    /** Stops a machine at a part of a log, in thousandths, and lets another go on from its snapshot. */
+    /** Takes a snapshot after {@code cut} thousandths of the log, and replays the rest on a restored engine. */
     private static void checkCut(final ModelledExchange original, final int cut) {
         final int at = cut * original.log.size() / 1000;
         final EngineUnderTest first = new EngineUnderTest();

@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.util.List;
 
-/** Events as short lines, for tests of what happens in which order. Times are seconds after a start. */
+/** Formats events as short lines for assertions on their order. Times are in seconds since the start. */
 final class EventLines {
     private final long start;
 

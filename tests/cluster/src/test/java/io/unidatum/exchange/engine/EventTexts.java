@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.util.List;
 
-/** Events as lines that a person reads, for tests about which orders something happens to. */
+/** Formats events as readable lines, for assertions on which orders they affect. */
 final class EventTexts {
     private EventTexts() {}
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whatever stands in a command: it is answered, and what is rejected has changed nothing. */
+/** Checks that a command with any field values gets a response, and that a rejected command changes nothing. */
 class ExtremeValuesTest {
     private static final long[] EXTREMES = {
         0, 1, -1, Long.MAX_VALUE, Long.MIN_VALUE, 0x7fff_ffffL, 0x8000_0000L, 0xffffL
@@ -97,7 +97,7 @@ class ExtremeValuesTest {
         return answer;
     }
 
-    /** What an accepted command before has set a time for. */
+    /** Fires any timers that earlier commands have scheduled. */
     private void doWhatIsDue() {
         final long before = exchange.machine.lastSequence();
         exchange.machine.onTimer(exchange.now + 1000);
@@ -106,7 +106,7 @@ class ExtremeValuesTest {
         }
     }
 
-    /** Mutation can make a query for the time or for balances, which has another answer. */
+    /** Mutation can make a query for the time or for balances, which has a different response type. */
     private static boolean isQuery(final byte[] message) {
         return message.length >= HEADER && (message[2] == 2 || message[2] == 3) && message[3] == 0;
     }

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Zero, one, minus one, the ends of every width and broken characters, in every field of every command of trading: the
- * answer is the one that the plain model gives, with its reason, and what is rejected has changed nothing.
+ * Puts boundary values and invalid characters in every field of every trading command. The response must match the
+ * reference model's, and a rejected command must change nothing.
  */
 class FieldExtremesTest {
     private static final long[] EXTREMES = {
@@ -41,7 +41,7 @@ class FieldExtremesTest {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final String OFFSET = "EncodingOffset";
 
-    /** A field of a block; characters are longer than any number. */
+    /** A field of a message block. Character fields can be recognised by being longer than any number. */
     private record Field(String name, int offset, int length) {}
 
     @ParameterizedTest
@@ -79,7 +79,7 @@ class FieldExtremesTest {
                 "PROTECTION"
             })
     void shouldAnswerEveryExtremeOfEveryFieldAsTheModelDoes(final Step.Kind kind) {
-        // Numbers that make a command which is accepted, or nearly; admin commands differ by the first.
+        // These arguments give a valid or nearly valid command. The first selects the kind of admin command.
         final int kinds = kind == Step.Kind.ADMIN || kind == Step.Kind.RETENTION ? 8 : 1;
         for (int a = 0; a < kinds; a++) {
             final ModelledExchange exchange = new ModelledExchange();
@@ -88,7 +88,7 @@ class FieldExtremesTest {
         }
     }
 
-    /** Orders on either side, and a last price. */
+    /** Places orders on both sides and sets a last price. */
     private static void rest(final ModelledExchange exchange) {
         exchange.step(new Step(Step.Kind.LIMIT, 1, 1, true, 8, 20, 0, 0));
         exchange.step(new Step(Step.Kind.LIMIT, 2, 1, false, 8, 5, 0, 0));
@@ -124,7 +124,7 @@ class FieldExtremesTest {
         }
     }
 
-    /** Both agree, and the business is as it was if it was rejected. */
+    /** Checks that the engine and the model agree, and that a reject changes nothing. */
     private static void check(final ModelledExchange exchange, final Step step, final byte[] message) {
         final long hash = exchange.engine.machine.chainHash();
         final long deadline = exchange.engine.machine.nextDeadline();
@@ -144,7 +144,7 @@ class FieldExtremesTest {
                 .rejectReason();
     }
 
-    /** The fields of a command's block and of its envelope, found by what the generated methods are called. */
+    /** The fields of a command's block and of its envelope, found by reflection on the generated method names. */
     private static List<Field> fields(final int templateId) {
         final Class<?> type = CommandText.decoder(templateId).getClass();
         final List<Field> fields = new ArrayList<>(fieldsOf(type, 0));

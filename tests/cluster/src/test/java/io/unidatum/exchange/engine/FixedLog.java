@@ -33,8 +33,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
- * A log of commands that is the same for ever, in the blocks of schema version 0. It uses nothing but the state
- * machine's public face, so that any build since the first can be given it.
+ * A fixed command log in the layout of schema version 0. It uses only the state machine's public API, so it can be run
+ * against any build.
  */
 final class FixedLog {
     private static final PrincipalKey OPERATOR = new PrincipalKey(1, 2, 3, 4);
@@ -222,7 +222,7 @@ final class FixedLog {
         }
     }
 
-    /** Long after the last request, when none is remembered any more. */
+    /** Records the state hash after all remembered requests have expired. */
     private void recordStateHash() {
         now += 60 * SECOND;
         final RecordStateHashEncoder e = new RecordStateHashEncoder().wrapAndApplyHeader(buffer, 0, header);
@@ -239,7 +239,7 @@ final class FixedLog {
                 .validUntil(now + 5 * SECOND);
     }
 
-    /** Sends a command as schema version 0 has it, and returns the order id of the answer. */
+    /** Sends a command in the layout of schema version 0, and returns the order id from the response. */
     private long send(final PrincipalKey key, final MessageEncoderFlyweight encoder, final int blockLength) {
         header.wrap(buffer, 0).blockLength(blockLength).version(0);
         final byte[] message = Arrays.copyOf(buffer.byteArray(), MessageHeaderEncoder.ENCODED_LENGTH + blockLength);

@@ -8,8 +8,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /**
- * What was written before encoding version 2 was switched on is written by this build to the same bit: the hashes are
- * those of the build of commit 651ad44, the last that knew nothing of it, given the same log.
+ * Checks that the output in encoding version 1 has not changed by a single bit. The expected hashes come from commit
+ * 651ad44, the last build without version 2.
  */
 class FixedLogTest {
     private static final int COMMANDS = 6000;
@@ -31,7 +31,7 @@ class FixedLogTest {
     @Test
     void shouldWriteAndReadTheSnapshotOfTheFirstBuild() {
         new FixedLog(engine.machine).run(COMMANDS);
-        // The hash covers every byte of the snapshot: this is the first build's, in blocks of schema version 0.
+        // The hash covers every byte of the snapshot, which must match the first build's schema version 0 layout.
         assertThat(engine.machine.stateHash()).isEqualTo(STATE_HASH);
         final List<byte[]> snapshot = engine.snapshot();
         for (final byte[] message : snapshot) {

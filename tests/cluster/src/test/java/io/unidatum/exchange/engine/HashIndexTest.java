@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The index finds what a plain map of lists does, also when many hashes are the same or neighbours. */
+/** Compares the index with a map of lists, including for many colliding or adjacent hashes. */
 class HashIndexTest {
     private static final int TABLE = 1 << 12;
 
@@ -22,7 +22,7 @@ class HashIndexTest {
             int size = 0;
             for (int number = 0; number < steps.size(); number++) {
                 final int step = steps.get(number);
-                // Few homes at the end of the table, so that runs wrap round it.
+                // Use a few home slots at the end of the table, so that probe sequences wrap around.
                 final long hash = TABLE - 8 + step % 16 + (long) (step % 3) * TABLE;
                 final List<Integer> there = plain.computeIfAbsent(hash, h -> new ArrayList<>());
                 if (step % 5 < 2 && !there.isEmpty()) {

@@ -7,7 +7,7 @@ import static io.unidatum.exchange.testing.property.Generators.uniformIntegers;
 import io.unidatum.exchange.testing.property.Generator;
 import java.util.List;
 
-/** Random histories for properties, which shrink to few steps of small numbers. */
+/** Generators of random histories for property tests. They shrink towards fewer steps and smaller numbers. */
 final class Histories {
     private Histories() {}
 

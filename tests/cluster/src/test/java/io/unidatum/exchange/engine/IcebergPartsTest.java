@@ -11,7 +11,10 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.Test;
 
-/** One command must not be as many trades as an iceberg has lots: nobody else would be served until they are done. */
+/**
+ * Tests the limit on an iceberg's refills. Without it, one command could cause a trade per lot and block all other
+ * clients.
+ */
 final class IcebergPartsTest {
     private final Market market = new Market();
 

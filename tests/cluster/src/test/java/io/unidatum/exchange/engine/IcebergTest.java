@@ -21,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Icebergs: what they show, and where they stand after each refill. */
+/** Tests the displayed quantity of icebergs and their priority after each refill. */
 class IcebergTest {
     private final Market market = new Market();
 
@@ -32,18 +32,19 @@ class IcebergTest {
 
     @Test
     void shouldShowOnePartAtATimeAndGoToTheBackWithEachRefill() {
-        accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // 1
-        market.sell("2", "100"); // 2
+        accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // order 1
+        market.sell("2", "100"); // order 2
         market.assertEvents("accepted 1", "terms 1 display 3", "rested 1 3 @ 100", "accepted 2", "rested 2 2 @ 100");
 
-        market.buy("6", "100"); // 3: 3 of 1, which goes behind 2; 2 of 2; 1 of 1
+        // Order 3 takes 3 from the iceberg, which loses priority, then 2 from order 2, and 1 more from the iceberg.
+        market.buy("6", "100");
         market.assertEvents(
                 "accepted 3",
                 "traded 1/3 3 @ 100 BUY fees 0.3/0.6",
                 "refilled 1 3",
                 "traded 2/3 2 @ 100 BUY fees 0.2/0.4",
                 "traded 1/3 1 @ 100 BUY fees 0.1/0.2");
-        market.buy("6", "100"); // 4: 2 that it still shows, 3, 1
+        market.buy("6", "100"); // Order 4 takes the 2 still displayed, then refills of 3 and 1.
         market.assertEvents(
                 "accepted 4",
                 "traded 1/4 2 @ 100 BUY fees 0.2/0.4",
@@ -57,17 +58,17 @@ class IcebergTest {
 
     @Test
     void shouldTradeWithAllItHasWhenItTakes() {
-        market.sell("5", "99"); // 1
+        market.sell("5", "99"); // order 1
         market.take();
-        accept(send(TAKER, limit(BUY, "9", "100").showing("2"))); // 2
+        accept(send(TAKER, limit(BUY, "9", "100").showing("2"))); // order 2
         market.assertEvents(
                 "accepted 2", "terms 2 display 2", "traded 1/2 5 @ 99 BUY fees 0.495/0.99", "rested 2 2 @ 100");
     }
 
     @Test
     void shouldSayWhatItDisplayedWhenItIsCancelled() {
-        accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // 1
-        market.buy("1", "100"); // 2
+        accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // order 1
+        market.buy("1", "100"); // order 2
         accept(market.exchange.cancel(MAKER, 1));
 
         final OrderCancelledDecoder cancelled = new OrderCancelledDecoder();
@@ -80,22 +81,22 @@ class IcebergTest {
 
     @Test
     void shouldKeepItsPlaceAndWhatItShowsWhenItIsReduced() {
-        accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // 1
-        market.sell("2", "100"); // 2
+        accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // order 1
+        market.sell("2", "100"); // order 2
         market.take();
         accept(market.exchange.amend(MAKER, 1, "0", "8"));
         assertAmended("8", "3", "3");
         accept(market.exchange.amend(MAKER, 1, "0", "2"));
         assertAmended("2", "3", "2");
         market.take();
-        market.buy("1", "100"); // 3
+        market.buy("1", "100"); // order 3
         market.assertEvents("accepted 3", "traded 1/3 1 @ 100 BUY fees 0.1/0.2");
     }
 
     @Test
     void shouldShowAFreshPartWhenItIsAmendedOtherwise() {
-        accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // 1
-        market.buy("2", "100"); // 2
+        accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // order 1
+        market.buy("2", "100"); // order 2
         market.take();
         accept(market.exchange.amend(MAKER, 1, "101", "0"));
 
@@ -107,11 +108,11 @@ class IcebergTest {
 
     @Test
     void shouldSayWhatADecrementTookOffWhatItShows() {
-        accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // 1
-        accept(send(MAKER, limit(BUY, "8", "100").preventing(SelfTradePrevention.DECREMENT_AND_CANCEL))); // 2
+        accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // order 1
+        accept(send(MAKER, limit(BUY, "8", "100").preventing(SelfTradePrevention.DECREMENT_AND_CANCEL))); // order 2
         final List<Event> events = market.exchange.journal.take();
 
-        // 8 of the 10 go, of which 1 was displayed; 2 are left and shown.
+        // 8 of the 10 are removed, of which 1 was displayed. The remaining 2 are displayed.
         final Event.Reduced reduced = (Event.Reduced) events.get(4);
         assertThat(reduced.quantity()).isEqualTo(d("8"));
         assertThat(reduced.displayedQuantity()).isEqualTo(d("1"));

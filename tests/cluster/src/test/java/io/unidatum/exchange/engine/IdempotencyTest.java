@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The same request id has one effect, and the same answer each time. */
+/** Checks that a repeated request id takes effect once and always gets the same response. */
 class IdempotencyTest {
     private static final long ALICE = 1001;
     private final Exchange exchange = Exchange.opened();
@@ -133,7 +133,7 @@ class IdempotencyTest {
         assertThat(exchange.machine.rememberedRequestCount()).isZero();
     }
 
-    /** The copy that reached the log of a dying leader is carried out when a majority is back, however late. */
+    /** A copy in a failed leader's log is executed once a majority is available again, however long that takes. */
     @Test
     void shouldRememberARequestOverAnyTimeWithoutALeader() {
         accept(exchange.send(GATEWAY, buy(1, "10", exchange.now + 25 * SECOND)));

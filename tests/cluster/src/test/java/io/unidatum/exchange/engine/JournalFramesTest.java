@@ -13,7 +13,10 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** How events fill frames, and where frames stand. That sequences and hashes fit is checked on every frame there is. */
+/**
+ * Tests how events are packed into frames, and the frames' positions. The fixture checks every frame's sequence and
+ * hash.
+ */
 class JournalFramesTest {
     private final Exchange exchange = Exchange.opened();
 
@@ -27,7 +30,7 @@ class JournalFramesTest {
         exchange.journal.frames.clear();
         final Answer answer = exchange.limit(1002, Side.BUY, "1.01", "1");
 
-        // Accepted, a hundred trades, rested.
+        // The events are one acceptance, 100 trades, and the resting of the remainder.
         assertThat(answer.lastSequence() - answer.firstSequence() + 1).isEqualTo(102);
         final List<RecordedJournal.Frame> frames = exchange.journal.frames;
         assertThat(frames).hasSize(3);
@@ -72,7 +75,8 @@ class JournalFramesTest {
         assertThat(trades).hasSize(20);
         final Account maker = exchange.machine.state().accounts.get(1001);
         final Instrument instrument = exchange.machine.state().instruments.get(Exchange.DEC_USD);
-        // Created, two deposits, twenty orders, twenty trades; twenty rests, twenty trades.
+        // The account has its creation, 2 deposits, 20 orders and 20 trades. The instrument has 20 resting orders and
+        // 20 trades.
         assertThat(maker.sequence).isEqualTo(1 + 2 + 20 + 20);
         assertThat(instrument.sequence).isEqualTo(20 + 20);
         assertThat(trades.stream().map(Event.Traded::tradeId))

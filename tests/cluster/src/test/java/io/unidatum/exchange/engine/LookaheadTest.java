@@ -11,7 +11,7 @@ import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Hints make no difference, whether they come true or not, whatever bytes they are. */
+/** Checks that prefetch hints never affect the result, even if they are wrong or malformed. */
 class LookaheadTest {
     private static final int[] LENGTHS = {Integer.MIN_VALUE, -1, 0, 1, 7, 8, 55, 56, 57, 100, 170, Integer.MAX_VALUE};
 
@@ -86,7 +86,10 @@ class LookaheadTest {
         }
     }
 
-    /** A command of the history, mostly damaged, or random bytes; often cut, or said to lie elsewhere. */
+    /**
+     * Passes a bogus hint: a command from the history, usually corrupted, or random bytes. Its bounds are often wrong
+     * too.
+     */
     private static void expectNonsense(
             final ExchangeStateMachine machine, final ModelledExchange original, final Random random) {
         byte[] message = original.log.get(random.nextInt(original.log.size())).message();

@@ -20,14 +20,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** DEC/USD with everything switched on, a maker and a taker, for tests of its states. Time begins at 0 s. */
+/** A DEC/USD market with a maker and a taker, for tests of order types and market states. Time starts at 0 s. */
 final class Market {
     static final long MAKER = 1001;
     static final long TAKER = 1002;
 
     final Exchange exchange = Exchange.opened();
     final long start;
-    /** When the timer came, by the number of commands before it. */
+    /** The times at which the timer fired, keyed by the number of preceding commands. */
     final Map<Integer, Long> timers = new HashMap<>();
 
     private final EventLines lines;
@@ -36,14 +36,14 @@ final class Market {
         accept(exchange.operate(c -> c.setEncodingVersion(3)));
         exchange.fund(MAKER, "1000000", "100000000");
         exchange.fund(TAKER, "1000000", "100000000");
-        // Whole seconds, so that times in tests are round: each command comes 1 us after the one before.
+        // Start on a whole second, so that expected times are round. Each command advances the time by 1 us.
         exchange.now = (exchange.now / SECOND + 1) * SECOND;
         start = exchange.now;
         lines = new EventLines(start);
         take();
     }
 
-    /** The collar in parts per million, and how long its halt and the auction after a halt last. */
+    /** Sets the collar in parts per million, and the durations of its halt and of the reopening auction. */
     void rules(final int collar, final long haltNs, final long auctionNs) {
         accept(exchange.operate(
                 c -> c.setInstrumentRules(DEC_USD, d("1000000"), 100_000, collar, haltNs, auctionNs, "rules")));
@@ -64,7 +64,7 @@ final class Market {
         return exchange.limit(TAKER, Side.BUY, quantity, price);
     }
 
-    /** Any order of DEC/USD; what is not a limit order's is set by the changes. */
+    /** Places a DEC/USD order. {@code changes} sets any fields beyond those of a limit order. */
     Answer order(
             final long account,
             final Side side,
@@ -88,14 +88,14 @@ final class Market {
         accept(status(status, 0));
     }
 
-    /** Brings the timer at this many seconds after the start. */
+    /** Fires the timer at the given number of seconds after the start. */
     void timer(final double seconds) {
         exchange.now = Math.max(exchange.now, at(seconds));
         timers.put(exchange.log.size(), at(seconds));
         exchange.machine.onTimer(at(seconds));
     }
 
-    /** Lets this much time go by before the next command. */
+    /** Sets the time of the next command, in seconds after the start. */
     void waitUntil(final double seconds) {
         exchange.now = at(seconds);
     }
@@ -113,7 +113,7 @@ final class Market {
         return exchange.machine.state().instruments.get(DEC_USD);
     }
 
-    /** Switches on all that this build knows. */
+    /** Creates a market with the latest encoding version. */
     static Market newest() {
         final Market market = new Market();
         accept(market.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LAST)));

@@ -11,7 +11,9 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** A snapshot in the middle of a halt or an auction goes on to the same frames, by timer and by command. */
+/**
+ * Checks that an engine restored during a halt or an auction produces the same frames, for both timers and commands.
+ */
 class MarketSnapshotTest {
     private final Market market = new Market();
 

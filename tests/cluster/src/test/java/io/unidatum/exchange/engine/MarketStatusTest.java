@@ -12,7 +12,7 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.Test;
 
-/** What each status lets through, and how one leads to another. */
+/** Tests the commands permitted in each market status, and the transitions between statuses. */
 class MarketStatusTest {
     private static final long DAY = 86_400 * SECOND;
 
@@ -101,7 +101,7 @@ class MarketStatusTest {
         market.assertRejected(
                 RejectReason.INSTRUMENT_IN_AUCTION,
                 market.order(TAKER, Side.BUY, OrderType.LIMIT, TimeInForce.FOK, "1", "100", o -> {}));
-        // Post-only never takes in an auction.
+        // A post-only order is accepted, because no order takes liquidity during an auction.
         accept(market.order(TAKER, Side.BUY, OrderType.LIMIT, TimeInForce.GTC, "1", "100", o -> o.flags()
                 .postOnly(true)));
         market.assertEvents("accepted 2", "rested 2 1 @ 100");
@@ -267,7 +267,7 @@ class MarketStatusTest {
         }
         accept(market.status(InstrumentStatus.HALTED, 1));
         accept(market.status(InstrumentStatus.AUCTION, DAY));
-        // Null, as a sender of schema version 0 leaves it, is none.
+        // The null value, as left by a sender of schema version 0, means no deadline.
         accept(market.status(InstrumentStatus.AUCTION, Long.MIN_VALUE));
         assertThat(market.exchange.machine.nextDeadline()).isEqualTo(Long.MAX_VALUE);
     }

@@ -11,7 +11,7 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import org.junit.jupiter.api.Test;
 
-/** Waiting orders and icebergs where the market's status matters to them. */
+/** Tests how the market status affects conditional orders and icebergs. */
 class MarketTriggersTest {
     private final Market market = new Market();
 

@@ -115,7 +115,7 @@ class MassQuoteTest {
                         "rested 2: 2 at 100",
                         "accepted 3 of 1001: SELL 1 at 101, held 1",
                         "rested 3: 1 at 101");
-        // Its open quantity is what counts: 2 of 3 are left, and 2 it is to have.
+        // The comparison uses the open quantity: 2 of 3 remain, and the new quote is also for 2.
         quote(bid("100", "2"), ask("101", "1"));
         assertThat(exchange.journal.take()).isEmpty();
     }
@@ -129,7 +129,7 @@ class MassQuoteTest {
         assertThat(exchange.journal.take()).isEmpty();
         accept(quote(POST_ONLY, bid("99.99", "1")));
         exchange.journal.take();
-        // The quotes that it replaces are not in its way.
+        // A post-only quote may cross the quotes that it replaces.
         accept(exchange.cancel(BOB, 1));
         exchange.journal.take();
         accept(quote(POST_ONLY, ask("99.99", "1")));
@@ -165,12 +165,12 @@ class MassQuoteTest {
 
     @Test
     void shouldCheckFundsOfTheWholeLessWhatItReplaces() {
-        // 10,000 USD: 99 x 100 and its fee of 0.2 %, 9,919.80.
+        // Of the 10,000 USD, this holds 9,919.80: 99 x 100 plus the 0.2 % fee.
         accept(quote(bid("99", "100")));
         refused(RejectReason.INSUFFICIENT_BALANCE, quote(bid("98", "101.9"), bid("97", "0.1")));
         refused(RejectReason.INSUFFICIENT_BALANCE, quote(ask("200", "60"), ask("201", "40.01")));
         accept(quote(bid("98", "101"), ask("200", "60"), ask("201", "40")));
-        // What one level gives up is there for another.
+        // Funds released by one level are available to another.
         accept(quote(bid("98", "1"), bid("97", "101"), ask("200", "99"), ask("201", "1")));
         accept(quote(bid("98", "100"), bid("97", "1"), ask("200", "1"), ask("201", "99")));
     }
@@ -187,7 +187,7 @@ class MassQuoteTest {
         exchange.journal.take();
         refused(RejectReason.ACCOUNT_QUANTITY_LIMIT, quote(bid("1", "5.01")));
         refused(RejectReason.ACCOUNT_NOTIONAL_LIMIT, quote(bid("100.01", "3")));
-        // 1 is open besides, so 9 may be quoted to buy, and 10 to sell.
+        // Another buy order for 1 is open, so the quote may buy 9 and sell 10.
         refused(RejectReason.POSITION_LIMIT, quote(bid("50", "5"), bid("49", "4.01")));
         accept(quote(bid("50", "5"), bid("49", "4")));
         refused(RejectReason.POSITION_LIMIT, quote(ask("59", "5"), ask("58", "5"), ask("57", "0.01")));

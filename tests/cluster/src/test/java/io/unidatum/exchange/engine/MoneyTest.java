@@ -8,7 +8,7 @@ import io.unidatum.exchange.testing.property.Property;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 
-/** Exact arithmetic agrees with big integers, and says so where it cannot. */
+/** Compares the exact arithmetic with BigInteger, and checks that overflow is reported. */
 class MoneyTest {
     private static final BigInteger ONE = BigInteger.valueOf(100_000_000);
     private static final BigInteger MILLION = BigInteger.valueOf(1_000_000);

@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.order.NewOcoEncoder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A NewOco in DEC/USD, put together value by value. */
+/** Builds a NewOco command for DEC/USD. */
 final class OcoMessage implements Function<Commands, byte[]> {
     private final Consumer<NewOcoEncoder> fields;
 

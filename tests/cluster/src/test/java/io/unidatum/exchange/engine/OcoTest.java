@@ -20,13 +20,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One cancels the other. */
+/** Tests one-cancels-the-other (OCO) orders. */
 class OcoTest {
     private final Market market = new Market();
 
     @BeforeEach
     void trade() {
-        market.lastPrice("100"); // 1 and 2
+        market.lastPrice("100"); // orders 1 and 2
     }
 
     @AfterEach
@@ -38,7 +38,7 @@ class OcoTest {
     void shouldHoldTheLargerNeedOnce() {
         final Answer answer = send(TAKER, OcoMessage.of(BUY, "2", "95", "105").ids("profit", "loss"));
 
-        // The limit leg needs 190.38, the stop leg 2 x 115.5 and 0.2 %: 231.462.
+        // The limit leg needs 190.38. The stop leg needs 2 x 115.5 plus the 0.2 % fee, or 231.462.
         assertThat(answer.orderId()).isEqualTo(3);
         assertThat(answer.status()).isEqualTo(OrderStatus.NEW);
         final long available = d("99999998.998") - d("231.462");
@@ -53,21 +53,21 @@ class OcoTest {
 
     @Test
     void shouldCancelTheStopLegWithTheFirstTradeOfTheLimitLeg() {
-        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // 3, 4
+        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // orders 3 and 4
         market.take();
-        market.buy("1", "105"); // 5
+        market.buy("1", "105"); // order 5
         market.assertEvents("accepted 5", "traded 3/5 1 @ 105 BUY fees 0.105/0.21", "cancelled 4 2 OCO");
-        market.buy("1", "105"); // 6
+        market.buy("1", "105"); // order 6
         market.assertEvents("accepted 6", "traded 3/6 1 @ 105 BUY fees 0.105/0.21");
     }
 
     @Test
     void shouldCancelTheLimitLegWhenTheStopLegIsTriggered() {
-        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // 3, 4
-        market.buy("5", "94"); // 5
-        market.buy("1", "95"); // 6
+        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // orders 3 and 4
+        market.buy("5", "94"); // order 5
+        market.buy("1", "95"); // order 6
         market.take();
-        market.sell("1", "95"); // 7
+        market.sell("1", "95"); // order 7
         market.assertEvents(
                 "accepted 7",
                 "traded 6/7 1 @ 95 SELL fees 0.095/0.19",
@@ -78,17 +78,17 @@ class OcoTest {
 
     @Test
     void shouldHandTheHoldOverToTheTriggeredLeg() {
-        accept(send(TAKER, OcoMessage.of(BUY, "2", "95", "105").stopLimit("106"))); // 3, 4
-        market.sell("1", "105"); // 5
+        accept(send(TAKER, OcoMessage.of(BUY, "2", "95", "105").stopLimit("106"))); // orders 3 and 4
+        market.sell("1", "105"); // order 5
         market.exchange.journal.take();
-        market.exchange.limit(MAKER, BUY, "1", "105"); // 6 cancels itself: no trade
+        market.exchange.limit(MAKER, BUY, "1", "105"); // Order 6 is cancelled as a self-trade.
         market.exchange.deposit(1002, Exchange.USD, "1");
         accept(market.exchange.operate(1003, c -> c.createAccount(0)));
         market.exchange.deposit(1003, Exchange.USD, "1000");
         market.exchange.journal.take();
-        market.exchange.limit(1003, BUY, "1", "105"); // 7
+        market.exchange.limit(1003, BUY, "1", "105"); // order 7
 
-        // 106 for 2 and 0.2 %: 212.424, as was held for the larger leg.
+        // The hold stays that of the larger leg: 2 x 106 plus the 0.2 % fee, or 212.424.
         final long available = d("99999999.998") - d("212.424");
         assertThat(market.exchange.journal.take().subList(2, 5))
                 .containsExactly(
@@ -111,8 +111,8 @@ class OcoTest {
 
     @Test
     void shouldCancelTheOtherLegWithEither() {
-        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // 3, 4
-        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // 5, 6
+        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // orders 3 and 4
+        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // orders 5 and 6
         market.take();
         accept(market.exchange.cancel(MAKER, 3));
         market.assertEvents("cancelled 3 2 USER", "cancelled 4 2 OCO");
@@ -123,7 +123,7 @@ class OcoTest {
 
     @Test
     void shouldExpireTogether() {
-        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95").in(TimeInForce.GTD, market.at(10)))); // 3, 4
+        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95").in(TimeInForce.GTD, market.at(10)))); // orders 3 and 4
         market.assertEvents(
                 "accepted 3",
                 "terms 3 until 10000 ms linked to 4",
@@ -137,9 +137,9 @@ class OcoTest {
 
     @Test
     void shouldCancelTheStopLegAsSoonAsTheLimitLegTrades() {
-        market.buy("1", "106"); // 3
+        market.buy("1", "106"); // order 3
         market.take();
-        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // 4, 5
+        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // orders 4 and 5
         market.assertEvents(
                 "accepted 4",
                 "terms 4 linked to 5",
@@ -152,9 +152,9 @@ class OcoTest {
 
     @Test
     void shouldCancelTheStopLegBehindTheRefillOfTheIcebergThatItTradedWith() {
-        accept(market.exchange.trade(TAKER, limit(BUY, "5", "106").showing("1"))); // 3
+        accept(market.exchange.trade(TAKER, limit(BUY, "5", "106").showing("1"))); // order 3
         market.take();
-        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // 4, 5
+        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // orders 4 and 5
         assertThat(market.take())
                 .endsWith(
                         "traded 3/4 1 @ 106 SELL fees 0.106/0.212",
@@ -166,9 +166,9 @@ class OcoTest {
 
     @Test
     void shouldTriggerTheStopLegAtOnceIfTheLastPriceIsThere() {
-        market.buy("5", "90"); // 3
+        market.buy("5", "90"); // order 3
         market.take();
-        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "100"))); // 4, 5
+        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "100"))); // orders 4 and 5
         assertThat(market.take())
                 .endsWith(
                         "rested 4 2 @ 105",
@@ -179,34 +179,35 @@ class OcoTest {
 
     @Test
     void shouldEndTheStopLegIfTheLimitLegMeetsItsOwnAccount() {
-        market.exchange.limit(MAKER, BUY, "1", "106"); // 3
+        market.exchange.limit(MAKER, BUY, "1", "106"); // order 3
         market.take();
-        final Answer answer = send(MAKER, OcoMessage.of(SELL, "2", "105", "95")); // 4, 5
+        final Answer answer = send(MAKER, OcoMessage.of(SELL, "2", "105", "95")); // orders 4 and 5
         assertThat(answer.cancelReason()).isEqualTo(CancelReason.SELF_TRADE);
         assertThat(market.take()).endsWith("cancelled 4 2 SELF_TRADE", "cancelled 5 2 OCO");
     }
 
     @Test
     void shouldKeepTheStopLegWhenTheLimitLegIsDecremented() {
-        market.exchange.limit(MAKER, BUY, "1", "106"); // 3
+        market.exchange.limit(MAKER, BUY, "1", "106"); // order 3
         market.take();
         accept(send(
                 MAKER,
-                OcoMessage.of(SELL, "2", "105", "95").preventing(SelfTradePrevention.DECREMENT_AND_CANCEL))); // 4, 5
+                // orders 4 and 5
+                OcoMessage.of(SELL, "2", "105", "95").preventing(SelfTradePrevention.DECREMENT_AND_CANCEL)));
         assertThat(market.take())
                 .endsWith("cancelled 3 1 SELF_TRADE", "reduced 4 by 1 to 1 SELF_TRADE", "rested 4 1 @ 105");
         final Account maker = market.exchange.machine.state().accounts.get(MAKER);
         final Asset dec = market.exchange.machine.state().assets.get(Exchange.DEC);
         assertThat(maker.held(dec)).isEqualTo(d("2"));
-        market.buy("1", "105"); // 6: its own formula from the first trade on
+        market.buy("1", "105"); // Order 6. From its first trade, the limit leg's hold is computed on its own.
         assertThat(maker.held(dec)).isZero();
     }
 
     @Test
     void shouldTradeInAnAuctionAndCancelTheStopLeg() {
-        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // 3, 4
+        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // orders 3 and 4
         market.set(InstrumentStatus.AUCTION);
-        market.buy("1", "105"); // 5
+        market.buy("1", "105"); // order 5
         market.take();
         market.set(InstrumentStatus.OPEN);
         assertThat(market.take()).contains("auction traded 3/5 1 @ 105 BUY fees 0.105/0.105", "cancelled 4 2 OCO");
@@ -244,7 +245,7 @@ class OcoTest {
 
     @Test
     void shouldNotBeAmended() {
-        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // 3, 4
+        accept(send(MAKER, OcoMessage.of(SELL, "2", "105", "95"))); // orders 3 and 4
         market.take();
         market.assertRejected(RejectReason.UNSUPPORTED, market.exchange.amend(MAKER, 3, "106", "0"));
         market.assertRejected(RejectReason.UNSUPPORTED, market.exchange.amend(MAKER, 4, "0", "1"));

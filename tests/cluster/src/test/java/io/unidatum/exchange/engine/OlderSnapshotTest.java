@@ -16,7 +16,10 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Until an encoding version is switched on, a snapshot is what the one before wrote; and that is read for ever. */
+/**
+ * Checks that snapshots keep their old format until a new encoding version is enabled, and that old formats stay
+ * readable.
+ */
 class OlderSnapshotTest {
     private final Exchange exchange = Exchange.opened();
 

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What orders do from acceptance to their end, with the money that moves. Maker 0.1 %, taker 0.2 %. */
+/** Tests an order's life cycle and its balance changes. Makers pay 0.1 % and takers 0.2 %. */
 class OrderLifecycleTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
@@ -34,7 +34,7 @@ class OrderLifecycleTest {
     void shouldHoldTheWorstCaseOfABuyFeesIncluded() {
         final Answer answer = exchange.limit(ALICE, BUY, "10", "100");
 
-        // 10 x 100 = 1000 and 0.2 % of it.
+        // The hold is 10 x 100 = 1000 plus the 0.2 % fee.
         assertThat(exchange.journal.take())
                 .containsExactly(
                         new Event.Accepted(
@@ -67,7 +67,7 @@ class OrderLifecycleTest {
         exchange.journal.take();
         final Answer answer = exchange.limit(BOB, BUY, "4", "110");
 
-        // Bob held 4 x 110 = 440 and 0.88; he pays 400 and 0.80; Alice gets 400 less 0.40.
+        // Bob held 4 x 110 = 440 plus a fee of 0.88, and pays 400 plus 0.80. Alice receives 400 less 0.40.
         assertThat(exchange.journal.take())
                 .containsExactly(
                         new Event.Accepted(
@@ -103,7 +103,7 @@ class OrderLifecycleTest {
 
     @Test
     void shouldHoldWhatASellLeavesOpenHoweverMuchItHasBrought() {
-        // Bob's price for one lot is so good that proceeds and the rest's worth together exceed 64 bits.
+        // Bob's price for one lot is so high that the proceeds plus the remainder's notional exceed 64 bits.
         accept(exchange.operate(c -> c.setFeeTier(1, 0, 0)));
         accept(exchange.operate(c -> c.setFeeTier(2, 100_000, 100_000)));
         accept(exchange.operate(1003, c -> c.createAccount(1)));
@@ -162,7 +162,7 @@ class OrderLifecycleTest {
         exchange.journal.take();
         final Answer answer = exchange.amend(BOB, order, "101", "0");
 
-        // 5 x 101 = 505 and 1.01 held; 2 x 101 = 202 and 0.404 paid as taker.
+        // The hold is 5 x 101 = 505 plus a fee of 1.01. As taker, the order pays 2 x 101 = 202 plus 0.404.
         assertThat(exchange.journal.take())
                 .containsExactly(
                         new Event.Amended(
@@ -221,7 +221,7 @@ class OrderLifecycleTest {
         exchange.journal.take();
         final Answer answer = exchange.market(BOB, BUY, "3");
 
-        // The band is 10 %: 110.055, on tick 110.05.
+        // The 10 % band gives 110.055, which is rounded down to the tick.
         final List<Event> events = exchange.journal.take();
         assertThat(((Event.Accepted) events.get(0)).price()).isEqualTo(d("110.05"));
         assertThat(answer.cancelReason()).isEqualTo(CancelReason.PROTECTION_PRICE);
@@ -236,7 +236,7 @@ class OrderLifecycleTest {
         exchange.journal.take();
         final Answer answer = exchange.market(ALICE, SELL, "3");
 
-        // 90.045, on tick 90.05.
+        // The band gives 90.045, which is rounded up to the tick.
         assertThat(((Event.Accepted) exchange.journal.take().get(0)).price()).isEqualTo(d("90.05"));
         assertThat(answer.cancelReason()).isEqualTo(CancelReason.PROTECTION_PRICE);
         assertThat(answer.filledQuantity()).isEqualTo(d("2"));
@@ -287,7 +287,7 @@ class OrderLifecycleTest {
         exchange.journal.take();
         exchange.ioc(BOB, BUY, "0.98", "0.01");
 
-        // One part per million of 10,000 units is 0.01 unit: the first fill pays 1, the second 0; all of it is 1.
+        // One part per million of 10,000 units is 0.01 unit. The total is rounded up to 1, which the first fill pays.
         final Event.Traded last = (Event.Traded) exchange.journal.take().get(1);
         assertThat(last.maker().leaves()).isZero();
         assertThat(last.maker().fee()).isZero();

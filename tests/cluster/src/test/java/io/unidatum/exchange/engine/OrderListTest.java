@@ -243,7 +243,7 @@ class OrderListTest {
                 c -> c.list(type, Stream.of(orders).map(order -> order.apply(c)).toList()));
     }
 
-    /** Where each order stands, and how much of it is open. */
+    /** Describes each order's location and open quantity. */
     private List<String> open(final long... ids) {
         return LongStream.of(ids)
                 .mapToObj(state.openOrders::get)

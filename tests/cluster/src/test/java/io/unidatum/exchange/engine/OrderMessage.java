@@ -11,7 +11,7 @@ import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A NewOrder of any type in DEC/USD, put together value by value. */
+/** Builds a NewOrder command of any type for DEC/USD. */
 final class OrderMessage implements Function<Commands, byte[]> {
     private Consumer<NewOrderEncoder> fields;
 

@@ -9,16 +9,15 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 
 /**
- * What an earlier build was given and what it wrote, kept as bytes: nothing that changes in this build's encoders
- * changes it.
+ * An earlier build's input and output, stored as bytes so that changes to the encoders cannot affect them.
  *
- * @param commands and timers and ends of sessions, in order.
- * @param snapshot that the build took on the way.
+ * @param commands the commands, timers and session closes, in order.
+ * @param snapshot a snapshot that the build took partway through.
  */
 record PinnedLog(List<StepWriter.Input> commands, List<byte[]> snapshot) {
     private static final int CLOSES = 1;
 
-    /** Reads those of an encoding version. */
+    /** Loads the log and snapshot of an encoding version. */
     static PinnedLog read(final int encodingVersion) {
         final String name = "/pinned/encoding-version-" + encodingVersion;
         try (DataInputStream log = open(name + ".log.gz");

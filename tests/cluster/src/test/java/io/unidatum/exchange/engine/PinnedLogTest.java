@@ -9,9 +9,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Until encoding version 3 is switched on, everything is written to the bit as the build of commit fc57d9f wrote it,
- * the last that knew nothing of it: that build was given 2,500 random steps of every kind, and wrote these hashes, and
- * this snapshot behind command {@value #SNAPSHOT_AFTER}.
+ * Checks that the output before encoding version 3 has not changed by a single bit. The expected hashes come from 2,500
+ * random steps on commit fc57d9f, the last build without that version. Its snapshot was taken after command
+ * {@value #SNAPSHOT_AFTER}.
  */
 class PinnedLogTest {
     private static final int SNAPSHOT_AFTER = 1231;

@@ -12,7 +12,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Orders that would rather be rejected than take. */
+/** Tests post-only orders, which are rejected if they would take liquidity. */
 class PostOnlyTest {
     private final Market market = new Market();
 
@@ -23,7 +23,7 @@ class PostOnlyTest {
 
     @Test
     void shouldRestOrBeRejected() {
-        market.sell("1", "100"); // 1
+        market.sell("1", "100"); // order 1
         market.take();
         market.assertRejected(
                 RejectReason.POST_ONLY_WOULD_TAKE,
@@ -37,8 +37,8 @@ class PostOnlyTest {
 
     @Test
     void shouldStayAsItIsIfAnAmendmentWouldTake() {
-        market.sell("1", "100"); // 1
-        accept(send(TAKER, limit(BUY, "2", "99").postOnly())); // 2
+        market.sell("1", "100"); // order 1
+        accept(send(TAKER, limit(BUY, "2", "99").postOnly())); // order 2
         market.take();
         market.assertRejected(RejectReason.POST_ONLY_WOULD_TAKE, market.exchange.amend(TAKER, 2, "100", "0"));
         accept(market.exchange.amend(TAKER, 2, "0", "1"));
@@ -48,10 +48,10 @@ class PostOnlyTest {
 
     @Test
     void shouldCrossInAnAuctionWhereNobodyTakes() {
-        market.sell("1", "100"); // 1
+        market.sell("1", "100"); // order 1
         market.set(InstrumentStatus.AUCTION);
         market.take();
-        accept(send(TAKER, limit(BUY, "1", "101").postOnly())); // 2
+        accept(send(TAKER, limit(BUY, "1", "101").postOnly())); // order 2
         assertThat(market.take()).containsExactly("accepted 2", "rested 2 1 @ 101");
     }
 

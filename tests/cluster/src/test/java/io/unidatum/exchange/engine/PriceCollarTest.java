@@ -16,9 +16,9 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.Test;
 
-/** The price collar: how far it reaches, and what happens at its edge. */
+/** Tests the range of the price collar, and orders that reach its limit. */
 class PriceCollarTest {
-    /** 5 %. */
+    /** 5 %, in parts per million. */
     private static final int COLLAR = 50_000;
 
     private final Market market = new Market();
@@ -42,7 +42,7 @@ class PriceCollarTest {
         assertThat(answer.filledQuantity()).isEqualTo(d("1"));
         market.timer(31);
         market.assertEvents("status 1 OPEN (halt is over) by itself");
-        // Measured from 105 now.
+        // The collar is now centred on 105.
         market.buy("1", "106");
         market.assertEvents("accepted 6", "traded 4/6 1 @ 105.01 BUY fees 0.10501/0.21002");
     }
@@ -92,7 +92,7 @@ class PriceCollarTest {
         market.sell("1", "104");
         market.sell("1", "112");
         market.take();
-        // Its protection price is 110: what is beyond it is not the collar's.
+        // The order's protection price of 110 stops it before the collar applies.
         market.exchange.market(TAKER, Side.BUY, "3");
         market.assertEvents(
                 "accepted 6",
@@ -162,7 +162,7 @@ class PriceCollarTest {
 
     @Test
     void shouldReachToTheTickInsideIt() {
-        // 0.03 of 100.03 is 3.0009: it trades from 97.0291 to 103.0309.
+        // 3 % of 100.03 is 3.0009, so trades are allowed from 97.0291 to 103.0309.
         market.lastPrice("100.03");
         market.rules(30_000, 0, 0);
         market.sell("1", "103.03");
@@ -170,7 +170,7 @@ class PriceCollarTest {
         market.take();
         market.buy("1", "104");
         assertThat(market.take()).contains("traded 3/5 1 @ 103.03 BUY fees 0.10303/0.20606");
-        // From 103.03 it is 99.9391 to 106.1209.
+        // With a last price of 103.03, the range is 99.9391 to 106.1209.
         market.exchange.limit(TAKER, Side.SELL, "1", "97");
         assertThat(market.take()).contains("cancelled 6 1 PRICE_COLLAR");
     }
@@ -208,7 +208,7 @@ class PriceCollarTest {
 
     @Test
     void shouldTradeAtTheLargestPricesThereAre() {
-        // The upper edge is beyond 63 bits.
+        // The collar's upper bound does not fit in 63 bits.
         final Exchange exchange = market.exchange;
         final String price = "92233720368";
         accept(exchange.limit(MAKER, Side.SELL, "0.01", price));

@@ -29,8 +29,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random histories of quotes, batches, limits, connections, timers, kill switches and sessions that end: the invariants
- * hold after each step, and a snapshot anywhere goes on to the same frames.
+ * Random histories of quotes, batches, limits, connections, timers, kill switches and session closes. The invariants
+ * hold after each step, and an engine restored at any point writes the same frames.
  */
 class ProtectionHistoryTest {
     private static final int STEPS = 250;
@@ -203,7 +203,7 @@ class ProtectionHistoryTest {
         };
     }
 
-    /** A stop, an iceberg, a reduce-only order, or one of another self-trade prevention. */
+    /** A stop, an iceberg, a reduce-only order, or one with a different self-trade prevention mode. */
     private byte[] specialOrder(final Commands c) {
         final byte[] message = c.newOrder(
                 DEC_USD, side(2), OrderType.LIMIT, TimeInForce.GTC, price(), units(2 + random.nextInt(8)), "");

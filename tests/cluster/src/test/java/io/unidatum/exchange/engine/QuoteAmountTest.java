@@ -17,7 +17,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Market buys that say what they may cost instead of how much they buy. */
+/** Tests market buys that specify a quote amount instead of a quantity. */
 class QuoteAmountTest {
     private final Market market = new Market();
 
@@ -28,12 +28,12 @@ class QuoteAmountTest {
 
     @Test
     void shouldBuyWhatTheAmountPaysForFeesIncluded() {
-        market.sell("1", "100"); // 1
-        market.sell("5", "101"); // 2
+        market.sell("1", "100"); // order 1
+        market.sell("5", "101"); // order 2
         market.take();
         final Answer answer = send(TAKER, forAmount("250"));
 
-        // Without the fee of 0.2 % there are 249.50099800 to spend: 1 at 100, then 1.48 at 101.
+        // After the 0.2 % fee, 249.50099800 remains, which buys 1 at 100 and then 1.48 at 101.
         assertThat(answer.status()).isEqualTo(OrderStatus.FILLED);
         assertThat(answer.filledQuantity()).isEqualTo(d("2.48"));
         assertThat(answer.filledNotional()).isEqualTo(d("249.48"));
@@ -47,11 +47,11 @@ class QuoteAmountTest {
 
     @Test
     void shouldSayItsAmountAndHoldExactlyThat() {
-        market.sell("1", "100"); // 1
+        market.sell("1", "100"); // order 1
         market.take();
         send(TAKER, forAmount("250"));
 
-        // 149.50 beyond the only offer, at the worst price 110: 1.35 more that nobody sells.
+        // After the only offer, 149.50 remains. At the worst price of 110 that is 1.35 more, which finds no liquidity.
         market.assertEvents(
                 "accepted 2",
                 "terms 2 amount 250",
@@ -65,15 +65,15 @@ class QuoteAmountTest {
 
     @Test
     void shouldNeverCostMoreWhateverDisappearsOnTheWay() {
-        // Reduce-only offers may turn out to be nothing: they do not count.
-        market.buy("2", "90"); // 1
-        market.sell("2", "90"); // 2: the taker has 2, the maker is short of 2
-        accept(send(TAKER, limit(SELL, "2", "100").reduceOnly())); // 3
-        market.sell("5", "105"); // 4
+        // Reduce-only offers are ignored, because they might not trade.
+        market.buy("2", "90"); // order 1
+        market.sell("2", "90"); // After order 2, the taker is long 2 and the maker short 2.
+        accept(send(TAKER, limit(SELL, "2", "100").reduceOnly())); // order 3
+        market.sell("5", "105"); // order 4
         market.take();
         final Answer answer = send(MAKER, forAmount("210").preventing(SelfTradePrevention.CANCEL_OLDEST));
 
-        // By the worst price alone (110), since its own offer at 105 does not count either: 1.90.
+        // The buyer's own offer at 105 is ignored too, so the quantity of 1.90 follows from the worst price of 110.
         assertThat(answer.filledQuantity()).isEqualTo(d("1.9"));
         assertThat(answer.filledNotional()).isEqualTo(d("190"));
     }

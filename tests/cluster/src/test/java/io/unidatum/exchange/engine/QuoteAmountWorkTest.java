@@ -13,7 +13,7 @@ final class QuoteAmountWorkTest {
     private static final int MAKERS = 20_000;
     private static final ReplacedOrders NONE = new ReplacedOrders();
 
-    /** An amount that buys nothing is rejected, and costs its sender nothing: it must not cost the exchange much. */
+    /** An amount that buys nothing is rejected free of charge, so it must be cheap to process. */
     @Test
     void shouldLookAtNoMoreOrdersThanAnAmountPaysFor() {
         final Market market = new Market();

@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A restored exchange gives nobody an id that the lost one had given. */
+/** Checks that a restored exchange does not reuse ids that were issued before the loss. */
 class RaiseIdsTest {
     private final Exchange exchange = Exchange.openedWithEverything();
 
@@ -25,7 +25,7 @@ class RaiseIdsTest {
     void shouldNumberOnAboveWhatWasGivenBefore() {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));
         accept(exchange.operate(c -> c.raiseIds(500, 70, 9)));
-        // What is lower changes nothing.
+        // Values below the current counters are ignored.
         accept(exchange.operate(c -> c.raiseIds(3, 0, 8)));
 
         assertThat(exchange.limit(1001, Side.SELL, "1", "100").orderId()).isEqualTo(501);

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 class ReduceOnlyTest {
     private final Market market = new Market();
 
-    /** The taker has bought 4 at 100 of the maker. */
+    /** The taker buys 4 at 100 from the maker. */
     @BeforeEach
     void buy() {
-        market.sell("4", "100"); // 1
-        market.buy("4", "100"); // 2
+        market.sell("4", "100"); // order 1
+        market.buy("4", "100"); // order 2
         market.take();
     }
 
@@ -45,7 +45,7 @@ class ReduceOnlyTest {
         market.exchange.limit(TAKER, SELL, "2", "120");
         market.exchange.limit(MAKER, BUY, "2", "120");
 
-        // 5 for 510; 2 of them cost 204 and brought 240. The maker received 204 for 2 and paid 240.
+        // The taker bought 5 for 510, and sold 2 that cost 204 for 240. The maker has the opposite result.
         assertPosition(TAKER, "3", "306", "36");
         assertPosition(MAKER, "-3", "306", "-36");
     }
@@ -63,15 +63,15 @@ class ReduceOnlyTest {
 
     @Test
     void shouldTakeOffWhatExceedsThePosition() {
-        market.buy("9", "99"); // 3
+        market.buy("9", "99"); // order 3
         market.take();
-        accept(send(TAKER, limit(SELL, "6", "101").reduceOnly())); // 4
+        accept(send(TAKER, limit(SELL, "6", "101").reduceOnly())); // order 4
         market.assertEvents("accepted 4", "reduced 4 by 2 to 4 REDUCE_ONLY", "rested 4 4 @ 101");
     }
 
     @Test
     void shouldNotSellMoreThanThereIsWhenItTakes() {
-        market.exchange.limit(MAKER, BUY, "9", "99"); // 3
+        market.exchange.limit(MAKER, BUY, "9", "99"); // order 3
         market.take();
         final Answer answer = send(TAKER, market(SELL, "6").reduceOnly());
         market.assertEvents("accepted 4", "reduced 4 by 2 to 4 REDUCE_ONLY", "traded 3/4 4 @ 99 SELL fees 0.396/0.792");
@@ -81,11 +81,11 @@ class ReduceOnlyTest {
 
     @Test
     void shouldBeCutWhenItWouldTradeAsTheMaker() {
-        accept(send(TAKER, limit(SELL, "4", "101").reduceOnly())); // 3
-        accept(send(TAKER, limit(SELL, "3", "100").reduceOnly())); // 4
+        accept(send(TAKER, limit(SELL, "4", "101").reduceOnly())); // order 3
+        accept(send(TAKER, limit(SELL, "3", "100").reduceOnly())); // order 4
         market.take();
-        // 4 trades first; then there is 1 left to reduce.
-        market.exchange.limit(MAKER, BUY, "9", "101"); // 5
+        // Order 4 trades first, which leaves a position of 1.
+        market.exchange.limit(MAKER, BUY, "9", "101"); // order 5
         market.assertEvents(
                 "accepted 5",
                 "traded 4/5 3 @ 100 BUY fees 0.3/0.6",
@@ -96,22 +96,22 @@ class ReduceOnlyTest {
 
     @Test
     void shouldBeCancelledWhenItWouldTradeAndThePositionIsGone() {
-        accept(send(TAKER, limit(SELL, "4", "101").reduceOnly())); // 3
-        market.exchange.limit(MAKER, BUY, "4", "99"); // 4
-        market.exchange.limit(TAKER, SELL, "4", "99"); // 5
+        accept(send(TAKER, limit(SELL, "4", "101").reduceOnly())); // order 3
+        market.exchange.limit(MAKER, BUY, "4", "99"); // order 4
+        market.exchange.limit(TAKER, SELL, "4", "99"); // order 5
         market.take();
-        market.exchange.limit(MAKER, BUY, "1", "101"); // 6
+        market.exchange.limit(MAKER, BUY, "1", "101"); // order 6
         market.assertEvents("accepted 6", "cancelled 3 4 REDUCE_ONLY", "rested 6 1 @ 101");
     }
 
     @Test
     void shouldBeCutWhenItIsTriggered() {
-        accept(send(TAKER, stop(SELL, "6", "95").reduceOnly())); // 3
+        accept(send(TAKER, stop(SELL, "6", "95").reduceOnly())); // order 3
         market.assertEvents("accepted 3", "terms 3 stop 95");
-        market.exchange.limit(MAKER, BUY, "9", "94"); // 4
-        market.exchange.limit(MAKER, BUY, "1", "95"); // 5
+        market.exchange.limit(MAKER, BUY, "9", "94"); // order 4
+        market.exchange.limit(MAKER, BUY, "1", "95"); // order 5
         market.take();
-        market.exchange.limit(TAKER, SELL, "1", "95"); // 6
+        market.exchange.limit(TAKER, SELL, "1", "95"); // order 6
         market.assertEvents(
                 "accepted 6",
                 "traded 5/6 1 @ 95 SELL fees 0.095/0.19",
@@ -122,16 +122,16 @@ class ReduceOnlyTest {
 
     @Test
     void shouldBeCancelledWhenItIsTriggeredWithoutAPosition() {
-        accept(send(TAKER, stop(SELL, "6", "95").reduceOnly())); // 3
-        market.exchange.limit(MAKER, BUY, "4", "95"); // 4
+        accept(send(TAKER, stop(SELL, "6", "95").reduceOnly())); // order 3
+        market.exchange.limit(MAKER, BUY, "4", "95"); // order 4
         market.take();
-        market.exchange.limit(TAKER, SELL, "4", "95"); // 5
+        market.exchange.limit(TAKER, SELL, "4", "95"); // order 5
         assertThat(market.take()).endsWith("triggered 3 at 95 -> 85.5", "cancelled 3 6 REDUCE_ONLY");
     }
 
     @Test
     void shouldBeCutAgainWhenItIsAmendedUpwards() {
-        accept(send(TAKER, limit(SELL, "3", "101").reduceOnly())); // 3
+        accept(send(TAKER, limit(SELL, "3", "101").reduceOnly())); // order 3
         market.take();
         accept(market.exchange.amend(TAKER, 3, "0", "7"));
         market.assertEvents("amended 3 7 @ 101", "reduced 3 by 3 to 4 REDUCE_ONLY", "rested 3 4 @ 101");
@@ -139,13 +139,13 @@ class ReduceOnlyTest {
 
     @Test
     void shouldCountOnlyWhatItMayTradeForFillOrKill() {
-        market.exchange.limit(MAKER, BUY, "5", "99"); // 3
-        accept(send(TAKER, limit(SELL, "4", "101").reduceOnly())); // 4
+        market.exchange.limit(MAKER, BUY, "5", "99"); // order 3
+        accept(send(TAKER, limit(SELL, "4", "101").reduceOnly())); // order 4
         market.take();
         assertThat(send(TAKER, limit(SELL, "6", "99").in(TimeInForce.FOK).reduceOnly())
                         .filledQuantity())
                 .isEqualTo(d("4"));
-        // Order 4 could still sell 4, but there is nothing left to reduce: so it cannot fill anybody.
+        // Order 4 is still open for 4, but cannot trade because the position is closed.
         assertThat(send(MAKER, limit(BUY, "4", "101").in(TimeInForce.FOK)).filledQuantity())
                 .isZero();
     }

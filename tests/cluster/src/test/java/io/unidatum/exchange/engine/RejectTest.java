@@ -26,7 +26,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Every reason for which an order, a cancel or an amendment is rejected; nothing changes in any of them. */
+/** Tests every reject reason of orders, cancels and amendments, and checks that the state is unchanged. */
 class RejectTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
@@ -242,7 +242,7 @@ class RejectTest {
         return c.newOrder(DEC_USD, BUY, type, timeInForce, d(price), d(quantity), "");
     }
 
-    /** A good order with one byte of its block overwritten. */
+    /** A valid order with one byte of its block overwritten. */
     private static Function<Commands, byte[]> raw(final int blockOffset, final int value) {
         return c -> {
             final byte[] message = limit(c, DEC_USD, "90", "1");

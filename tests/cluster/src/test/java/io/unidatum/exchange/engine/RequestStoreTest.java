@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The store remembers what plain maps and lists do, forgets it in the same tick, and is the same once restored. */
+/** Compares the store's contents and expiry with a reference model, including after a restore. */
 class RequestStoreTest {
     private static final long MILLISECOND = 1_000_000L;
     private static final int CAPACITY = 64;
 
-    /** What the plain map keeps of a request. */
+    /** A request in the reference model. */
     private static final class Remembered {
         private long validUntil;
         private final long orderId;
@@ -45,7 +45,8 @@ class RequestStoreTest {
             long now = Exchange.START;
             long orderId = 0;
             for (final int step : steps) {
-                // Mostly parts of a millisecond, now and then seconds, or a leap over the whole wheel.
+                // Usually advance by less than a millisecond, and occasionally by seconds or more than a turn of the
+                // wheel.
                 now += step % 50 == 0
                         ? 100_000 * MILLISECOND
                         : step % 7 == 0 ? step % 9000 * MILLISECOND : step % 300_000;
@@ -106,7 +107,7 @@ class RequestStoreTest {
             final List<Long> before = list(request.validUntil);
             final List<Long> after = list(validUntil);
             if (before != after) {
-                // The last of the list takes the place of the one that goes.
+                // The list's last element replaces the removed one.
                 after.add(id);
                 final long last = before.remove(before.size() - 1);
                 before.replaceAll(each -> each == id ? last : each);

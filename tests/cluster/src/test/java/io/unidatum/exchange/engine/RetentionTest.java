@@ -15,7 +15,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which part of the journal is kept, and what happens when the nodes have little room for it. */
+/** Tests journal retention, and the behaviour when nodes are short of disk space. */
 class RetentionTest {
     private static final long ALICE = 1001;
     private final Exchange exchange = Exchange.openedWithEverything();

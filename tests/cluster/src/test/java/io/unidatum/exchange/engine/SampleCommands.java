@@ -106,7 +106,7 @@ enum SampleCommands {
         this.command = command;
     }
 
-    /** Those that schema version 1 added. */
+    /** Returns the commands that schema version 1 added. */
     static List<SampleCommands> ofVersion1() {
         return List.of(
                 CALL_AUCTION,
@@ -121,7 +121,7 @@ enum SampleCommands {
                 SET_ACCOUNT_LIMITS);
     }
 
-    /** Those that schema version 2 added. */
+    /** Returns the commands that schema version 2 added. */
     static List<SampleCommands> ofVersion2() {
         return List.of(
                 SET_WITHDRAWAL_RULES,
@@ -145,7 +145,7 @@ enum SampleCommands {
         return exchange;
     }
 
-    /** Makes an exchange one where the samples are acceptable. */
+    /** Sets up the state in which the samples are valid. */
     static void prepare(final Exchange exchange) {
         exchange.fund(1001, "1000", "1000");
         exchange.fund(1002, "1000", "1000");

@@ -16,16 +16,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What happens when an order meets one of its own account, by the setting of the one that comes. */
+/** Tests each self-trade prevention mode. The incoming order's mode applies. */
 class SelfTradePreventionTest {
     private final Market market = new Market();
 
     /** The maker offers 1 at 99, the taker itself 1 at 100, the maker 5 at 100. */
     @BeforeEach
     void offer() {
-        market.sell("1", "99"); // 1
-        market.exchange.limit(TAKER, SELL, "1", "100"); // 2
-        market.sell("5", "100"); // 3
+        market.sell("1", "99"); // order 1
+        market.exchange.limit(TAKER, SELL, "1", "100"); // order 2
+        market.sell("5", "100"); // order 3
         market.take();
     }
 
@@ -79,9 +79,9 @@ class SelfTradePreventionTest {
 
     @Test
     void shouldDecrementTheRestingOrderAndCancelTheOneThatHasNoneLeft() {
-        market.exchange.limit(TAKER, SELL, "9", "98"); // 4
+        market.exchange.limit(TAKER, SELL, "9", "98"); // order 4
         market.exchange.journal.take();
-        final Answer answer = buy(SelfTradePrevention.DECREMENT_AND_CANCEL, "4"); // 5
+        final Answer answer = buy(SelfTradePrevention.DECREMENT_AND_CANCEL, "4"); // order 5
 
         final Account taker = market.exchange.machine.state().accounts.get(TAKER);
         final Asset dec = market.exchange.machine.state().assets.get(Exchange.DEC);
@@ -110,7 +110,8 @@ class SelfTradePreventionTest {
 
     @Test
     void shouldKeepItsSettingForWhenItIsAmended() {
-        accept(market.exchange.trade(TAKER, limit(BUY, "4", "90").preventing(SelfTradePrevention.CANCEL_OLDEST))); // 4
+        // order 4
+        accept(market.exchange.trade(TAKER, limit(BUY, "4", "90").preventing(SelfTradePrevention.CANCEL_OLDEST)));
         market.take();
         accept(market.exchange.amend(TAKER, 4, "100", "0"));
         assertThat(market.take()).contains("cancelled 2 1 SELF_TRADE").endsWith("traded 3/4 3 @ 100 BUY fees 0.3/0.6");

@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.OrderBookListener;
 
-/** Counts trades and keeps nothing. */
+/** Counts trades without storing any events. */
 final class Silent implements OrderBookListener {
     long trades;
 

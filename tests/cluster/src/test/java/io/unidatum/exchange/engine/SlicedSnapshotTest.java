@@ -16,7 +16,10 @@ import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** A snapshot written between commands is the one written at once. {@link ModelledExchange} also checks every step. */
+/**
+ * Checks that a snapshot written in slices between commands equals one written at once. {@link ModelledExchange} also
+ * checks every step.
+ */
 class SlicedSnapshotTest {
     private static final long BUYER = 1000;
     private static final long SELLER = 1001;

@@ -16,7 +16,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An order is worth at least 1,000 units of its quote asset. A lot of DEC/BTC is 1 DEC, so 1 at 0.00001 is that. */
+/** Tests the minimum order value of 1,000 units of the quote asset. In DEC/BTC, that is one lot of 1 DEC at 0.00001. */
 class SmallestOrderTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;

@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A damaged snapshot is never taken for a good one. */
+/** Checks that a corrupt snapshot is always detected. */
 class SnapshotTest {
     private final Exchange exchange = Exchange.opened();
 
@@ -50,7 +50,7 @@ class SnapshotTest {
         final List<byte[]> messages = exchange.snapshot();
         for (int i = 0; i < messages.size(); i++) {
             for (int at = 0; at < messages.get(i).length; at++) {
-                // Nothing covers the end's own schema version, and nothing depends on it.
+                // The end message's schema version is neither checksummed nor used.
                 if (i == messages.size() - 1 && (at == 6 || at == 7)) {
                     continue;
                 }

@@ -11,7 +11,10 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.util.Random;
 import java.util.function.Function;
 
-/** Random commands of all order types around one price, of few accounts, so that much comes together. */
+/**
+ * Generates random commands of all order types. They use few accounts and a narrow price range, so that they interact
+ * often.
+ */
 final class SpecialOrderHistories {
     static final int ACCOUNTS = 4;
     private static final long FIRST_ACCOUNT = 1001;
@@ -63,7 +66,7 @@ final class SpecialOrderHistories {
         return exchange;
     }
 
-    /** Leaves out what an operator does. */
+    /** Excludes operator commands. */
     SpecialOrderHistories tradingOnly() {
         tradingOnly = true;
         return this;
@@ -89,7 +92,7 @@ final class SpecialOrderHistories {
 
     private Function<Commands, byte[]> command(final int kind) {
         if (kind == 14) {
-            // Now and then, so that the number of open orders stays what it is.
+            // Cancel occasionally, to keep the number of open orders stable.
             return c -> c.massCancel(DEC_USD, side());
         }
         if (kind < 14) {
@@ -169,7 +172,7 @@ final class SpecialOrderHistories {
         return random.nextBoolean() ? Side.BUY : Side.SELL;
     }
 
-    /** Around 100, in steps of 0.01. */
+    /** Returns a random price near 100, in steps of 0.01. */
     private long price() {
         return 10_000_000_000L + 1_000_000L * (random.nextInt(61) - 30);
     }

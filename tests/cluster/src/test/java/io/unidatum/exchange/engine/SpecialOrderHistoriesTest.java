@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Random histories of all order types: what is always true is true, and a snapshot changes nothing. */
+/** Checks the invariants and snapshot recovery over random histories of all order types. */
 class SpecialOrderHistoriesTest {
     private static final int COMMANDS = 800;
 

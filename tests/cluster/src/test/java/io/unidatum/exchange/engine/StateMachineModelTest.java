@@ -11,7 +11,7 @@ import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The state machine does what the plain model does, to the last bit, under any commands. */
+/** Checks that the state machine matches the reference model exactly for random commands. */
 class StateMachineModelTest {
     @Test
     void shouldDoWhatTheModelDoes() {
@@ -90,7 +90,7 @@ class StateMachineModelTest {
         });
     }
 
-    /** More than random histories come to. */
+    /** Random histories never open this many withdrawals. */
     @Test
     void shouldCountOpenWithdrawalsAsTheModelDoes() {
         final ModelledExchange exchange = new ModelledExchange();

@@ -84,7 +84,7 @@ class StopLossHistoryTest {
 
     private static Step aboutExits(final Step step, final Random random) {
         final Kind kind = FREQUENT.get(random.nextInt(FREQUENT.size()));
-        // With this remainder, an amendment leaves the quantity alone, as one of a tied exit must.
+        // With this remainder, an amendment keeps the quantity, as is required for a linked exit.
         final int c = kind == Kind.AMEND || kind == Kind.AMEND_STOP ? step.c() / 4 * 4 + 2 : step.c();
         return new Step(kind, step.account(), 1, step.buy(), step.a(), step.b(), c, step.d());
     }

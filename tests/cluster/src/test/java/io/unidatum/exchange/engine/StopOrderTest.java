@@ -23,7 +23,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Stop and take-profit orders: when they are triggered, in which order, and what becomes of them. */
+/** Tests the triggering, priority and execution of stop and take-profit orders. */
 class StopOrderTest {
     private final Market market = new Market();
 
@@ -58,7 +58,7 @@ class StopOrderTest {
     void shouldTellOfAWaitingOrderAndItsTriggerExactly() {
         market.lastPrice("100");
         send(TAKER, stop(BUY, "2", "105"));
-        // 105 + 10 % = 115.5 at worst, for 2, and 0.2 % of it: 231.462.
+        // The worst price is 105 + 10 % = 115.5, so the hold is 2 x 115.5 plus the 0.2 % fee, or 231.462.
         final Account taker = market.exchange.machine.state().accounts.get(TAKER);
         final long available = d("99999998.998") - d("231.462");
         assertThat(market.exchange.journal.take())
@@ -82,7 +82,7 @@ class StopOrderTest {
         market.sell("1", "105"); // order 4
         market.sell("2", "106"); // order 5
         market.take();
-        market.exchange.limit(TAKER, BUY, "1", "105"); // order 6: 105 and 0.21
+        market.exchange.limit(TAKER, BUY, "1", "105"); // Order 6 pays 105 plus a fee of 0.21.
         assertThat(market.exchange.journal.take().get(2))
                 .isEqualTo(new Event.Triggered(
                         3,
@@ -100,17 +100,17 @@ class StopOrderTest {
     @Test
     void shouldElectByPriceThenByAgeRisingOnesFirst() {
         market.lastPrice("100");
-        send(MAKER, takeProfit(SELL, "1", "103")); // 3
-        send(TAKER, stop(BUY, "1", "102")); // 4
-        send(TAKER, stop(BUY, "1", "103")); // 5
-        send(TAKER, stop(BUY, "1", "102")); // 6
-        send(TAKER, takeProfit(BUY, "1", "98")); // 7
-        send(MAKER, stop(SELL, "1", "99")); // 8
+        send(MAKER, takeProfit(SELL, "1", "103")); // order 3
+        send(TAKER, stop(BUY, "1", "102")); // order 4
+        send(TAKER, stop(BUY, "1", "103")); // order 5
+        send(TAKER, stop(BUY, "1", "102")); // order 6
+        send(TAKER, takeProfit(BUY, "1", "98")); // order 7
+        send(MAKER, stop(SELL, "1", "99")); // order 8
         market.take();
 
-        // One execution at 103 and, before it, nothing else: rising by price and age.
-        market.sell("1", "103"); // 9
-        market.buy("1", "103"); // 10
+        // A single trade at 103 fires the rising triggers, in order of price and then age.
+        market.sell("1", "103"); // order 9
+        market.buy("1", "103"); // order 10
         assertThat(market.take())
                 .containsExactly(
                         "accepted 9",
@@ -125,9 +125,9 @@ class StopOrderTest {
                         "cancelled 3 1 NO_LIQUIDITY",
                         "triggered 5 at 103 -> 113.3",
                         "cancelled 5 1 NO_LIQUIDITY");
-        // Falling ones from the highest trigger down.
-        market.buy("1", "98"); // 11
-        market.sell("1", "98"); // 12
+        // Falling triggers fire from the highest price down.
+        market.buy("1", "98"); // order 11
+        market.sell("1", "98"); // order 12
         assertThat(market.take())
                 .endsWith(
                         "triggered 8 at 99 -> 89.1",
@@ -139,16 +139,17 @@ class StopOrderTest {
     @Test
     void shouldWorkOffACascadeInTheOrderOfElection() {
         market.lastPrice("100");
-        market.buy("1", "98"); // 3
-        market.buy("1", "96"); // 4
-        market.buy("1", "94"); // 5
-        send(MAKER, stop(SELL, "1", "98")); // 6
-        send(MAKER, stop(SELL, "1", "96")); // 7
-        send(MAKER, stop(SELL, "1", "97")); // 8
+        market.buy("1", "98"); // order 3
+        market.buy("1", "96"); // order 4
+        market.buy("1", "94"); // order 5
+        send(MAKER, stop(SELL, "1", "98")); // order 6
+        send(MAKER, stop(SELL, "1", "96")); // order 7
+        send(MAKER, stop(SELL, "1", "97")); // order 8
         market.take();
 
-        // The sale at 98 triggers 6, whose sale at 96 triggers 8, then 7: by price. Nobody buys from 7 any more.
-        market.sell("1", "98"); // 9
+        // The sale at 98 triggers order 6, whose sale at 96 triggers orders 8 and 7, by price. No bid remains for order
+        // 7.
+        market.sell("1", "98"); // order 9
         market.assertEvents(
                 "accepted 9",
                 "traded 3/9 1 @ 98 SELL fees 0.098/0.196",
@@ -179,12 +180,12 @@ class StopOrderTest {
     @Test
     void shouldRestOnceTriggeredIfItIsALimitOrder() {
         market.lastPrice("100");
-        send(TAKER, stopLimit(BUY, "2", "102", "103")); // 3
+        send(TAKER, stopLimit(BUY, "2", "102", "103")); // order 3
         market.assertEvents("accepted 3", "terms 3 stop 102");
-        market.sell("1", "102"); // 4
-        market.sell("1", "102.5"); // 5
+        market.sell("1", "102"); // order 4
+        market.sell("1", "102.5"); // order 5
         market.take();
-        market.buy("1", "102"); // 6
+        market.buy("1", "102"); // order 6
 
         market.assertEvents(
                 "accepted 6",
@@ -197,15 +198,15 @@ class StopOrderTest {
     @Test
     void shouldObeyTheTimeInForceOfALimitOrderOnceTriggered() {
         market.lastPrice("100");
-        send(TAKER, stopLimit(BUY, "2", "102", "103").in(TimeInForce.IOC)); // 3
-        send(TAKER, stopLimit(BUY, "2", "102", "103").in(TimeInForce.FOK)); // 4
+        send(TAKER, stopLimit(BUY, "2", "102", "103").in(TimeInForce.IOC)); // order 3
+        send(TAKER, stopLimit(BUY, "2", "102", "103").in(TimeInForce.FOK)); // order 4
         send(
                 TAKER,
-                waiting(OrderType.TAKE_PROFIT_LIMIT, BUY, "1", "98").price("97").postOnly()); // 5
-        market.sell("1", "102"); // 6
-        market.sell("1", "103"); // 7
+                waiting(OrderType.TAKE_PROFIT_LIMIT, BUY, "1", "98").price("97").postOnly()); // order 5
+        market.sell("1", "102"); // order 6
+        market.sell("1", "103"); // order 7
         market.take();
-        market.buy("1", "102"); // 8
+        market.buy("1", "102"); // order 8
 
         market.assertEvents(
                 "accepted 8",
@@ -216,18 +217,18 @@ class StopOrderTest {
                 "triggered 4 at 102 -> 103",
                 "cancelled 4 2 FILL_OR_KILL");
 
-        market.buy("1", "98"); // 9
-        market.sell("0.5", "98"); // 10
+        market.buy("1", "98"); // order 9
+        market.sell("0.5", "98"); // order 10
         assertThat(market.take()).endsWith("triggered 5 at 98 -> 97", "rested 5 1 @ 97");
     }
 
     @Test
     void shouldCancelATriggeredPostOnlyOrderThatWouldTake() {
         market.lastPrice("100");
-        send(TAKER, stopLimit(BUY, "2", "102", "103").postOnly()); // 3
-        market.sell("2", "102"); // 4
+        send(TAKER, stopLimit(BUY, "2", "102", "103").postOnly()); // order 3
+        market.sell("2", "102"); // order 4
         market.take();
-        market.buy("1", "102"); // 5
+        market.buy("1", "102"); // order 5
 
         assertThat(market.take()).endsWith("triggered 3 at 102 -> 103", "cancelled 3 2 POST_ONLY");
     }
@@ -235,11 +236,11 @@ class StopOrderTest {
     @Test
     void shouldElectAtOnceWhatTheLastPriceTriggersAlready() {
         market.lastPrice("100");
-        market.buy("5", "99"); // 3
+        market.buy("5", "99"); // order 3
         market.take();
         final Answer answer = send(MAKER, stop(SELL, "1", "100"));
 
-        // The answer is about the order as it began to wait.
+        // The response describes the order as it was before it triggered.
         assertThat(answer.status()).isEqualTo(OrderStatus.NEW);
         assertThat(answer.filledQuantity()).isZero();
         market.assertEvents(
@@ -253,7 +254,7 @@ class StopOrderTest {
     void shouldAnswerFromVersion6OnWithWhatAnOrderCameToThatIsTriggeredAtOnce() {
         accept(market.exchange.operate(c -> c.setEncodingVersion(6)));
         market.lastPrice("100");
-        market.buy("5", "99"); // 3
+        market.buy("5", "99"); // order 3
 
         final Answer sold = send(MAKER, stop(SELL, "1", "100"));
         assertThat(sold.status()).isEqualTo(OrderStatus.FILLED);
@@ -278,12 +279,12 @@ class StopOrderTest {
     @Test
     void shouldKeepTheQueueThroughAHaltAndGoOnInItsOrder() {
         market.lastPrice("100");
-        market.buy("5", "99"); // 3
+        market.buy("5", "99"); // order 3
         market.set(InstrumentStatus.AUCTION);
         market.take();
-        send(MAKER, stop(SELL, "1", "101")); // 4: triggered, but has to wait
-        send(MAKER, stop(SELL, "2", "102")); // 5
-        send(MAKER, stop(SELL, "3", "103")); // 6
+        send(MAKER, stop(SELL, "1", "101")); // Order 4 is triggered, but has to wait.
+        send(MAKER, stop(SELL, "2", "102")); // order 5
+        send(MAKER, stop(SELL, "3", "103")); // order 6
         market.assertEvents(
                 "accepted 4", "terms 4 stop 101", "accepted 5", "terms 5 stop 102", "accepted 6", "terms 6 stop 103");
         assertThat(amend(MAKER, 4, "0", "2", "0").reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
@@ -302,12 +303,12 @@ class StopOrderTest {
     @Test
     void shouldCancelTriggeredOrdersThatWouldTakeWhileOnlyRestingIsAllowed() {
         market.lastPrice("100");
-        market.buy("5", "99"); // 3
+        market.buy("5", "99"); // order 3
         market.set(InstrumentStatus.POST_ONLY);
         market.take();
-        send(MAKER, stop(SELL, "1", "101")); // 4
-        send(MAKER, stopLimit(SELL, "1", "101", "99")); // 5
-        send(MAKER, stopLimit(SELL, "1", "101", "102")); // 6
+        send(MAKER, stop(SELL, "1", "101")); // order 4
+        send(MAKER, stopLimit(SELL, "1", "101", "99")); // order 5
+        send(MAKER, stopLimit(SELL, "1", "101", "102")); // order 6
 
         market.assertEvents(
                 "accepted 4",
@@ -327,12 +328,12 @@ class StopOrderTest {
     @Test
     void shouldAmendWhileItWaits() {
         market.lastPrice("100");
-        send(TAKER, stop(BUY, "2", "105")); // 3
-        send(TAKER, stopLimit(BUY, "2", "105", "106")); // 4
+        send(TAKER, stop(BUY, "2", "105")); // order 3
+        send(TAKER, stopLimit(BUY, "2", "105", "106")); // order 4
         market.exchange.journal.take();
         accept(amend(TAKER, 3, "0", "3", "110"));
 
-        // 110 + 10 % = 121 for 3 and 0.2 %; 106 for 2 and 0.2 %.
+        // The holds are 3 x 121 (110 + 10 %) and 2 x 106, each plus the 0.2 % fee.
         final long available = d("99999998.998") - d("363.726") - d("212.424");
         assertThat(market.exchange.journal.take())
                 .containsExactly(new Event.Amended(
@@ -355,8 +356,8 @@ class StopOrderTest {
         assertThat(amend(TAKER, 3, "0", "0", "110.001").reason()).isEqualTo(RejectReason.INVALID_STOP_PRICE);
         assertThat(amend(TAKER, 3, "0", "0", "-1").reason()).isEqualTo(RejectReason.INVALID_STOP_PRICE);
 
-        // To a trigger that the last price has reached.
-        market.sell("5", "101"); // 5
+        // Amend the trigger to a level that the last price has already reached.
+        market.sell("5", "101"); // order 5
         market.take();
         accept(amend(TAKER, 4, "107", "1", "100"));
         market.assertEvents(

@@ -20,7 +20,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Fill or kill, good till date, day; and which types go with which. */
+/** Tests FOK, GTD and day orders, and the valid combinations of order type and time in force. */
 class TimeInForceTest {
     private static final long DAY = 86_400 * SECOND;
     private final Market market = new Market();
@@ -32,8 +32,8 @@ class TimeInForceTest {
 
     @Test
     void shouldFillOrKillWholeOrNotAtAll() {
-        market.sell("1", "100"); // 1
-        market.sell("1", "101"); // 2
+        market.sell("1", "100"); // order 1
+        market.sell("1", "101"); // order 2
         market.take();
         final Answer killed = send(TAKER, limit(BUY, "2", "100").in(TimeInForce.FOK));
         assertThat(killed.status()).isEqualTo(OrderStatus.CANCELLED);
@@ -48,8 +48,8 @@ class TimeInForceTest {
 
     @Test
     void shouldFillOrKillAMarketOrderWithinItsBand() {
-        market.sell("1", "100"); // 1
-        market.sell("1", "111"); // 2: beyond 110
+        market.sell("1", "100"); // order 1
+        market.sell("1", "111"); // Order 2 is beyond the protection price of 110.
         market.take();
         assertThat(send(TAKER, market(BUY, "2").in(TimeInForce.FOK)).cancelReason())
                 .isEqualTo(CancelReason.FILL_OR_KILL);
@@ -58,9 +58,9 @@ class TimeInForceTest {
 
     @Test
     void shouldNotCountWhatItWouldNotTradeWith() {
-        market.sell("1", "100"); // 1
-        market.exchange.limit(TAKER, SELL, "1", "100"); // 2
-        market.sell("1", "100"); // 3
+        market.sell("1", "100"); // order 1
+        market.exchange.limit(TAKER, SELL, "1", "100"); // order 2
+        market.sell("1", "100"); // order 3
         market.take();
         assertThat(send(TAKER, limit(BUY, "2", "100").in(TimeInForce.FOK)).cancelReason())
                 .isEqualTo(CancelReason.FILL_OR_KILL);
@@ -72,8 +72,8 @@ class TimeInForceTest {
     @Test
     void shouldExpireWhenItsTimeHasComeBeforeAnythingElseHappens() {
         final long expiry = market.at(10);
-        accept(send(MAKER, limit(SELL, "1", "100").until(expiry))); // 1
-        accept(send(MAKER, stop(SELL, "1", "90").until(expiry))); // 2
+        accept(send(MAKER, limit(SELL, "1", "100").until(expiry))); // order 1
+        accept(send(MAKER, stop(SELL, "1", "90").until(expiry))); // order 2
         market.assertEvents(
                 "accepted 1",
                 "terms 1 until 10000 ms",
@@ -82,7 +82,7 @@ class TimeInForceTest {
                 "terms 2 stop 90 until 10000 ms");
         assertThat(market.exchange.machine.nextDeadline()).isEqualTo(expiry);
         market.waitUntil(10);
-        market.buy("1", "100"); // 3
+        market.buy("1", "100"); // order 3
 
         market.assertEvents("cancelled 1 1 EXPIRED", "cancelled 2 1 EXPIRED", "accepted 3", "rested 3 1 @ 100");
         assertThat(market.exchange.machine.nextDeadline()).isEqualTo(Long.MAX_VALUE);
@@ -90,8 +90,8 @@ class TimeInForceTest {
 
     @Test
     void shouldForgetTheExpiryOfAnOrderThatIsGone() {
-        accept(send(MAKER, limit(SELL, "1", "100").until(market.at(10)))); // 1
-        accept(send(MAKER, limit(SELL, "1", "100").until(market.at(11)))); // 2
+        accept(send(MAKER, limit(SELL, "1", "100").until(market.at(10)))); // order 1
+        accept(send(MAKER, limit(SELL, "1", "100").until(market.at(11)))); // order 2
         market.buy("1", "100");
         accept(market.exchange.cancel(MAKER, 2));
         assertThat(market.exchange.machine.nextDeadline()).isEqualTo(Long.MAX_VALUE);

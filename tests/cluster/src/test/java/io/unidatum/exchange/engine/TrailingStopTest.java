@@ -14,7 +14,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Trailing stops: their trigger follows the last price as long as it goes their way. */
+/** Tests trailing stops, whose trigger follows favourable moves of the last price. */
 class TrailingStopTest {
     private final Market market = new Market();
 
@@ -25,15 +25,15 @@ class TrailingStopTest {
 
     @Test
     void shouldFollowTheLastPriceAtADistance() {
-        market.lastPrice("100"); // 1, 2
-        accept(send(MAKER, trailing(SELL, "1", "5"))); // 3
+        market.lastPrice("100"); // orders 1 and 2
+        accept(send(MAKER, trailing(SELL, "1", "5"))); // order 3
         market.assertEvents("accepted 3", "terms 3 stop 95 trailing 5");
-        market.lastPrice("110"); // 4, 5: the trigger is 105 now
-        market.lastPrice("106"); // 6, 7: not reached
-        market.buy("9", "104"); // 8
-        market.buy("0.01", "105"); // 9
+        market.lastPrice("110"); // Orders 4 and 5 move the trigger to 105.
+        market.lastPrice("106"); // Orders 6 and 7 do not reach the trigger.
+        market.buy("9", "104"); // order 8
+        market.buy("0.01", "105"); // order 9
         market.take();
-        market.sell("0.01", "105"); // 10
+        market.sell("0.01", "105"); // order 10
 
         market.assertEvents(
                 "accepted 10",
@@ -45,12 +45,12 @@ class TrailingStopTest {
     @Test
     void shouldFollowABuyersPriceDownwards() {
         market.lastPrice("100");
-        accept(send(TAKER, trailing(BUY, "1", "5"))); // 3: 105
-        market.lastPrice("90"); // 95
+        accept(send(TAKER, trailing(BUY, "1", "5"))); // Order 3 has its trigger at 105.
+        market.lastPrice("90"); // The trigger moves to 95.
         market.lastPrice("94");
         market.take();
-        market.sell("0.01", "95"); // 8
-        market.buy("0.01", "95"); // 9
+        market.sell("0.01", "95"); // order 8
+        market.buy("0.01", "95"); // order 9
 
         market.assertEvents(
                 "accepted 8",
@@ -77,17 +77,17 @@ class TrailingStopTest {
     @Test
     void shouldElectByTheTriggersAsTheyWereBeforeTheExecution() {
         market.lastPrice("100");
-        accept(send(MAKER, trailing(SELL, "1", "2"))); // 3: 98
-        market.buy("1", "103"); // 4
-        market.buy("1", "102"); // 5
-        market.buy("1", "101"); // 6
+        accept(send(MAKER, trailing(SELL, "1", "2"))); // Order 3 has its trigger at 98.
+        market.buy("1", "103"); // order 4
+        market.buy("1", "102"); // order 5
+        market.buy("1", "101"); // order 6
         market.take();
-        // One sale at 103, 102 and 101. It is elected by its trigger of before, 98; then the new high moves that to
-        // 101, so that the next trade at 101 fires it.
-        market.sell("3", "101"); // 7
+        // One order sells at 103, 102 and 101. The stop is checked against its old trigger of 98. The new high then
+        // moves the trigger to 101, so the next trade at 101 fires it.
+        market.sell("3", "101"); // order 7
         assertThat(market.take()).noneMatch(line -> line.startsWith("triggered"));
-        market.sell("0.01", "101"); // 8
-        market.buy("0.01", "101"); // 9
+        market.sell("0.01", "101"); // order 8
+        market.buy("0.01", "101"); // order 9
         assertThat(market.take()).contains("triggered 3 at 101 -> 90.9");
     }
 
@@ -140,7 +140,7 @@ class TrailingStopTest {
     @Test
     void shouldTakeAnotherQuantityButNoStopPrice() {
         market.lastPrice("100");
-        accept(send(MAKER, trailing(SELL, "1", "5"))); // 3
+        accept(send(MAKER, trailing(SELL, "1", "5"))); // order 3
         market.take();
         assertThat(market.exchange
                         .trade(MAKER, c -> c.amendStop(3, 0, 0, d("94")))

@@ -78,7 +78,7 @@ class WithdrawalTest {
         assertThat(request(1001, "21").reason()).isEqualTo(RejectReason.WITHDRAWAL_LIMIT);
         exchange.pass(2_000);
         accept(request(1001, "45"));
-        // Yesterday's that fails today gives nothing back of today's sum.
+        // The failure of yesterday's withdrawal does not free any of today's limit.
         accept(end(1001, 1, WithdrawalState.FAILED, "0", 0));
         assertThat(request(1001, "6").reason()).isEqualTo(RejectReason.WITHDRAWAL_LIMIT);
         accept(request(1001, "5"));
@@ -98,7 +98,7 @@ class WithdrawalTest {
 
     @Test
     void shouldRejectInTheOrderOfTheRules() {
-        // Each has the fault of all behind it, too, as far as that can be.
+        // To test precedence, each request also has as many of the later errors as possible.
         reject(RejectReason.INVALID_AMOUNT, 2, c -> c.requestWithdrawal(9, 0, 0, ""));
         reject(RejectReason.INVALID_AMOUNT, 2, c -> c.requestWithdrawal(9, 1, -1, ""));
         reject(RejectReason.INVALID_ADDRESS, 2, c -> c.requestWithdrawal(9, 1, 0, ""));
@@ -247,7 +247,7 @@ class WithdrawalTest {
         assertThat(restored.machine.stateHash()).isEqualTo(exchange.machine.stateHash());
         Invariants.check(restored.machine.state(), "restored");
 
-        // What has been asked for today counts on, and so do ids.
+        // Today's totals and the id counter survive the restore.
         final int cut = exchange.log.size();
         assertThat(request(1001, "31").reason()).isEqualTo(RejectReason.WITHDRAWAL_LIMIT);
         accept(request(1001, "30"));

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
-/** What readers of the journal are tested with is worth something only if everything occurs in it. */
+/** Checks that the random histories used to test journal readers cover every kind of event. */
 class RandomHistoryTest {
     private static final int COMMANDS = 12_000;
 

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a start makes of a recording that was not stopped in good order. */
+/** Tests the start-up recovery of a recording that was not stopped cleanly. */
 class ArchiveCheckTest {
     private static final int PAGE = 4_096;
     private static final int SECTOR = 512;
     private static final int LARGE = 8_000;
     private static final int SMALL = 300;
-    /** The archive looks for the end of a recording in reads of this many bytes, each from the begin of a frame. */
+    /** The archive looks for the end of a recording in reads of this many bytes, each from the start of a frame. */
     private static final int READ = 1 << 20;
 
     private final FrameMaker frames = new FrameMaker();
@@ -70,7 +70,7 @@ class ArchiveCheckTest {
         assertThat(fixture.frames()).hasSize(11);
     }
 
-    /** The archive counts pages from where its read began, so that by itself it takes such a frame for whole. */
+    /** Aeron's archive counts pages from the start of its read, so its own check would miss this torn frame. */
     @Test
     void shouldCutOffATornFrameBehindTheFirstRead() throws IOException {
         final JournalWriter writer = fixture.openAtStart();
@@ -128,7 +128,7 @@ class ArchiveCheckTest {
         assertThat(recorded.get(10).position()).isEqualTo(frames.position());
     }
 
-    /** By itself the archive looks for such a frame before the begin of its buffer, and does not start. */
+    /** Aeron's archive would look for such a frame before the start of its buffer, and fail to start. */
     @Test
     void shouldKeepALastFrameThatReachesOverTheEndOfARead() throws IOException {
         final JournalWriter writer = fixture.openAtStart();
@@ -179,7 +179,7 @@ class ArchiveCheckTest {
         final Path segment = segment(fixture.killAndCopy());
         final Saved saved = Saved.of(segment, frames.position());
         final long frame = ends.get(4);
-        // Length, version, both flags, type, place in the term, checksum, term, content.
+        // Flip bits in the length, version, both flags, type, term offset, checksum, term id and payload.
         for (final int[] bit : new int[][] {
             {1, 4}, {1, 16}, {3, 128}, {4, 1}, {5, 128}, {5, 64}, {6, 1}, {6, 2}, {9, 1}, {12, 1}, {20, 1}, {100, 1}
         }) {
@@ -318,7 +318,7 @@ class ArchiveCheckTest {
         }
     }
 
-    /** Records frames without a zero in their events, and returns where each ends. */
+    /** Records frames whose events contain no zero bytes, and returns where each ends. */
     private List<Long> record(final int count) {
         final JournalWriter writer = fixture.openAtStart();
         final byte[] events = new byte[SMALL];
@@ -345,7 +345,7 @@ class ArchiveCheckTest {
         }
     }
 
-    /** As if the recording were the log. */
+    /** Runs the check, treating the recording as the Raft log. */
     private static Optional<Path> check(final Path segment) throws IOException {
         return ArchiveCheck.run(segment.getParent(), new SnapshotList(List.of(), 0, 0));
     }
@@ -360,7 +360,7 @@ class ArchiveCheckTest {
         }
     }
 
-    /** Whether a position is on a new page, and at most so many bytes behind its begin. */
+    /** Whether a position is between 1 and {@code bytes} bytes past a page boundary. */
     private static boolean reaches(final long position, final long bytes) {
         return position % PAGE > 0 && position % PAGE <= bytes;
     }

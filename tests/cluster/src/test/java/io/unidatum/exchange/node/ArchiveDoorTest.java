@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Others may list and replay what a node's archive has, and nothing else. */
+/** Checks that remote clients can only list and replay a node's recordings. */
 class ArchiveDoorTest {
     private static final String CHANNEL = "aeron:udp?endpoint=127.0.0.1:0";
 
@@ -67,7 +67,7 @@ class ArchiveDoorTest {
         assertThat(cluster.node(0).health()).containsEntry("status", "UP");
     }
 
-    /** The archive would take it for that session's whose number stands in the request. */
+    /** Aeron's archive trusts the session id in a request, regardless of the sender. */
     @Test
     void shouldNotLetOthersEndTheNodesOwnSessions() {
         try (AeronArchive archive = connect()) {
@@ -84,7 +84,7 @@ class ArchiveDoorTest {
         void to(AeronArchive archive);
     }
 
-    /** Nothing is answered: all wait for that at the same time. */
+    /** Refused requests get no response, so they are sent concurrently to share one timeout. */
     private static void refuses(final Request... requests) {
         final ExecutorService senders = Executors.newFixedThreadPool(requests.length);
         try {

@@ -34,7 +34,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups of a running cluster, and a cluster made of one. In order: the last three tests replace and stop it. */
+/**
+ * Tests backing up a running cluster and restoring it. The tests run in order, because the last three replace and stop
+ * the cluster.
+ */
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupTest {
@@ -50,7 +53,7 @@ class BackupTest {
 
     @BeforeAll
     static void launch() {
-        // Each backup copies whole segments, and takes their digests.
+        // Use small segments, because each backup copies and hashes them whole.
         cluster = ExchangeTestCluster.launch(3, ctx -> {
             ctx.archiveSegmentLength = SEGMENT;
             ctx.logTermLength = 128 * 1024;

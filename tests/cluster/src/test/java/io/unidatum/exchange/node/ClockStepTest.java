@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Somebody sets the clock of a machine with a node on it: nobody elects, and no session ends. */
+/** Checks that a step of a host's clock causes no election and closes no session. */
 @Timeout(60)
 @Slow
 class ClockStepTest {
@@ -58,7 +58,7 @@ class ClockStepTest {
         }
     }
 
-    /** Orders for longer than the heartbeat time-out, over the same session. */
+    /** Steps a member's clock, and then trades on the same session for longer than the heartbeat timeout. */
     private void setClock(final TestSession gateway, final int member, final long stepNs) {
         steps.addAndGet(member, stepNs);
         final long startNs = System.nanoTime();

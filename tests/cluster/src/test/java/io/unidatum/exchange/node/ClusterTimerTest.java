@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What has come due is done without any command, on all members alike, whatever happens to the leader meanwhile. */
+/** Checks that timed actions run on all members without any command, even across leader changes. */
 @Timeout(120)
 class ClusterTimerTest {
     private ExchangeTestCluster cluster;
@@ -41,7 +41,7 @@ class ClusterTimerTest {
 
     @Test
     void shouldEndOneHaltAfterTheOther() {
-        // The second is over first: the timer has to move to an earlier time, then to a later one.
+        // The second halt ends first, so the timer has to move to an earlier time, then to a later one.
         final long last = halt(DEC_USD, 6_000, 2, 400);
         awaitSequence(last + 2);
         assertThat(lastEvents(2)).containsExactly("2 OPEN halt is over", "1 OPEN halt is over");
@@ -56,7 +56,7 @@ class ClusterTimerTest {
         awaitSequence(last + 1);
         cluster.start(leader);
         assertThat(lastEvents(1)).containsExactly("1 OPEN halt is over");
-        // The member that was away has a timer, too.
+        // The timer must also work with the restarted member.
         awaitSequence(halt(DEC_USD, 300) + 1);
         assertThat(lastEvents(1)).containsExactly("1 OPEN halt is over");
     }
@@ -100,7 +100,7 @@ class ClusterTimerTest {
         return last;
     }
 
-    /** Lets the clock run fast meanwhile, in steps far below the heartbeat timeout. */
+    /** Advances the clock until the event occurs, in steps far below the heartbeat timeout. */
     private void awaitSequence(final long sequence) {
         await("event " + sequence + " on a leader", () -> {
             cluster.advanceTime(Duration.ofMillis(20));
@@ -108,7 +108,7 @@ class ClusterTimerTest {
         });
     }
 
-    /** The last events, all of which are changes of a status, of all members alike. */
+    /** Checks that all members' journals are equal, and returns the last events, which must be status changes. */
     private List<String> lastEvents(final int count) {
         cluster.awaitSameJournals();
         final List<TestJournal.Frame> frames = cluster.journal(0);

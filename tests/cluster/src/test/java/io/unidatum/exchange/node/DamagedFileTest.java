@@ -31,11 +31,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk changes a byte: the node takes the others' copy, or says which file it cannot read. */
+/** Corrupts a byte on disk. The node must recover from its peers or name the unreadable file. */
 @Timeout(120)
 class DamagedFileTest {
     private static final long ONE = 100_000_000L;
-    /** In the content of a recording's first frame. */
+    /** An offset within the payload of a recording's first frame. */
     private static final int FIRST_CONTENT = 40;
 
     private static final int SECTOR = 512;

@@ -15,12 +15,12 @@ import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A node follows a leader that is gone before the node's service has joined its log. */
+/** Tests a follower whose leader fails before the follower's service has joined its log. */
 @Slow
 class EndedLogTest {
     private static final int NOBODY = -1;
 
-    /** The members whose services stand still. */
+    /** The members whose service threads are paused. */
     private volatile IntPredicate held = memberId -> false;
 
     @Test
@@ -33,8 +33,8 @@ class EndedLogTest {
             cluster.bootstrap(1);
             final int first = cluster.awaitLeader();
             final Set<Integer> firstLog = logs(cluster, (first + 1) % 3);
-            // The next leader's service too: once it has joined, the leader writes to its log, and a log with something
-            // that the waiting consensus module has not read does not end.
+            // Pause the next leader's service too. Once it joins, the leader writes to its log, and a log with entries
+            // that the waiting consensus module has not read never ends.
             held = memberId -> memberId != first;
             cluster.abort(first);
             final AtomicInteger follower = new AtomicInteger(NOBODY);
@@ -45,7 +45,8 @@ class EndedLogTest {
             final int waiting = follower.get();
 
             final int second = 3 - first - waiting;
-            // Its service may go on as soon as nobody hears it. A held thread would delay the end by seconds.
+            // Release the leader's service once it is cut off, because a paused thread would delay the shutdown by
+            // seconds.
             final ExchangeNode ending = cluster.node(second);
             final CompletableFuture<Void> aborted = CompletableFuture.runAsync(() -> cluster.abort(second));
             ending.awaitTermination();
@@ -53,7 +54,7 @@ class EndedLogTest {
             aborted.join();
             cluster.startAll();
             ExchangeTestCluster.await("the next leader", () -> cluster.isLeading(first) || cluster.isLeading(second));
-            // A driver lets subscribers join the log of a leader that is gone for some seconds more.
+            // A media driver lets subscribers join a dead leader's log for a few more seconds.
             ExchangeTestCluster.await("the end of the log", () -> firstLog.containsAll(logs(cluster, waiting)));
             held = memberId -> false;
 
@@ -74,7 +75,7 @@ class EndedLogTest {
         return NOBODY;
     }
 
-    /** The leaders' logs that reach a member, by their sessions. */
+    /** Returns the session ids of the log images that a member is receiving. */
     private static Set<Integer> logs(final ExchangeTestCluster cluster, final int memberId) {
         final int streamId = ConsensusModule.Configuration.logStreamId();
         final Set<Integer> sessions = new HashSet<>();

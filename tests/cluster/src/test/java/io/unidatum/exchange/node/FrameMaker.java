@@ -11,8 +11,8 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Makes journal frames by hand as the state machine would: sequences, chained hash and positions are right, the content
- * follows from the sequence and a variant.
+ * Builds journal frames with valid sequences, chain hashes and positions. The content is derived from the sequence and
+ * a variant.
  */
 final class FrameMaker {
     static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + JournalFrameEncoder.BLOCK_LENGTH;

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Has the thread of a node's service stand still, for tests: it passes here in each of its cycles. */
+/** Lets tests pause a node's service thread, which calls this class in every duty cycle. */
 final class HoldableService {
     private HoldableService() {}
 

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The disk stays bounded while consumers acknowledge; while one does not, order entry stops before it is full. */
+/**
+ * Checks that disk usage stays bounded while consumers acknowledge, and that otherwise order entry stops before the
+ * disk is full.
+ */
 @Timeout(300)
 class HousekeepingTest {
     private static final long ONE = 100_000_000L;
@@ -76,7 +79,7 @@ class HousekeepingTest {
             HousekeepingFacts facts;
             Map<String, Object> health;
             do {
-                // Trimming may go on: what both say of one moment is compared.
+                // Trimming may be in progress, so retry until both reports describe the same state.
                 facts = node.housekeepingFacts();
                 health = node.health();
             } while (node.housekeepingFacts().journalStart() != facts.journalStart());
@@ -144,7 +147,7 @@ class HousekeepingTest {
         errors.expected();
     }
 
-    /** What lies behind the newest snapshots is bounded; how far a load gets while a slow disk takes one is not. */
+    /** Waits for any due snapshot. Otherwise the load could grow the log without bound while a slow disk writes it. */
     private void awaitSnapshotThatIsDue() {
         await("the snapshot that is due", () -> {
             final int leader = cluster.awaitLeader();

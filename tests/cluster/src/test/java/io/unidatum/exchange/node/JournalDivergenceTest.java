@@ -118,7 +118,7 @@ class JournalDivergenceTest {
         }
     }
 
-    /** Cuts the recording back and writes frames of another history behind it. */
+    /** Truncates the recording and appends frames from a different history. */
     private void appendForged(final long position, final long sequence, final long chainHash, final int frames)
             throws IOException {
         final JournalFixture fixture = new JournalFixture();
@@ -163,7 +163,7 @@ class JournalDivergenceTest {
         assertThat(spoiled).hasSize(1);
     }
 
-    /** The stream id stands at byte 16 of a frame's header, little-endian. */
+    /** The stream id is at byte 16 of a frame's header, little-endian. */
     private static boolean isJournal(final Path file) throws IOException {
         try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "r")) {
             bytes.seek(16);

@@ -52,13 +52,13 @@ final class JournalFixture implements AutoCloseable {
         start(folder.resolve("node"));
     }
 
-    /** Closes all and starts again on the same folder, or a copy of it. */
+    /** Restarts the driver and the archive on the node's folder. */
     void restart() throws IOException {
         stop();
         start(folder.resolve("node"));
     }
 
-    /** Copies the folder as it is, closes all and starts on the copy: what a kill would have left. */
+    /** Simulates a kill by copying the folder while the archive is running. */
     Path killAndCopy() throws IOException {
         final Path copy = folder.resolve("copy");
         final Path source = folder.resolve("node").resolve("archive");
@@ -93,7 +93,7 @@ final class JournalFixture implements AutoCloseable {
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(ctx.aeronDirectoryName));
     }
 
-    /** Opens the journal for a state. */
+    /** Opens the journal at the given point. */
     JournalWriter open(final long sequence, final long position, final long chainHash) {
         writer = new JournalWriter(
                 new JournalRecording(archiveContext(), YieldingIdleStrategy.INSTANCE, TimeUnit.SECONDS.toNanos(20)),
@@ -117,7 +117,7 @@ final class JournalFixture implements AutoCloseable {
         return AeronArchive.connect(archiveContext().controlResponseStreamId(999));
     }
 
-    /** How far the writer has read what the archive tells it. */
+    /** Returns the writer's position in the archive's control response stream. */
     long archiveAnswersRead() {
         final MutableLong position = new MutableLong(-1);
         final CountersReader counters = aeron.countersReader();

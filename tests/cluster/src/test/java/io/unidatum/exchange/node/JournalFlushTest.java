@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** At sync level 1 the journal is flushed for a snapshot, and a start copes with whatever is left of the rest. */
+/** At sync level 1 the journal is flushed for snapshots. A restart must tolerate any loss of the unflushed part. */
 class JournalFlushTest {
     private static final int SEGMENT = JournalLayout.TERM_LENGTH;
     private static final int LARGE = 8_000;
@@ -50,7 +50,7 @@ class JournalFlushTest {
         final JournalWriter writer = fixture.openAtStart();
         frames.make(writer, 1);
         ExchangeTestCluster.await("the first frame", () -> writer.recordedPosition() == frames.position());
-        // The archive has answered, so it has begun another cycle since it was told.
+        // A response proves that the archive has started another duty cycle since the notification.
         assertThat(fixture.frames()).hasSize(1);
 
         final Path events = folder.resolve("flushes.jfr");
@@ -83,7 +83,7 @@ class JournalFlushTest {
                 .hasMessageContaining(first.toString());
     }
 
-    /** Each time the journal was stopped in good order, so the catalog claims all of it. */
+    /** The journal is stopped cleanly each time, so the catalog lists its full length. */
     @Test
     void shouldWriteAgainWhatAPowerCutHasTakenFromAnyFile() throws IOException {
         fillTwoFiles(fixture.openAtStart(), frames);

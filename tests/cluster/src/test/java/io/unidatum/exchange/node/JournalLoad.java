@@ -7,7 +7,7 @@ import static io.unidatum.exchange.node.ExchangeTestCluster.accept;
 import io.unidatum.exchange.node.service.ServiceFacts;
 import io.unidatum.exchange.sbe.common.Side;
 
-/** Fills the journal fast for tests: mass quotes, each of which takes a whole ladder of orders out of the book. */
+/** Fills the journal quickly with mass quotes, each of which replaces a whole ladder of orders. */
 final class JournalLoad implements AutoCloseable {
     private static final long ONE = 100_000_000L;
     private static final int LEVELS = 20;
@@ -42,7 +42,7 @@ final class JournalLoad implements AutoCloseable {
         awaitFollowers();
     }
 
-    /** Lets the log grow, and the journal not: commands that are rejected. */
+    /** Sends commands that are rejected, which grows the Raft log but not the journal. */
     void sendRejected() {
         for (int i = 0; i < WINDOW; i++) {
             final long price = (90 + sent++ % 2) * ONE;
@@ -55,7 +55,7 @@ final class JournalLoad implements AutoCloseable {
         awaitFollowers();
     }
 
-    /** So many nodes on a small machine do not all keep up. */
+    /** Waits for the followers, which can fall behind on a small machine. */
     private void awaitFollowers() {
         final long position = cluster.node(cluster.awaitLeader()).facts().journalPosition();
         ExchangeTestCluster.await("the other members to keep up", () -> {
@@ -69,7 +69,7 @@ final class JournalLoad implements AutoCloseable {
         });
     }
 
-    /** Acknowledges all that the leader's journal has. */
+    /** Acknowledges the leader's journal up to its end. */
     void acknowledge(final String consumer) {
         final ServiceFacts facts = cluster.node(cluster.awaitLeader()).facts();
         accept(adapter, TestCommands.acknowledge(consumer, facts.lastSequence(), facts.journalPosition()));

@@ -136,7 +136,7 @@ class JournalWriterTest {
         frames.make(writer, 1);
         writer.awaitRecorded();
 
-        // The archive asks now and then whether the writer is alive, and gives it up once its questions pile up.
+        // The archive pings the writer periodically, and closes the session if the pings are not read.
         final long readBefore = fixture.archiveAnswersRead();
         final long deadlineNs = System.nanoTime() + 30_000_000_000L;
         while (fixture.archiveAnswersRead() == readBefore && System.nanoTime() < deadlineNs) {

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** With heartbeats that nobody would wait for, only the end of the leader's process can have told. */
+/** The heartbeat timeout is very long here, so a failover proves that the leader's process exit was detected. */
 class LeaderLossTest {
     private static final long HEARTBEAT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(5);
 
@@ -49,7 +49,7 @@ class LeaderLossTest {
         }
     }
 
-    /** The candidate that it voted for may have won: with this member's help the old leader could commit beside it. */
+    /** The member's candidate may have won, so the member must not help the old leader to commit. */
     @Test
     void shouldElectAgainBeforeAMemberTakesPartThatHasVotedInALaterTerm() {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(3)) {

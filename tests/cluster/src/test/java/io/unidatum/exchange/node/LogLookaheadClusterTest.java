@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The log of a real cluster does hand its fragments over where the commands that come next can be found. */
+/** Checks that the lookahead finds upcoming commands in a real cluster's log buffers. */
 @Timeout(120)
 class LogLookaheadClusterTest {
     private static final long ONE = 100_000_000L;
@@ -31,8 +31,8 @@ class LogLookaheadClusterTest {
                         return gateway.offer(order);
                     });
                 }
-                // Answers may be dropped while this thread waits for a processor. The one that is asked for again comes
-                // after all commands before it.
+                // Responses may be dropped while this thread is descheduled. This last command is retried, and executes
+                // after all the others.
                 final long last =
                         ExchangeTestCluster.accept(gateway, order(COMMANDS)).lastSequence();
                 ExchangeTestCluster.await(

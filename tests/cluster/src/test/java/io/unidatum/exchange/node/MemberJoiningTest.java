@@ -32,8 +32,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A member that has lost its data, or a part of it, comes back by being started. In order: the cluster's log grows, and
- * is trimmed before the second test.
+ * Checks that a member that has lost some or all of its data recovers on restart. The tests run in order, because the
+ * log is trimmed before the second.
  */
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -80,7 +80,7 @@ class MemberJoiningTest {
         assertThatJournalsAreTheSame();
     }
 
-    /** A long copy: meanwhile the others take snapshots, and delete the log up to them. */
+    /** During a slow copy, the members take snapshots and trim the log. */
     @Test
     @Order(2)
     @Slow
@@ -113,7 +113,7 @@ class MemberJoiningTest {
     @Order(3)
     @Slow
     void shouldRejoinWithoutItsDataWhereLogAndJournalAreTrimmed() {
-        // The member that was restored has the journal from its start on, until the next snapshot.
+        // The restored member keeps its journal from the beginning until the next snapshot.
         cluster.takeSnapshot();
         for (int i = 0; i < cluster.size(); i++) {
             final ExchangeNode node = cluster.node(i);
@@ -248,7 +248,7 @@ class MemberJoiningTest {
         IoUtil.delete(cluster.dataDir(memberId).toFile(), false);
     }
 
-    /** As a disk that lost the journal's files, and kept the archive's list of them. */
+    /** Deletes the journal's segment files but keeps the archive's catalog. */
     private static void deleteJournal(final int memberId, final long recordingId) throws IOException {
         try (DirectoryStream<Path> files =
                 Files.newDirectoryStream(cluster.dataDir(memberId).resolve("archive"), recordingId + "-*.rec")) {
@@ -303,7 +303,7 @@ class MemberJoiningTest {
                 side == Side.SELL ? FIRST_ACCOUNT : FIRST_ACCOUNT + 1, DEC_USD, side, price * ONE, ONE);
     }
 
-    /** Not the one that was started last: what the leader sent it to catch up lingers for some seconds. */
+    /** Picks a follower other than the last one started, whose catch-up replay lingers for a few seconds. */
     private static int follower() {
         final int next = (cluster.awaitLeader() + 1) % cluster.size();
         return next == started ? (next + 1) % cluster.size() : next;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Who may connect to the cluster, and speak for whom. */
+/** Tests the authentication and authorisation of cluster sessions. */
 class NodeAuthenticationTest {
     private static ExchangeTestCluster cluster;
 
@@ -53,7 +53,7 @@ class NodeAuthenticationTest {
         }
     }
 
-    /** Aeron takes a message for that session's whose id stands in it, whoever sent it. */
+    /** Aeron trusts the session id in a message, regardless of the sender. */
     @Test
     void shouldNotLetAGatewaySpeakForAnOperatorOrAnAdapter() {
         try (TestSession operator = cluster.connect(cluster.operatorKey());

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a node starts, says why it cannot, and ends. */
+/** Tests a node's start-up, start-up errors and shutdown. */
 @Timeout(60)
 class NodeStartTest {
     @RegisterExtension
@@ -162,7 +162,7 @@ class NodeStartTest {
     }
 
     private void stopJournalRecording() {
-        // By the node's own media driver: from outside nobody can.
+        // Use the node's own media driver, because remote archive clients are read-only.
         try (Aeron aeron =
                         Aeron.connect(new Aeron.Context().aeronDirectoryName(cluster.context(0).aeronDirectoryName));
                 AeronArchive archive = AeronArchive.connect(new AeronArchive.Context()

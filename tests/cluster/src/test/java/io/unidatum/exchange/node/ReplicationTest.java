@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Three members, one state, one journal. */
+/** Checks that three members produce the same state and the same journal. */
 @Timeout(120)
 class ReplicationTest {
     private static final long ONE = 100_000_000L;
@@ -154,7 +154,7 @@ class ReplicationTest {
         cluster.stop(follower);
         cluster.start(follower);
         cluster.awaitSameJournals();
-        // Its event holds the hash of the state: of that which came from the snapshot, and of that which did not.
+        // The state hash event must be the same on members that loaded the snapshot and those that did not.
         recordStateHash();
         cluster.stopAll();
         cluster.startAll();

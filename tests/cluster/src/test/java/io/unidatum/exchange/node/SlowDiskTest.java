@@ -17,10 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Every write to one node's disk takes long, log and journal alike: orders are taken all the same, nobody is deposed
- * for it, and nothing is missing afterwards.
- */
+/** Delays every log and journal write on one node. Orders must still be accepted, with no election and no data loss. */
 @Timeout(120)
 class SlowDiskTest {
     private static final int NONE = -1;
@@ -65,7 +62,7 @@ class SlowDiskTest {
                 accept(gateway, TestCommands.limitOrder(FIRST_ACCOUNT + i % 2, DEC_USD, side, ONE, ONE / 100));
             }
         }
-        // A follower's write can come after the answers: the other two are a quorum.
+        // A follower's write can come after the responses: the other two are a quorum.
         ExchangeTestCluster.await("a write to the slow disk", () -> slowWrites.get() > 0);
         assertThat(cluster.awaitLeader()).isEqualTo(leader);
         assertThat(cluster.node(leader).health()).containsEntry("elections", elections);

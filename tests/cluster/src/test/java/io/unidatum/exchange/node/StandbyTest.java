@@ -35,7 +35,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A second site follows a first, and takes over. In order: each test goes on where the one before it has ended. */
+/** Tests a second site that follows the first and then takes over. The tests run in order and build on each other. */
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Slow
@@ -120,7 +120,7 @@ class StandbyTest {
         STANDBYS[0].close();
         trade(first);
         first.awaitSameJournals();
-        // The end of a session moves the cluster's time, without an event.
+        // Closing a session advances the cluster time without writing an event.
         await(
                 "the end of all sessions",
                 () -> first.node(first.awaitLeader()).facts().sessions() == 0);

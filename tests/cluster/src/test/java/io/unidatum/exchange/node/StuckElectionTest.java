@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A service that never joins the new leader's log. Here its thread stands still, which is the same to the node's
- * consensus module as a service that failed.
+ * Tests a service that never joins the new leader's log. Its thread is paused, which the consensus module cannot
+ * distinguish from a failure.
  */
 @Slow
 class StuckElectionTest {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What happens while a snapshot is being written, however long that takes. */
+/** Tests the cluster's behaviour during an arbitrarily slow snapshot. */
 @Timeout(120)
 class UnfinishedSnapshotTest {
     private static final long ONE = 100_000_000L;
@@ -61,7 +61,7 @@ class UnfinishedSnapshotTest {
         cluster.start(leader);
         awaitEqualSnapshots(1);
 
-        // This member has entered the snapshot after a later term.
+        // This member's recording log has the snapshot's entry after that of a later term.
         final int follower = 3 - leader - next;
         cluster.stop(follower);
         cluster.start(follower);

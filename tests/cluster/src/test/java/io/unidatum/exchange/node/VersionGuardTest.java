@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a node of an older build does when newer ones switch to a version that it does not know. */
+/** Tests an older node when the cluster switches to an encoding version that it does not support. */
 @Timeout(60)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class VersionGuardTest {
@@ -35,7 +35,7 @@ class VersionGuardTest {
         cluster.close();
     }
 
-    /** After the others: the node does not run any more. */
+    /** Runs last, because it stops the node. */
     @Test
     @Order(Integer.MAX_VALUE)
     void shouldStopWhereNewerBuildsGoOn() throws InterruptedException {
@@ -64,7 +64,7 @@ class VersionGuardTest {
                     .isEqualTo(RejectReason.UNSUPPORTED_VERSION);
             accept(operator, TestCommands.setEncodingVersion(EncodingVersions.LAST));
         }
-        // A node renews what it says of itself 20 times a second.
+        // A node refreshes its health report only 20 times a second.
         ExchangeTestCluster.await("the switch in the node's health", () -> Integer.valueOf(EncodingVersions.LAST)
                 .equals(cluster.node(0).health().get("encodingVersion")));
         assertThat(cluster.node(0).health()).containsEntry("knownEncodingVersion", EncodingVersions.LAST);

@@ -36,7 +36,7 @@ class LargeBlockTest {
         assertFindsTheDeposits(content);
     }
 
-    /** It has both the most outputs and the most bytes that a block can have. */
+    /** The block has both the maximum number of outputs and the maximum size. */
     @Test
     void shouldReadAFullBitcoinBlock() throws Exception {
         final String address = TestNetwork.bitcoinAddress(1);

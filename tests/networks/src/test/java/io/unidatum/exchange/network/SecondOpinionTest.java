@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
- * What is signed here, as ethers and bitcoinjs-lib read it; {@code make test-chains} installs them and sets {@code
- * SECOND_OPINIONS} to their folder.
+ * Verifies our signed transactions with ethers and bitcoinjs-lib. {@code make test-chains} installs them and sets
+ * {@code SECOND_OPINIONS} to their folder.
  */
 @EnabledIfEnvironmentVariable(named = "SECOND_OPINIONS", matches = ".+")
 class SecondOpinionTest {
@@ -113,7 +113,7 @@ class SecondOpinionTest {
                     .split(" ", 4);
             assertThat(answer[0] + " " + answer[1]).isEqualTo(signed.id() + " true");
             assertThat(" " + answer[3]).isEqualTo(expected.toString());
-            // What a fee is paid for is never less than what nodes count.
+            // The size used for the fee must never be less than the size that nodes compute.
             final int size = BitcoinTransfer.size(
                     inputs.size(),
                     outputs.stream().map(BitcoinTransfer.Output::address).toList(),
@@ -122,7 +122,7 @@ class SecondOpinionTest {
         }
     }
 
-    /** As the wallet program of a cold address does it. */
+    /** Signs the PSBT as a cold wallet's software would. */
     @Test
     void shouldWriteAPsbtThatOthersSign() throws IOException {
         final BigInteger secret =

@@ -8,8 +8,8 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /**
- * Benchmarks measure book, state machine, cluster and ledger; they know no launcher, gateway or publisher. The one of
- * the whole exchange sees it from outside, as drills do.
+ * Benchmarks of the book, state machine, cluster and ledger must not depend on the launcher, gateway or publisher. The
+ * end-to-end benchmark uses only public interfaces, as drills do.
  */
 @AnalyzeClasses(packages = "io.unidatum.exchange.benchmarks", importOptions = ImportOption.DoNotIncludeTests.class)
 class BenchmarkDependencyTest {

@@ -128,7 +128,7 @@ class DependencyDirectionTest {
     @ArchTest
     static final ArchRule DEVNET_IS_NOBODYS_DEPENDENCY_BUT_THE_LAUNCHERS = nobodyButLauncherUses("devnet");
 
-    /** Anvil is somebody else's program, which drills use from outside as they do PostgreSQL. */
+    /** Anvil is a third-party program, which drills run externally as they do PostgreSQL. */
     @ArchTest
     static final ArchRule ANVIL_IS_FOR_THE_LAUNCHER_AND_DRILLS = nobodyButLauncherUses("anvil", ROOT + "drills..");
 

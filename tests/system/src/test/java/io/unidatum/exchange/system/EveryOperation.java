@@ -15,10 +15,10 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Asks a running exchange everything that docs/openapi.yaml describes, and compares requests and answers with it. */
+/** Calls every operation in docs/openapi.yaml on a running exchange, and validates the requests and responses. */
 final class EveryOperation {
     private static final ObjectMapper JSON = new ObjectMapper();
-    /** Nobody else here trades for it. */
+    /** No other test trades for this account. */
     private static final long ACCOUNT = 1005;
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -28,7 +28,7 @@ final class EveryOperation {
     private final RunningExchange exchange;
     private final ApiDescription description = new ApiDescription();
     private final Set<String> missing = description.operations();
-    /** Account of who is logged in; null for nobody. */
+    /** The logged-in user's account, or null. */
     private String session;
 
     private String cookie;
@@ -37,7 +37,7 @@ final class EveryOperation {
         this.exchange = exchange;
     }
 
-    /** Asks for everything, and returns the operations that were not asked for. */
+    /** Calls the operations, and returns any documented ones that were missed. */
     Set<String> ask(final String tradeId) throws IOException, InterruptedException {
         askMarkets();
         askOrders();
@@ -121,7 +121,7 @@ final class EveryOperation {
                         "{'asset':'DEC','amount':'25','address':'" + address + "','max_fee':'0.01'}")
                 .path("withdrawal_id")
                 .asText();
-        // Paid to the account's own address: the withdrawal is a deposit, too.
+        // The withdrawal goes to the account's own address, so it also appears as a deposit.
         Await.until(
                 "the deposit",
                 SOON,
@@ -178,7 +178,7 @@ final class EveryOperation {
         ask("DELETE", webhooks + "/{id}", "", null, id);
     }
 
-    /** From nothing to an API key, as a browser does it. */
+    /** Signs up and creates an API key, as a browser would. */
     private void askPeople() throws IOException, InterruptedException {
         final String people = "/api/v1/people";
         final String secret = "'password':'a long and quiet sentence'";

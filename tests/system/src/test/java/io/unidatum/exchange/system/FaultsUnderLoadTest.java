@@ -78,7 +78,7 @@ class FaultsUnderLoadTest {
             funds.start(FUNDS_PAUSE_MS);
             inject(session);
             funds.stop();
-            // Before custody: while a withdrawal is being paid, the chain is ahead of the records.
+            // Check funds before custody, because the chain is ahead of the records while a withdrawal is being paid.
             new FundsJudge(exchange, TIMEOUT).judge(funds, session.verdict());
             session.withCustody();
             assertThat(session.judge().violations()).isEmpty();

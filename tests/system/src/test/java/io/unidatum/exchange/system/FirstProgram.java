@@ -26,7 +26,7 @@ record FirstProgram(String source, String command, String output) {
         return new FirstProgram(first(SOURCE, text), first(COMMAND, text), first(OUTPUT, text));
     }
 
-    /** Does what the page says, in a folder that has the module as the repository's does. */
+    /** Follows the page's instructions in a folder that links to the module. */
     void shouldPrintWhatThePageSays(final Path folder, final String module) throws IOException, InterruptedException {
         Files.createSymbolicLink(
                 folder.resolve(module), Path.of("../..").resolve(module).toRealPath());

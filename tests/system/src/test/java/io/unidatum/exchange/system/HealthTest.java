@@ -19,13 +19,13 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** {@code /health} names a process for as long as it is dead, and clears after its return. */
+/** Checks that {@code /health} reports a failed process until it is running again. */
 @Slow
 @ExtendWith(SharedExchange.class)
 class HealthTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** More than the 10 s after which a media driver gives up a client that says nothing. */
+    /** Exceeds the media driver's client liveness timeout of 10 s. */
     private static final Duration DRIVER_TIMEOUT = Duration.ofSeconds(12);
 
     private final RunningExchange exchange;
@@ -56,8 +56,7 @@ class HealthTest {
             Await.until("health says that orders are not accepted", TIMEOUT, () -> !exchange.health()
                     .path("accepting_orders")
                     .asBoolean(true));
-            // An order of the first seconds waits for a new leader, and may have been sent: 504, in doubt. Then it is
-            // 503.
+            // At first, orders wait for a new leader and fail with 504 (in doubt). Later ones fail with 503.
             Await.until("orders are refused with 503", TIMEOUT, () -> {
                 final Trader.Answer answer = order();
                 assertThat(answer.status()).as(answer.toString()).isIn(503, 504);
@@ -80,7 +79,7 @@ class HealthTest {
         return exchange.trader(1003).place(Trader.limit("DEC/USD", "buy", "1", "1"));
     }
 
-    /** Kills processes at once; each one's component must be named while they are held dead. */
+    /** Kills the processes together, and checks that health reports each component while it is down. */
     private void killAndWatch(final Map<String, String> componentByProcess) {
         final Set<String> processes = componentByProcess.keySet();
         final Kill kill = new Kill(exchange, "watched", List.copyOf(processes));
@@ -108,7 +107,7 @@ class HealthTest {
             case "postgres" -> isPostgresThere();
             case "decoin-devnet" -> exchange.decoin().get("/health").isObject();
             case "market-data" -> isUp(exchange.marketDataHealth(0));
-            // These answer while they still start.
+            // These processes respond before they are ready, so check their status.
             case "ledger" -> isUp(exchange.ledgerHealth(0));
             case "ledger-1" -> isUp(exchange.ledgerHealth(1));
             default ->

@@ -21,7 +21,7 @@ record ManualPage(Path file, String prose, List<String> code) {
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
-    /** All pages: those of the top folder and of docs/, and what deploy/ says of itself. */
+    /** Returns all pages of the manual, including those in the root and deploy folders. */
     static List<ManualPage> all() throws IOException {
         final List<ManualPage> pages = new ArrayList<>();
         for (final String folder : List.of("", "docs", "deploy/observability")) {
@@ -61,7 +61,7 @@ record ManualPage(Path file, String prose, List<String> code) {
         return path.isEmpty() ? file : file.resolveSibling(path).normalize();
     }
 
-    /** Names that links use for the headings, made as GitHub does. */
+    /** Returns the headings' anchors, generated as GitHub does. */
     Set<String> anchors() {
         final Set<String> anchors = new HashSet<>();
         final Matcher headings = HEADING.matcher(prose);

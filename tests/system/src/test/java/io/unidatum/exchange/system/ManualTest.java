@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** What the manual names is there: pages, headings, classes, make's targets, and commands with their options. */
+/** Checks that the pages, headings, classes, make targets, commands and options named in the manual exist. */
 class ManualTest {
     private static final Pattern CLASS = Pattern.compile("[A-Z][a-z]+(?:[A-Z][a-z]*)+");
     private static final Pattern FILE = Pattern.compile("[\\w./-]+\\.(?:xml|md|yaml|yml|js|ts)");
@@ -147,7 +147,7 @@ class ManualTest {
                 assertThat(numbersOfRow(measured, row)).as(headline).containsSequence(numbersOfRow(figures, headline)));
     }
 
-    /** The numbers behind the first cell of the first row that begins so. */
+    /** Returns the numbers after the first cell of the first row with the given prefix. */
     private static List<String> numbersOfRow(final String text, final String start) {
         final String row = text.lines()
                 .filter(line -> line.startsWith("| " + start))
@@ -169,7 +169,7 @@ class ManualTest {
         return printed.toString();
     }
 
-    /** What is wrong with a call of the command; nothing if it is right. */
+    /** Describes the error in a command line, if there is one. */
     private static String problemOf(final CommandLine exchange, final String... words) {
         CommandLine command = exchange;
         for (final String word : words) {

@@ -12,14 +12,14 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the rules and the dashboard in {@code deploy/observability} ask the exchange for. */
+/** The metrics that the rules and the dashboard in {@code deploy/observability} query. */
 final class ObservedMetrics {
     private static final Path FOLDER = Path.of("../../deploy/observability");
     private static final Pattern GROUPING = Pattern.compile("\\b(by|without|on|ignoring)\\s*\\([^)]*\\)");
     private static final Pattern SELECTOR = Pattern.compile("(?<![\\w:.\"])([a-zA-Z_:][\\w:]*)\\s*(\\{[^}]*}|\\()?");
     private static final Pattern MATCHER = Pattern.compile("(\\w+)=(\"[^\"]*\")");
     private static final Set<String> WORDS = Set.of("and", "or", "unless", "bool", "offset");
-    /** Prometheus makes these itself. */
+    /** Metrics that Prometheus generates itself. */
     private static final Set<String> OWN_METRICS = Set.of("up", "ALERTS");
 
     /** `run` has no backups, second site or webhook sender: the tests of those parts cover these. */
@@ -57,10 +57,10 @@ final class ObservedMetrics {
     }
 
     /**
-     * Looks for what is asked for and is not there: metrics, and values of labels.
+     * Finds the metrics and label values that are queried but not exported.
      *
-     * @param scraped what all processes answered to {@code /metrics}.
-     * @return what is missing, with the expression that it is in.
+     * @param scraped the {@code /metrics} responses of all processes.
+     * @return each missing item with the expression that uses it.
      */
     static List<String> missingIn(final String scraped) throws IOException {
         final Set<String> recorded = new TreeSet<>(OWN_METRICS);

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who reads docs/order-book.md gets a program that works, with the library and what it needs alone. */
+/** Checks that the example in docs/order-book.md runs with only the library and its dependencies. */
 class OrderBookLibraryTest {
     @Test
     void shouldRunTheFirstProgramAsTyped(@TempDir final Path folder) throws Exception {

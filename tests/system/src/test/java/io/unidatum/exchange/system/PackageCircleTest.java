@@ -9,8 +9,8 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /**
- * No package depends on itself by way of others, those of benchmarks and tools included; and the gateway's protocols
- * are translations of its core.
+ * Checks that there are no package cycles, including in benchmarks and tools, and that the gateway's protocols only
+ * adapt its core.
  */
 @AnalyzeClasses(
         packages = "io.unidatum.exchange",
@@ -30,7 +30,7 @@ class PackageCircleTest {
             .dependOnClassesThat()
             .resideInAnyPackage(GATEWAY + "protocol..", GATEWAY + "ops..");
 
-    /** The binary port hands commands and private events on as they come, without a copy of each. */
+    /** The binary port forwards commands and private events without copying them. */
     private static final String DIRECT =
             GATEWAY + "protocol.binary\\.(PendingResponse|BinaryCommandHandler|MessageEncoder|PrivateEvents)(\\$.*)?";
 

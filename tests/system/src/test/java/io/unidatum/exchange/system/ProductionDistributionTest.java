@@ -56,7 +56,7 @@ class ProductionDistributionTest {
         assertThat(process.waitFor()).isEqualTo(2);
     }
 
-    /** Names without versions. */
+    /** Returns the jars' names without their versions. */
     private static List<String> jars() throws IOException {
         try (Stream<Path> files = Files.list(DISTRIBUTION.resolve("lib"))) {
             return files.map(file -> file.getFileName().toString().replaceFirst("-[0-9].*", ""))

@@ -40,11 +40,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A customer checks real proofs, and forged ones, with the program and with the page. */
+/** Verifies genuine and forged proofs with both the customer's program and the web page. */
 @ExtendWith(SharedExchange.class)
 class ProofOfReservesTest {
     private static final Duration SOON = Duration.ofSeconds(60);
-    /** Neither the load nor the demonstration trades for it. */
+    /** Neither the load nor the demo uses this account. */
     private static final long ACCOUNT = 1058;
 
     private static final long FIRM = 1059;
@@ -61,7 +61,7 @@ class ProofOfReservesTest {
 
     private record Forgery(String reason, Consumer<ObjectNode> change) {}
 
-    /** An open order holds a part of the balance, which counts all the same. */
+    /** Places an order first, because the proof must include held funds. */
     @BeforeAll
     static void awaitAProof(final RunningExchange shared) {
         exchange = shared;
@@ -173,7 +173,7 @@ class ProofOfReservesTest {
         assertThat(newest.path("reserves").toString()).contains("decoin");
         assertThat(newest.path("reserves")).allSatisfy(reserve -> {
             assertThat(reserve.path("signature").isTextual()).isTrue();
-            // The development wallets have more USD than 64 bits count.
+            // The development wallets' USD total does not fit in 64 bits.
             assertThat(reserve.path("amount").asText()).matches("[0-9.]+").isNotEqualTo("92233720368.54775807");
             if (reserve.has("public_key")) {
                 assertThat(isSignedOnDecoin(reserve, message)).isTrue();

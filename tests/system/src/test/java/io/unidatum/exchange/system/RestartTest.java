@@ -24,7 +24,7 @@ class RestartTest {
         SharedExchange.createMarket(exchange, 42, "BTC/ETH", "DEC/USD");
     }
 
-    /** A launcher that was killed leaves its processes behind: the next one ends them, and starts from the log. */
+    /** A killed launcher leaves orphaned processes. The next launcher stops them and recovers from the log. */
     @Test
     void shouldBeAsItWasAfterItsLauncherWasKilled() {
         final Trader seller = exchange.trader(SELLER);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Whoever is woken by an alarm finds it in the runbook, under its name. */
+/** Checks that every alert has a runbook entry of the same name. */
 class RunbookTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([A-Z][A-Za-z]+)`(?: \\*)? \\|");
 

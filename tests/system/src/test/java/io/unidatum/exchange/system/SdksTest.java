@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code clients/build} makes, used as its packages are installed, and a program that only has the address. */
+/** Tests the installed packages from {@code clients/build}, and a program that knows only the exchange's URL. */
 @Needs({Tool.NODE, Tool.PYTHON})
 @ExtendWith(SharedExchange.class)
 class SdksTest {
@@ -107,7 +107,7 @@ class SdksTest {
                 new FutureTask<>(() -> run(ENVIRONMENT, "node", BUILT + "/test/auction.js")));
         traders.forEach(trader -> new Thread(trader).start());
         try {
-            // Each places its ask last.
+            // Each trader places its ask last.
             Awaitility.await()
                     .until(() -> traders.stream().anyMatch(FutureTask::isDone)
                             || exchange.trader(1001)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * Classes run in any order, so a test that asserts on a whole book creates its own market.
  */
 final class SharedExchange implements ParameterResolver {
-    /** Nothing runs long enough here to earn back what the second compiler costs. */
+    /** The processes are too short-lived to benefit from the C2 compiler. */
     private static final Map<String, String> QUICK_START = Map.of("EXCHANGE_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
 
     /** Runs until the last test has ended. */

@@ -13,9 +13,9 @@ import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** Makes a passkey as a device does, which has checked who holds it. */
+/** A software WebAuthn authenticator that creates user-verified passkeys. */
 final class SoftwarePasskey {
-    /** User present and verified, key included. */
+    /** The flags for user present, user verified, and credential data included. */
     private static final byte FLAGS = 0x45;
 
     private static final int COORDINATE = 32;
@@ -23,10 +23,10 @@ final class SoftwarePasskey {
     private SoftwarePasskey() {}
 
     /**
-     * Makes one.
+     * Creates a passkey.
      *
-     * @param options that the exchange gave.
-     * @param origin of the page.
+     * @param options the exchange's creation options.
+     * @param origin the page's origin.
      * @return the credential as JSON, with single quotes.
      */
     static String make(final JsonNode options, final String origin) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From REST to PostgreSQL, Redis, the WebSocket and the DeCoin chain. */
+/** Tests the whole system, from REST to PostgreSQL, Redis, the WebSocket feed and the DeCoin chain. */
 @ExtendWith(SharedExchange.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WholeSystemTest {
@@ -189,7 +189,8 @@ class WholeSystemTest {
         assertThat(database.pairs("SELECT kind_index, confirmed FROM settlement_wallets WHERE kind = 'custody'"))
                 .isEqualTo(database.pairs("SELECT account_id % 8, sum(available + held) FROM balances"
                         + " WHERE asset_id = 1 AND account_id <> 3 GROUP BY 1"));
-        // It compares the state machine with the ledger, and the wallets with the chain; a difference makes it fail.
+        // The command compares the state machine with the ledger, and the wallets with the chain; a difference makes it
+        // fail.
         exchange.run(0, "reconcile");
     }
 

@@ -4,11 +4,10 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 
 /**
- * Leaves out what lies in {@code tools/benchmarks}: some is in the package of what it measures, and it may use all
- * parts of the exchange. The fixtures that they use are left out, too.
+ * Excludes {@code tools/benchmarks} and its fixtures. Benchmarks may use any part of the exchange, and some share the
+ * package of the code that they measure.
  */
 public final class WithoutBenchmarks implements ImportOption {
-    /** Creates the option. */
     public WithoutBenchmarks() {}
 
     @Override

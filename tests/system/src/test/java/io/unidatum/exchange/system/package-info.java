@@ -1,6 +1,5 @@
 /**
- * Tests over the running whole: each starts the exchange as a user does, as separate processes from the distribution,
- * and looks at it from outside through its public interfaces.
+ * System tests. They run the distribution as separate processes, as a user does, and use only its public interfaces.
  *
  * <p>Start with {@link io.unidatum.exchange.drills.exchange.RunningExchange}.
  */

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a disk is scarce, and what is counted. */
+/** Tests the measurement of disk usage and the detection of low space. */
 class DiskWatchTest {
     private static final long PLENTY = 1_000_000;
 

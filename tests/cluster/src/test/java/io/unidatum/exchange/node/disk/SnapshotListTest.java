@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which snapshots a node could start from, and when another one is due. */
+/** Tests which snapshots are usable for recovery, and when the next one is due. */
 class SnapshotListTest {
     private static final long HOUR = TimeUnit.HOURS.toNanos(1);
     private static final int MODULE = -1;
@@ -33,7 +33,7 @@ class SnapshotListTest {
             log.appendTerm(7, 0, 0, 100);
             take(log, 1_000, 11, 10, 200);
             take(log, 2_000, 13, 12, 300);
-            // The service's part of the third has not been entered yet.
+            // The third snapshot has no service entry yet.
             log.appendSnapshot(15, 0, 0, 3_000, 400, MODULE);
         }
         final SnapshotList list = SnapshotList.read(folder);

@@ -67,7 +67,7 @@ class LogFlowControlTest {
         assertThat(sendAll(MS)).isEqualTo(TERM + WINDOW);
     }
 
-    /** A sender that always has more to send than it may, for a while. */
+    /** Simulates a sender that is limited only by flow control, for the given duration. */
     private long sendAll(final long ns) {
         final long endNs = nowNs + ns;
         do {

@@ -29,7 +29,7 @@ class LogInvitationTest {
     @TempDir
     Path folder;
 
-    /** For a driver whose clock stands still it is never time for a second setup frame: what comes is an invitation. */
+    /** With its clock frozen, the driver never repeats its setup frame, so any further frame is an invitation. */
     @Test
     @Timeout(30)
     void shouldInviteAFollowerAgainAndAgainThatMissedTheFirstFrame() throws Exception {
@@ -54,7 +54,7 @@ class LogInvitationTest {
         }
     }
 
-    /** For a driver whose clock is slow the election is young, however long a busy machine takes for this. */
+    /** The driver's clock is slowed, so that the election counts as recent even on a busy machine. */
     @Test
     @Timeout(30)
     void shouldLetAFollowerBeginAtTheStartWhenTheLeaderHasBegunToWrite() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A replay and, far ahead of it, the live log, which another follower keeps up with. */
+/** Tests a receiver that has both a replay and the live log, which another follower has moved far ahead. */
 class LogReceiverTest {
     private static final int STREAM_ID = 100;
     private static final String LOG = "|session-id=7|term-length=1m|init-term-id=0|term-id=0|term-offset=";
@@ -91,7 +91,7 @@ class LogReceiverTest {
                 .get();
     }
 
-    /** How many keep up with the live log, as far as the leader knows. */
+    /** Returns the leader's count of the receivers that keep up with the live log. */
     private long receivers() {
         final CountersReader counters = leader.countersReader();
         final MutableLong count = new MutableLong();

@@ -70,7 +70,7 @@ class PeerWatchTest {
         }
     }
 
-    /** Nobody listens on the first port; the second is where the host's name leads later. */
+    /** The peer first resolves to a closed port, and later to an open one. */
     @Test
     void shouldFindAPeerWhoseHostHasAnotherAddressNow() throws IOException {
         final AtomicInteger port = new AtomicInteger(consensusPort(0));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What counts as progress; a real node is ended by StuckElectionTest. */
+/** Tests the detection of progress in an election. StuckElectionTest covers the termination of a real node. */
 class StuckElectionSamplesTest {
     private final StuckElection election = new StuckElection(3);
 
@@ -38,7 +38,9 @@ class StuckElectionSamplesTest {
         assertThat(looks(100, "CLOSED", 0, 0)).isFalse();
     }
 
-    /** Whether it was stuck at any of them, each with so many new steps and so many bytes more. */
+    /**
+     * Takes samples that each advance by the given steps and bytes, and returns whether any found the election stuck.
+     */
     private boolean looks(final int times, final String state, final int steps, final int bytes) {
         boolean isStuck = false;
         for (int i = 1; i <= times; i++) {

@@ -138,7 +138,7 @@ class FolderCheckTest {
 
     @Test
     void shouldAcceptStaleChecksumsOnceAfterARollbackButNoChangedTerm() throws IOException {
-        // The previous release deletes the note, and leaves anything in the bytes that it does not use.
+        // The previous release deletes the damage marker, and leaves arbitrary data in the bytes that it does not use.
         Files.delete(self.dataDir().resolve("damaged"));
         flip(terms, RecordingLog.CHECKSUM_OFFSET * Byte.SIZE);
         write(vote, 96, new byte[SECTOR]);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** When a member without data may start, and what it must copy before. */
+/** Tests when a member without data may start, and what it must copy first. */
 class JoinDecisionTest {
     @Test
     void shouldFoundAClusterOnlyIfAllOthersSayThatTheyHaveNoData() {

@@ -9,7 +9,7 @@ import java.util.List;
 import org.agrona.concurrent.NoOpIdleStrategy;
 import org.junit.jupiter.api.Test;
 
-/** The timer is set to earlier times only, is always set again, and costs nothing at rest. */
+/** Checks that a pending timer is only moved earlier, is always rescheduled, and does no work when idle. */
 class DeadlineTimerTest {
     private final List<Long> setTo = new ArrayList<>();
     private long deadline = Long.MAX_VALUE;

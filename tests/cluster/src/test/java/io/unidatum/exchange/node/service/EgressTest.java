@@ -11,7 +11,7 @@ import org.agrona.concurrent.NoOpIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** A client that does not listen must not hold up the service. */
+/** Checks that a client that stops reading cannot block the service. */
 class EgressTest {
     private final Egress egress = new Egress(NoOpIdleStrategy.INSTANCE);
     private final UnsafeBuffer answer = new UnsafeBuffer(new byte[64]);

@@ -16,7 +16,7 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** What is found in a term of the log, be it commands or anything else. */
+/** Tests the lookahead on term buffers that hold commands or arbitrary data. */
 class LogLookaheadTest {
     private static final int TERM_LENGTH = 64 * 1024;
     private static final int HEADERS = DataHeaderFlyweight.HEADER_LENGTH + AeronCluster.SESSION_HEADER_LENGTH;

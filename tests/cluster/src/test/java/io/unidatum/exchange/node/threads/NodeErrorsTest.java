@@ -11,12 +11,12 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.Test;
 
-/** What the node learns of its components' ends. */
+/** Tests how a node detects the termination of its components. */
 class NodeErrorsTest {
     private final List<Throwable> fatal = Collections.synchronizedList(new ArrayList<>());
     private final NodeErrors errors = new NodeErrors(fatal::add);
 
-    /** As on a full disk: the write of an error to a mapped file faults, and the agent's thread ends of it. */
+    /** On a full disk, writing an error to a mapped file faults and kills the agent's thread. */
     @Test
     void shouldEndTheNodeWhenAComponentsErrorHandlerFails() throws InterruptedException {
         final Error fault = new InternalError("a fault occurred in an unsafe memory access operation");

@@ -77,7 +77,7 @@ class BitcoinAddressTest {
         assertThat(BitcoinAddress.script(address, BitcoinChain.MAIN)).isEmpty();
     }
 
-    /** Whatever a block has in it is read as no address, or as one that pays to just that. */
+    /** Any script must decode either to no address, or to an address with exactly that script. */
     @Test
     void shouldReadAnyScript() {
         final Random random = new Random(37);

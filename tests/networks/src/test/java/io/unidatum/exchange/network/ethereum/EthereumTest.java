@@ -21,12 +21,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What counts as an arrival, on a real node. Contracts are written in the machine's own code, as few instructions. */
+/** Tests deposit detection on a real node. The contracts are short sequences of EVM bytecode. */
 class EthereumTest {
     private static final String TOKEN = EthereumDevnet.TOKEN;
     private static final String TRANSFER = "ddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef";
 
-    /** Says that the caller has sent what the call's data says, like {@code transfer(address,uint256)}. */
+    /** Bytecode that emits a Transfer event from its call data, like {@code transfer(address,uint256)}. */
     private static final String TOKEN_CODE = "602435" + "5f52" + "600435" + "33" + "7f" + TRANSFER + "60205f" + "a3";
 
     private static final BigInteger FINNEY = BigInteger.TEN.pow(15);
@@ -72,7 +72,7 @@ class EthereumTest {
                         new Arrival(id, bob, "ETH", FINNEY));
     }
 
-    /** The transaction succeeds, and the innermost call shows no error: only the one around it was taken back. */
+    /** The transaction succeeds, and the innermost call shows no error: only the enclosing call was reverted. */
     @Test
     void shouldNotFindWhatWasTakenBack() throws IOException {
         final String id = anvil.send(null, FINNEY.shiftLeft(2), payingAndTakingBack(alice, FINNEY));
@@ -97,7 +97,7 @@ class EthereumTest {
         assertThat(newest(network).arrivals()).isEmpty();
     }
 
-    /** Anybody can send a transaction whose calls are hundreds deep: it must not hide what else is in the block. */
+    /** Any sender can nest calls hundreds deep, which must not hide the block's other transactions. */
     @Test
     void shouldReadABlockWithCallsOfAnyDepth() throws IOException {
         final String deep = "0x000000000000000000000000000000000000dee9";
@@ -130,7 +130,7 @@ class EthereumTest {
         assertThat(network.block(after.height() + 1)).isEmpty();
     }
 
-    /** The first of the accounts that every wallet program shows for these words. */
+    /** The expected addresses are the first that standard wallets derive from this mnemonic. */
     @Test
     void shouldDeriveAddressesAsWalletsDo() {
         assertThat(new Addresses(settings(true)).deposit(0)).isEqualTo("0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266");
@@ -145,7 +145,7 @@ class EthereumTest {
         return TestNetwork.settings(List.of(anvil.url()), "\"traces\": " + traces + ",");
     }
 
-    /** Code that has a second contract send ether on and fail, and goes on as if nothing had happened. */
+    /** Returns bytecode in which an inner contract sends ether and reverts, and the outer one ignores the failure. */
     static String payingAndTakingBack(final String to, final BigInteger units) {
         final String inner = paying(to, units) + "5f5ffd";
         final String length = hex(BigInteger.valueOf(inner.length() / 2), 2);
@@ -155,7 +155,7 @@ class EthereumTest {
         return outer.formatted(hex(BigInteger.valueOf(start), 2)) + inner;
     }
 
-    /** Code that sends ether on. */
+    /** Returns bytecode that sends ether to an address. */
     static String paying(final String to, final BigInteger units) {
         return "5f5f5f5f" + "67" + hex(units, 8) + "73" + to.substring(2) + "5a" + "f150";
     }

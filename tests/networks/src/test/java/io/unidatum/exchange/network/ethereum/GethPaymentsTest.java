@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Geth is what most of Ethereum runs; {@code make test-chains} builds it and sets {@code GETH} to it. */
+/** Runs the payment tests against Geth. {@code make test-chains} builds it and sets {@code GETH} to it. */
 @EnabledIfEnvironmentVariable(named = "GETH", matches = ".+")
 class GethPaymentsTest extends PaymentsTest {
     @TempDir

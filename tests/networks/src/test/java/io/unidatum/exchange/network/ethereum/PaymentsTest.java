@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every node does with what is signed here. */
+/** Payment tests that must pass against every Ethereum node implementation. */
 abstract class PaymentsTest {
     static final BigInteger ETHER = BigInteger.TEN.pow(18);
     static final String BOB = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
@@ -89,7 +89,7 @@ abstract class PaymentsTest {
         assertThat(block(back).pays(back, alice, "ETH")).isFalse();
     }
 
-    /** Geth wants a tenth more for a replacement, and estimates gas by its own forks' rules. */
+    /** Geth requires a 10 % higher fee for a replacement, and estimates gas by the rules of its own forks. */
     @Test
     void shouldPayReplaceAndCountWhatItCosts() throws Exception {
         send(token, 0, "40c10f19" + word(wallet) + "%064x".formatted(10));
@@ -98,7 +98,7 @@ abstract class PaymentsTest {
         final NetworkAsset dollars = settings.asset("USD");
         final BigInteger half = ETHER.shiftRight(1);
         final Price price = payments.price(wallet, BOB, ether, half);
-        // It cannot get into a block before the nonce below it does.
+        // This transaction stays pending until the previous nonce is mined.
         final EthereumTransfer.Signed stuck = transfer(1, price, ether, half);
         final EthereumTransfer.Signed better = transfer(1, price.orAbove(price), ether, half);
         final EthereumTransfer.Signed tokens =
@@ -122,7 +122,7 @@ abstract class PaymentsTest {
         assertThat(payments.balance(wallet, ether, second.height())).isEqualTo(ETHER.add(changed));
     }
 
-    /** It is known before anything is sent. */
+    /** A transfer that would fail is detected before anything is sent. */
     @Test
     void shouldTellWhatTheNetworkWouldNeverDo() throws Exception {
         block(send(token, 0, "000af2a1" + word(BOB) + "%064x".formatted(1)));
@@ -147,7 +147,7 @@ abstract class PaymentsTest {
                 .as("another transaction with a used nonce")
                 .isInstanceOf(NodeException.class);
 
-        // The first makes an invalid jump, and the second fails unless gas is free.
+        // The first contract makes an invalid jump, and the second fails unless gas is free.
         for (final String code : List.of("600256", "3a600557005bfe")) {
             final String contract = deploy(code);
             assertThatThrownBy(() -> payments.payoutPrice(wallet, contract, ether, BigInteger.TEN, limit))
@@ -158,7 +158,7 @@ abstract class PaymentsTest {
     }
 
     private String deploy(final String code) throws IOException {
-        // Copies what follows these 10 bytes, and makes it the contract's.
+        // These 10 bytes of init code deploy the bytes that follow them.
         final String id = send(null, 0, "61%04x80600a5f395ff3".formatted(code.length() / 2) + code);
         await().ignoreExceptions()
                 .until(() -> node.call("eth_getTransactionReceipt", id).has("contractAddress"));
@@ -172,7 +172,7 @@ abstract class PaymentsTest {
         return new EthereumTransfer(settings.chainId(), nonce, price, BOB, asset, units).sign(secret);
     }
 
-    /** Transactions are asked for in their order. */
+    /** Returns the block that contains a transaction. Transactions must be looked up in chain order. */
     private Block block(final String transaction) throws IOException {
         await().until(() -> {
             final Optional<Block> block = network.block(nextHeight);

@@ -46,7 +46,7 @@ class Bip32KeyTest {
         assertDerives(SEED_3, path, extendedKey);
     }
 
-    /** Vector 1 again, by its public keys. */
+    /** Checks the public keys of test vector 1. */
     @ParameterizedTest
     @CsvSource({
         "m, xpub661MyMwAqRbcFtXgS5sYJABqqG9YLmC4Q1Rdap9gSE8NqtwybGhePY2g"
@@ -85,7 +85,7 @@ class Bip32KeyTest {
         final byte[] payload = Base58.decode(extendedKey);
         final Bip32Key key = at(seed, path);
         assertThat(key.secret()).isEqualTo(new BigInteger(1, Arrays.copyOfRange(payload, 46, 78)));
-        // Depth, parent, number and chain code stand alike in both halves.
+        // The depth, parent, child number and chain code are the same in the private and the public key.
         assertThat(Arrays.copyOfRange(Base58.decode(key.publicKey().toString()), 4, 45))
                 .isEqualTo(Arrays.copyOfRange(payload, 4, 45));
     }

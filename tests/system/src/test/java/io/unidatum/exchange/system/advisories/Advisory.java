@@ -3,14 +3,14 @@ package io.unidatum.exchange.system.advisories;
 import org.apache.maven.artifact.versioning.ComparableVersion;
 
 /**
- * A range of a library's versions that has a known vulnerability. A library of which none is known has an entry, too,
- * with "-" for all the rest: it was looked for.
+ * A range of a library's versions with a known vulnerability. A library without any has an entry whose other fields are
+ * "-", to show that it was checked.
  *
- * @param library group and artifact, with a colon between them.
- * @param id of the advisory.
- * @param cve number of the vulnerability; "-" if it has none.
- * @param introduced the first version that is affected; 0 for all from the beginning.
- * @param fixed the first version that is not affected; with ">" in front of it the last one that is; "-" if all are.
+ * @param library the group and artifact, separated by a colon.
+ * @param id the advisory's id.
+ * @param cve the CVE number, or "-".
+ * @param introduced the first affected version; 0 if there is no lower bound.
+ * @param fixed the first unaffected version, or ">" and the last affected one, or "-" if there is no fix.
  */
 record Advisory(String library, String id, String cve, String introduced, String fixed) {
     static final String NONE = "-";
@@ -29,7 +29,7 @@ record Advisory(String library, String id, String cve, String introduced, String
         return new Advisory(library, NONE, NONE, NONE, NONE);
     }
 
-    /** What people call it: its CVE number, or the advisory's if it has none. */
+    /** Returns the CVE number, or the advisory's id if there is none. */
     String vulnerability() {
         return cve.equals(NONE) ? id : cve;
     }

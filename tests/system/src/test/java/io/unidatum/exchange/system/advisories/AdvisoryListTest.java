@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class AdvisoryListTest {
     static final Path LIST = Path.of("src/test/resources/advisories.tsv");
 
-    /** A vulnerability and why it does not concern the exchange, a line each. */
+    /** Each line names a vulnerability and explains why it does not affect the exchange. */
     private static final Path ACCEPTED = Path.of("src/test/resources/accepted-advisories.tsv");
 
     @Test

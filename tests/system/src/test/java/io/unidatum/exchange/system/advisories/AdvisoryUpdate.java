@@ -26,13 +26,11 @@ class AdvisoryUpdate {
     }
 
     /**
-     * Writes what an archive tells of some libraries. What the list has of vulnerabilities without a GitHub advisory
-     * stays: the archive has no versions of those.
+     * Updates the list from an archive. Entries without a GitHub advisory are kept, because the archive has no version
+     * ranges for them.
      *
-     * @param archive zip file with a file in the Open Source Vulnerability format for each advisory.
-     * @param libraries to look for.
-     * @param list to replace.
-     * @throws IOException if the archive cannot be read, or the list not be written.
+     * @param archive a zip file of advisories in the Open Source Vulnerability format.
+     * @throws IOException if the archive cannot be read or the list cannot be written.
      */
     static void write(final InputStream archive, final Set<String> libraries, final Path list) throws IOException {
         final List<Advisory> advisories = read(archive, libraries);

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** What the production distribution is made of, by its bill of materials. */
+/** Reads the production distribution's bill of materials. */
 final class ProductionLibraries {
     private static final File BILL_OF_MATERIALS = new File("../../apps/launcher/target/exchange/sbom.json");
     private static final Pattern COORDINATES = Pattern.compile("([\\w.]+:[\\w-]+):([\\d.]+)");
 
     private ProductionLibraries() {}
 
-    /** The version of each library of others, by group and artifact with a colon between them. */
+    /** Returns the version of each third-party library, keyed by {@code group:artifact}. */
     static Map<String, String> read() throws IOException {
         final Map<String, String> versions = new TreeMap<>();
         for (final JsonNode component :
