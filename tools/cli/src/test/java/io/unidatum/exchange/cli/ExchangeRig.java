@@ -28,14 +28,9 @@ public final class ExchangeRig implements AutoCloseable {
     private final EdgeGateway gateway;
     private final Path folder;
 
-    /**
-     * What a command did.
-     *
-     * @param exitCode of the process it would have been.
-     * @param out what it printed, errors included.
-     */
+    /** A command's exit code and its output, including errors. */
     public record Run(int exitCode, String out) {
-        /** The value of a figure that it printed. */
+        /** Returns the value of a FIGURE line in the output. */
         public double figure(final String name) {
             return out.lines()
                     .filter(line -> line.startsWith("FIGURE " + name + " "))
@@ -45,7 +40,6 @@ public final class ExchangeRig implements AutoCloseable {
         }
     }
 
-    /** Starts everything. */
     public ExchangeRig(final Path folder) throws IOException {
         this.folder = folder;
         cluster = ExchangeTestCluster.launch(1);
@@ -73,7 +67,7 @@ public final class ExchangeRig implements AutoCloseable {
         gateway = EdgeGateway.launch(context);
     }
 
-    /** Runs {@code exchange ARGS} against it. */
+    /** Runs {@code exchange ARGS} against this exchange. */
     public Run run(final String... args) {
         final Map<String, String> environment = new HashMap<>();
         environment.put("REST_PORT", Integer.toString(gateway.restPort()));
@@ -87,7 +81,6 @@ public final class ExchangeRig implements AutoCloseable {
         return new Run(exitCode, out.toString());
     }
 
-    /** Port of REST. */
     public int restPort() {
         return gateway.restPort();
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The node over HTTP. */
+/** Tests the development node's HTTP API. */
 class DecoinDevnetTest {
     private static final TestKey ALICE = TestKey.of("11");
     private static final TestKey BOB = TestKey.of("2a");

@@ -9,7 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
-/** The plainest client, for tests. */
+/** A minimal HTTP client of the development node. */
 final class NodeClient {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -35,7 +35,7 @@ final class NodeClient {
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body)));
     }
 
-    /** Index of the last block; the node tells how many there are. */
+    /** Returns the index of the last block. The node reports the number of blocks instead. */
     int height() throws IOException, InterruptedException {
         return get("/status").json().path("chain_height").intValue() - 1;
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Where the real node surprises: each of these was seen on one. */
+/** Checks that the development node reproduces quirks observed on a real node. */
 class QuirksTest {
     private static final TestKey ALICE = TestKey.of("11");
     private static final TestKey BOB = TestKey.of("2a");
@@ -155,7 +155,7 @@ class QuirksTest {
         assertJammed();
     }
 
-    /** Signed transfers lose nonce and public key on their way to the others. */
+    /** Signed transfers lose their nonce and public key when they are relayed to peers. */
     @Test
     void shouldMineNoSignedTransferBesideOthers() throws Exception {
         fund(ALICE, 1_000);
@@ -208,7 +208,7 @@ class QuirksTest {
         await().atMost(DEADLINE).until(() -> "confirmed".equals(client.status(id)));
     }
 
-    /** Nothing that comes after is mined either. */
+    /** Checks that later transfers are not mined either. */
     private void assertJammed() throws Exception {
         node.faults().mining(true);
         final int height = client.height();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a body must look like: 422 for its shape, 400 for its content. */
+/** Tests request validation: 422 for a malformed body, and 400 for invalid content. */
 class TransactionRulesTest {
     private static final TestKey KEY = TestKey.of("11");
 

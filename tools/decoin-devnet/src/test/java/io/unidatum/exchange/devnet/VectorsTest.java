@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The vectors of a real node's contract. */
+/** Checks the development node against test vectors from a real node. */
 class VectorsTest {
     private static final String FIRST = """
             {"sender":"DEC4dc74d361ff245706ca27106e0e28e8ef3da2dbd","recipient":"DECbob","amount":25,

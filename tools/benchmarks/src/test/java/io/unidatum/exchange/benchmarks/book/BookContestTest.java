@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tiny flows: that the benchmark works and the engines agree, not how fast they are. */
+/** Uses tiny flows to check that the benchmark runs and the engines agree. Speed is not measured. */
 class BookContestTest {
     private static final int MESSAGES = 20_000;
 

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node in a process of its own carries out the cycle's orders. */
+/** Runs the benchmark's order cycle against a node in a separate process. */
 class NodeClusterTest {
     private static final int COMMANDS = 2_000;
 

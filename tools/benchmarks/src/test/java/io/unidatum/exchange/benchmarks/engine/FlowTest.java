@@ -6,7 +6,7 @@ import io.unidatum.exchange.node.service.LogLookahead;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
-/** The flow is what the figures are for, and both machines write the same. */
+/** Checks that the generated flow has the intended mix, and that both state machines write the same journal. */
 class FlowTest {
     private static final int COMMANDS = 20_000;
 

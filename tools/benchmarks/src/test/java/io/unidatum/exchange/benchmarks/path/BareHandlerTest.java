@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The load gets an answer from the bare handler to each request, by way of an echo in a node of its own. */
+/** Checks that the bare handler responds to every request, through an echo service on a separate node. */
 class BareHandlerTest {
     @TempDir
     private Path folder;

@@ -10,7 +10,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The load's WebSocket speaks with a real server. */
+/** Tests the load generator's WebSocket client against a real server. */
 class SubscriberTest {
     @Test
     void shouldSubscribeAndReadMessagesOfAllLengths() throws Exception {

@@ -9,8 +9,8 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A stock exchange of its own that writes LOBSTER files: price levels as queues of orders, some of them from before the
- * recording. Knows nothing of the exchange under test.
+ * A model stock exchange that writes LOBSTER files, independently of the exchange under test. Its price levels are
+ * queues of orders, some of which predate the recording.
  */
 final class LobsterModel {
     private static final int LEVELS = 10;
@@ -44,7 +44,7 @@ final class LobsterModel {
         }
     }
 
-    /** Lets things happen. */
+    /** Generates random events until there are {@code count} messages. */
     LobsterModel run(final int count) {
         while (messages.size() < count) {
             final int kind = random.nextInt(100);

@@ -14,7 +14,7 @@ class AlarmCasesTest {
         assertThat(AlarmCases.all()).flatMap(AlarmCase::alarms).containsExactlyInAnyOrderElementsOf(AlarmRules.names());
     }
 
-    /** Whoever changes the runbook changes the drill that follows it. */
+    /** Keeps the drill's steps consistent with the runbook. */
     @Test
     void shouldFollowTheRunbookByTheLetter() throws IOException {
         final StringBuilder pages = new StringBuilder();

@@ -56,7 +56,7 @@ class SlowDisksTest {
         return Long.parseLong(answer);
     }
 
-    /** Writes as the archive does, or as a log does, and prints for how many milliseconds. */
+    /** Writes like the archive or like a log file, and prints the elapsed milliseconds. */
     static final class Writer {
         private Writer() {}
 

@@ -28,7 +28,7 @@ class VolatileDiskTest {
         final Path file = folder.resolve("disk/file");
         final Set<Byte> found = new HashSet<>();
         try (VolatileDisk disk = VolatileDisk.mount(folder.resolve("disk"), 64, 38)) {
-            // The power may fail after the flush, or take all that was written.
+            // Repeat, because a single power cut may keep or lose all of the writes.
             for (int cut = 0; cut < 30 && found.size() < 2; cut++) {
                 try (FileChannel channel =
                         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

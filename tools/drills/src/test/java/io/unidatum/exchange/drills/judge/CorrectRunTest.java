@@ -9,7 +9,7 @@ import io.unidatum.exchange.testing.property.Property;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What a correct exchange does is found to be correct, however requests overlap. */
+/** Checks that the judge accepts correct runs, however their requests overlap. */
 class CorrectRunTest {
     private static final long MAX_STEPS = 10_000_000;
     private static final Duration AT_MOST = Duration.ofSeconds(30);

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Two subscribers of one book, fed by hand. */
+/** Tests the judge with two subscribers that receive scripted messages for one book. */
 class FeedJudgeTest {
     private static final String SNAPSHOT = "{\"snapshot\":true,\"sequence\":%d,\"bids\":[],\"asks\":[]}";
     private static final String UPDATE =

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
-/** A short run that is written by hand, and can be spoilt. Operations are named by their ids, from 1. */
+/** A short scripted run into which tests can inject violations. Operation ids start at 1. */
 final class HandmadeRun {
     private static final long PRICE = SmallMarket.PRICE;
     private static final long FUNDS = 1_000;
@@ -58,7 +58,7 @@ final class HandmadeRun {
         return sequence;
     }
 
-    /** A new order that trades its whole quantity with a maker, or rests if that is 0. */
+    /** Places an order that fills completely against a maker, or rests if {@code makerId} is 0. */
     void place(
             final long fromMs,
             final long toMs,
@@ -150,7 +150,7 @@ final class HandmadeRun {
         refuse(operations.size(), "404 UNKNOWN_ORDER");
     }
 
-    /** One order, whose last event is the last of all. */
+    /** Records a read of one order at the latest sequence. */
     void readOrder(final long fromMs, final long toMs, final long account, final long orderId) {
         add(fromMs, toMs, account, Request.readOrder(orderId, 0), Answer.orders(sequence, List.of(seen(orderId))));
     }
@@ -177,7 +177,7 @@ final class HandmadeRun {
                         List.of(new SeenBalance("DEC", now[0], now[1]), new SeenBalance("USD", now[2], now[3]))));
     }
 
-    /** An old answer to the same question, asked at another time. */
+    /** Repeats an earlier request at another time, with its old response. */
     void copyAnswer(final int id, final long fromMs, final long toMs) {
         final Operation old = operation(id);
         add(fromMs, toMs, old.account(), old.request(), old.answer());
@@ -280,7 +280,7 @@ final class HandmadeRun {
         journal.add(journal.get(journal.size() - 1));
     }
 
-    /** The request's journal once more, as another order. */
+    /** Adds a second order for the same request to the journal. */
     void placeAgain(final int id) {
         final JournalEvent.Accepted old =
                 (JournalEvent.Accepted) journal.get(id).events().get(0);

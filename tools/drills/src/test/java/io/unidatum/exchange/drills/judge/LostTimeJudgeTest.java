@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What was acknowledged before all nodes were lost, held against what came back from a backup. */
+/** Compares the requests acknowledged before the loss of all nodes with the state restored from a backup. */
 class LostTimeJudgeTest {
     private static final String LIST =
             "  order_id=1 status=cancelled\n  order_id=3 status=filled\n  trade_id=2 price=1\n";
@@ -27,7 +27,7 @@ class LostTimeJudgeTest {
 
     @Test
     void shouldFindAllThatIsKeptOrNamed() {
-        // The cancelled order's answer also tells of the trade from before the backup.
+        // The cancel's response also lists the trade from before the backup.
         run.spoilTradeId(4, 1);
 
         final LostTimeJudge.Result result = judge(run.lastSequence(), LIST);

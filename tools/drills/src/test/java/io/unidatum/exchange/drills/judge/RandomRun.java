@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * A run of a correct exchange, made up: a sequential model carries out random requests one after the other, each at a
- * moment within the time that its client waited, so that requests overlap. Gateways lag behind as much as they may.
+ * Generates a run of a correct exchange. A sequential model executes each random request at some instant between its
+ * invocation and its response, so requests overlap. Gateways lag as far as their guarantees allow.
  */
 public final class RandomRun {
     private static final int FIRST_ACCOUNT = 1001;
@@ -30,7 +30,6 @@ public final class RandomRun {
     private final long overlapNs;
     private long nowNs = 1_000_000;
 
-    /** Makes up a run. */
     public RandomRun(final long seed, final int accounts, final int count, final int overlap) {
         random = new Random(seed);
         this.accounts = accounts;
@@ -42,12 +41,11 @@ public final class RandomRun {
         }
     }
 
-    /** What clients saw. */
+    /** Returns the history as the clients observed it. */
     public List<Operation> operations() {
         return operations;
     }
 
-    /** What the journal has. */
     public Journal journal() {
         return market.journal();
     }

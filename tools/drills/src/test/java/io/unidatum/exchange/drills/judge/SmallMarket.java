@@ -69,7 +69,7 @@ final class SmallMarket {
                 .toList();
     }
 
-    /** The end of some command from a sequence on. */
+    /** Returns the last sequence of a random recent command, no lower than {@code atLeast}. */
     long boundary(final long atLeast, final Random random) {
         final List<Long> ends = new ArrayList<>();
         for (int i = commands.size() - 1;
@@ -252,7 +252,7 @@ final class SmallMarket {
                 order.isBuy ? quantity : 0);
     }
 
-    /** As of the event that comes next. */
+    /** Records a balance change at the next event's sequence. */
     private void change(final long account, final long dec, final long decHeld, final long usd, final long usdHeld) {
         final long[] now = balance(account).clone();
         now[0] += dec;

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Each way in which an exchange can break its word is found, and called by its name. */
+/** Checks that each kind of violation is detected and classified correctly. */
 class SpoiltRunTest {
     private final HandmadeRun run = new HandmadeRun();
 
@@ -47,7 +47,7 @@ class SpoiltRunTest {
 
     @Test
     void shouldFindALostOrderByTheSearchAlone() {
-        // Acknowledged, and then nobody ever sees it, though the same gateway is asked.
+        // The order is acknowledged, but a later read from the same gateway does not show it.
         run.place(110, 120, 1001, "buy", 3, 0);
         run.copyAnswer(7, 130, 140);
         assertThat(run.isLinearizable()).isFalse();

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A register that is written, compared and set, and read: small histories are compared with every order there is. */
+/** Compares the checker with an exhaustive search, on small histories of a compare-and-set register. */
 class LinearizabilityTest {
     private static final long MAX_STEPS = 1_000_000;
     private static final long MAX_NS = Duration.ofSeconds(20).toNanos();
 
-    /** What is done to a register: set it if it is {@code expected} (-1: anyhow), or find that it is {@code value}. */
+    /** A read that returns {@code value}, or a write that requires {@code expected} (-1 for an unconditional write). */
     private record Op(boolean isRead, int expected, int value) {}
 
     private static final class Register implements Specification<Integer, Op> {
@@ -124,7 +124,7 @@ class LinearizabilityTest {
         return entries;
     }
 
-    /** Tries every order of every subset that holds what must have happened. */
+    /** Tries every permutation of every subset that includes all completed operations. */
     private static boolean anyOrder(final List<Entry<Op>> entries, final List<Integer> order, final int depth) {
         if (isAllowed(entries, order) && containsWhatMustHappen(entries, order)) {
             return true;

@@ -21,27 +21,27 @@ import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
-/** What of the compose file can be checked without a container engine; 'make test-containers' tries the rest. */
+/** Static checks of the compose file. {@code make test-containers} runs the checks that need a container engine. */
 class ComposeFileTest {
-    /** Commands that no container runs: one machine is no second site. */
+    /** Commands that no container runs. A single-host deployment has no second site. */
     private static final Set<String> ELSEWHERE = Set.of("run", "preflight", "standby", "promote");
 
     private static final Path ROOT = Path.of("../..");
     private static final Pattern VARIABLE = Pattern.compile("(?<!\\$)\\$\\{([A-Z_]+)(?::-([^}]*))?}");
 
-    /** As deploy/exchange reads a setting: name and default. */
+    /** Matches the name and default of a setting that deploy/exchange reads. */
     private static final Pattern SCRIPT_VARIABLE = Pattern.compile("\\$\\(setting ([A-Z_]+) ([^\\s)]+)\\)");
 
-    /** The containers that deploy/exchange renews. */
+    /** Matches the lists of containers that deploy/exchange restarts. */
     private static final Pattern RENEWED = Pattern.compile("(?m)^(?:readers|nodes)=\\((.+)\\)$");
 
-    /** What the scripts read, and what the file itself settles. */
+    /** Variables that only the scripts or the compose file use. */
     private static final Set<String> OWN = Set.of("HEALTH_PORT", "DECOIN_DEVNET_URL", "SETTINGS_SYNTAX");
 
-    /** Settings that say where something is. */
+    /** Matches settings that hold a path, a host or a port. */
     private static final Pattern PLACE = Pattern.compile(".*_(DIR|FILE|FOLDER|HOST|PORT)");
 
-    /** Settings that say where other sites are, which the containers' internal network does not reach. */
+    /** Addresses of other sites, which the containers' internal network cannot reach. */
     private static final Set<String> OF_SITES = Set.of("STANDBY_OF", "STANDBYS", "VAULT_STANDBY", "WITNESS");
 
     private final String text = read("docker-compose.exchange.yml");
@@ -66,7 +66,7 @@ class ComposeFileTest {
     void shouldReadNoVariableThatIsNotDocumented() {
         final Set<String> unknown = new TreeSet<>();
         variables().forEach(variable -> unknown.add(variable.substring(0, variable.indexOf('='))));
-        // What a process of the exchange is given must be a setting of it: a slip would go unnoticed.
+        // Every variable passed to a process must be a known setting, because a typo would otherwise go unnoticed.
         services.forEach((name, service) -> {
             if (map(service).get("image").toString().startsWith("${EXCHANGE_IMAGE:-exchange:latest}")) {
                 unknown.addAll(map(map(service).get("environment")).keySet());
@@ -115,7 +115,7 @@ class ComposeFileTest {
                 .containsKeys("cpus", "memory"));
     }
 
-    /** One that is left out stays on the old build for good. */
+    /** A container that is omitted would never be upgraded. */
     @Test
     void shouldRenewEveryContainerOfTheExchangeAtARestart() {
         final Set<String> renewed = new TreeSet<>();
@@ -136,7 +136,7 @@ class ComposeFileTest {
     @Test
     void shouldNoticeWhenAContainerIsNotWell() {
         services.forEach((name, service) -> {
-            // What runs once says by its exit code how it went.
+            // One-shot containers report through their exit code and need no health check.
             if (!"no".equals(map(service).get("restart"))) {
                 assertThat(map(map(service).get("healthcheck")))
                         .as("health check of " + name)
@@ -152,7 +152,7 @@ class ComposeFileTest {
                 .allMatch(port -> port.startsWith("127.0.0.1:") || port.startsWith("${PUBLIC_HOST:-127.0.0.1}:")));
     }
 
-    /** Their commands ask the DeCoin node, too, wherever that is. */
+    /** Operators' commands also query the DeCoin node. */
     @Test
     void shouldLetOperatorsReachWhatTheLedgerReaches() {
         assertThat(strings(services.get("operator"), "networks"))

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Prometheus, Alertmanager and Compose themselves say of the files for them. */
+/** Validates the configuration files with the tools and schemas of Prometheus, Alertmanager and Compose. */
 class FilesForOtherProgramsTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final int TIMEOUT_MINUTES = 5;
@@ -45,7 +45,7 @@ class FilesForOtherProgramsTest {
         final Path schema = Tool.COMPOSE_SCHEMA.path();
         final ObjectMapper mapper = new ObjectMapper();
         final JsonNode rules = mapper.readTree(schema.toFile());
-        // A keyword of an older draft than the rest is written in.
+        // Remove "id", which is a keyword from an older JSON Schema draft than the rest of the schema uses.
         rules.findParents("id").stream()
                 .filter(parent -> parent.get("id").isTextual())
                 .forEach(parent -> ((ObjectNode) parent).remove("id"));

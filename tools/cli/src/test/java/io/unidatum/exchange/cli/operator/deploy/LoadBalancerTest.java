@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real HAProxy with the project's configuration, before a gateway that answers whatever it is asked. */
+/** Runs a real HAProxy with the project's configuration, in front of a fake gateway that accepts every request. */
 @Needs(Tool.HAPROXY)
 class LoadBalancerTest {
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
@@ -59,7 +59,7 @@ class LoadBalancerTest {
                 .replaceAll(
                         "\"\\$\\{INNER}\\.2\\d:\\d+\"",
                         "127.0.0.1:" + gateway.getAddress().getPort())
-                // What is not asked here needs no port.
+                // Bind the unused listeners to Unix sockets, so that they need no ports.
                 .replaceAll("bind (?:127\\.0\\.0\\.1)?:(8\\d{3}) ?", "bind " + folder + "/$1 ");
         final ProcessBuilder builder = new ProcessBuilder(
                         Tool.HAPROXY.path().toString(),

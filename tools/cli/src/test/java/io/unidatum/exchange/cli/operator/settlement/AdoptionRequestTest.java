@@ -18,7 +18,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the command and the ledger adapter tell each other by way of a real PostgreSQL. */
+/** Tests the handshake between the command and the ledger adapter through a real PostgreSQL. */
 class AdoptionRequestTest {
     private static final String ADDRESS = "DEC00112233445566778899aabbccddeeff00112233";
 
@@ -45,7 +45,7 @@ class AdoptionRequestTest {
             }
         });
         await().atMost(Duration.ofSeconds(30)).until(order::isStopped);
-        // As the adapter does.
+        // Acknowledge the request as the adapter would.
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> update("UPDATE settlement_control SET resume = NULL, stop_reason = NULL"
                                 + " WHERE resume = 'ADOPT' AND resume_sequence = 41 AND stopped_at IS NOT NULL")
