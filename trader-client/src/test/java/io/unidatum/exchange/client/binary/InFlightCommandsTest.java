@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What an answer means for a command that may have been carried to the exchange more than once. */
+/** Tests the handling of responses to commands that may have been sent more than once. */
 class InFlightCommandsTest {
     private static final long NOW = 1_000;
 

@@ -10,7 +10,7 @@ import java.io.IOException;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** The sequence that the next logon asks to resume after. */
+/** Tests the sequence from which the next logon resumes. */
 class ResumePositionTest {
     private final SessionLoop session = new SessionLoop(new BinaryClientContext().eventsAfter(100));
     private final Inbound inbound = new Inbound(new BinaryEventListener() {}, session);

@@ -7,7 +7,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** A stranger needs nothing but the JDK, Agrona and the codecs. */
+/** Checks that the library depends only on the JDK, Agrona and the codecs. */
 @AnalyzeClasses(packages = "io.unidatum.exchange.client", importOptions = ImportOption.DoNotIncludeTests.class)
 class TraderClientDependencyTest {
     @ArchTest
