@@ -19,7 +19,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What gateways serve as documentation. */
+/** Tests the documentation that gateways serve. */
 class DocsBuilderTest {
     private static final Path ROOT = Path.of("../..");
     private static final int MAX_BYTES = 300_000;
@@ -183,7 +183,7 @@ class DocsBuilderTest {
         return sources;
     }
 
-    /** Comments are for those who have the repository. */
+    /** Skips comments, which are written for readers of the repository. */
     private static Stream<String> linesOfCode(final Path source) throws IOException {
         return Files.readAllLines(source).stream().filter(line -> !line.matches("\\s*(/?\\*|//).*"));
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which pages may act for whoever looks at them. */
+/** Tests which origins may make requests with a user's session. */
 class OwnOriginTest {
     @ParameterizedTest
     @CsvSource({
@@ -18,7 +18,7 @@ class OwnOriginTest {
         "http://localhost:3000, localhost, 8000, false",
         "http://evil.example:8000, localhost, 8000, false",
         "null, localhost, 8000, false",
-        // Its owner can point this name at any address, a gateway's on this machine, too.
+        // With DNS rebinding, an attacker can point this name at a local gateway.
         "http://evil.example:8000, evil.example, 8000, false",
     })
     void shouldTrustOnlyOwnPagesOfLocalNamesInDevelopmentMode(

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a browser loads to show the page. */
+/** Tests the files that a browser loads for the pages. */
 class PageFilesTest {
     static final PageFiles PAGE = new PageFiles(new Brand());
 
@@ -27,7 +27,9 @@ class PageFilesTest {
     private static final int MAX_BYTES = 300_000;
     private static final int MAX_FILES = 5;
 
-    /** Page and style sheet are all that the first screen waits for: two round trips after TCP's slow start. */
+    /**
+     * The first paint needs only the page and its style sheet, which should fit in two round trips of TCP slow start.
+     */
     private static final int MAX_FIRST_SCREEN_BYTES = 30_000;
 
     @Test
@@ -60,7 +62,7 @@ class PageFilesTest {
             assertThat(page.compressed().length + bytes(named, "")).isLessThan(MAX_BYTES);
             assertThat(page.compressed().length + bytes(named, ".css")).isLessThan(MAX_FIRST_SCREEN_BYTES);
         }
-        // All pages together; a bundle repeats other files.
+        // Sum all pages, excluding bundles because they duplicate other files.
         assertThat(PAGE.files().entrySet().stream()
                                 .filter(file -> !file.getKey().contains(".bundle."))
                                 .mapToInt(file -> file.getValue().compressed().length)

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The table of texts against the code that says them. */
+/** Checks the table of translations against the code that uses them. */
 class TextsTest {
     private static final Pattern GAP = Pattern.compile("\\{\\d}");
 
-    /** What the layout leaves room for: half as much again, and a word more for short labels. */
+    /** The layout allows translations to be 50 % longer, plus one word for short labels. */
     private static final double GROWTH = 1.5;
 
     private static final int WORD = 14;
