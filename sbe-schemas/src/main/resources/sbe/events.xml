@@ -115,7 +115,7 @@
     <sbe:message name="StateHashRecorded" id="19">
         <field name="origin" id="1" type="origin"/>
         <field name="stateHash" id="2" type="int64" description="Of the state as it was before this event"/>
-        <field name="algorithm" id="3" type="uint16" description="1: ChainHash over the snapshot's messages"/>
+        <field name="algorithm" id="3" type="uint16" description="1: ChainHash over the snapshot's messages; 2: over its summary"/>
     </sbe:message>
 
     <sbe:message name="InstrumentRulesChanged" id="20" sinceVersion="1">
