@@ -52,7 +52,7 @@ final class AccessPolicy {
                 && CommandProof.isNeeded(command.templateId(), command.account());
     }
 
-    private boolean asksForRememberedOutcome(final Command command) {
+    private boolean requestsRememberedOutcome(final Command command) {
         return command.validUntil() == ValidUntil.REPLAY_ONLY
                 && state.knowsVersion9()
                 && state.requests.find(command.requestIdHigh(), command.requestIdLow()) != RequestTable.NONE;
@@ -60,7 +60,7 @@ final class AccessPolicy {
 
     private RejectReason checkValidity(final Command command) {
         if (command.validUntil() < command.now()) {
-            return asksForRememberedOutcome(command) ? RejectReason.NONE : RejectReason.EXPIRED_COMMAND;
+            return requestsRememberedOutcome(command) ? RejectReason.NONE : RejectReason.EXPIRED_COMMAND;
         }
         return command.validUntil() - command.now() > EngineLimits.MAX_VALID_UNTIL_AHEAD_NS
                 ? RejectReason.VALID_UNTIL_TOO_FAR

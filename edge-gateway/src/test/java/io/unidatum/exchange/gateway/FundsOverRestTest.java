@@ -352,7 +352,7 @@ class FundsOverRestTest {
                 "/internal/networks",
                 request -> JsonResponse.ok(Map.of("networks", List.of(Map.of("network", "decoin", "asset", "DEC")))));
         ENDPOINTS.forEach(
-                path -> server.serve(path, request -> ANSWERS.get(path).answer(request)));
+                path -> server.serve(path, request -> ANSWERS.get(path).respond(request)));
         return server;
     }
 

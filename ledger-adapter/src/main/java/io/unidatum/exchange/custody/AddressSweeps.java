@@ -94,7 +94,7 @@ final class AddressSweeps {
             if (backoff == null || backoff.untilRound() <= queue.round()) {
                 failures.attempt(name(each), () -> sweep(each, head, fees));
             } else {
-                report(each, backoff.obstacle());
+                report(each, backoff.blocker());
             }
         }
     }
@@ -150,9 +150,9 @@ final class AddressSweeps {
         }
         request.units = request.units.subtract(heldBack(request, asset));
         if (isWorthItsFee(request, asset, deposits.isNeeded())) {
-            final String obstacle = send(request, deposits, head, fees);
-            if (obstacle != null) {
-                backOff(deposits, obstacle, MAX_DOUBLINGS);
+            final String blocker = send(request, deposits, head, fees);
+            if (blocker != null) {
+                backOff(deposits, blocker, MAX_DOUBLINGS);
             }
         } else if (hasLeft && isEmpty(deposits, BigInteger.ZERO, head)) {
             // Either the address was swept before a restart, or the funds are missing.
@@ -162,18 +162,18 @@ final class AddressSweeps {
         }
     }
 
-    private void backOff(final Unswept deposits, final String obstacle, final int maxDoublings) {
+    private void backOff(final Unswept deposits, final String blocker, final int maxDoublings) {
         final int count =
                 backoffs.containsKey(deposits) ? backoffs.get(deposits).count() + 1 : 0;
-        backoffs.put(deposits, new Backoff(count, queue.round() + (1L << Math.min(count, maxDoublings)), obstacle));
-        report(deposits, obstacle);
+        backoffs.put(deposits, new Backoff(count, queue.round() + (1L << Math.min(count, maxDoublings)), blocker));
+        report(deposits, blocker);
     }
 
-    private void report(final Unswept deposits, final String obstacle) {
-        if (obstacle != null) {
+    private void report(final Unswept deposits, final String blocker) {
+        if (blocker != null) {
             session.waits(
                     "obstacle to " + name(deposits),
-                    deposits.asset() + " stays at the address of account " + deposits.account() + ": " + obstacle);
+                    deposits.asset() + " stays at the address of account " + deposits.account() + ": " + blocker);
         }
     }
 
@@ -233,8 +233,8 @@ final class AddressSweeps {
             }
             request.price = request.price.within(total.subtract(missing));
         }
-        final String obstacle = payments.sweep(request);
-        if (obstacle == null) {
+        final String blocker = payments.sweep(request);
+        if (blocker == null) {
             sent.put(
                     request.account,
                     new Sent(
@@ -244,7 +244,7 @@ final class AddressSweeps {
                             heldBack(request, asset),
                             System.currentTimeMillis()));
         }
-        return obstacle;
+        return blocker;
     }
 
     /** Whether less than a minimum deposit remains, apart from the unused fee. A sweep can fail or miss a deposit. */
@@ -284,8 +284,8 @@ final class AddressSweeps {
                 .subtract(stays.toBigInteger());
     }
 
-    /** The back-off after attempts that moved nothing. {@code obstacle} is null if there is nothing to report. */
-    private record Backoff(int count, long untilRound, String obstacle) {}
+    /** The back-off after attempts that moved nothing. {@code blocker} is null if there is nothing to report. */
+    private record Backoff(int count, long untilRound, String blocker) {}
 
     /** A sweep in flight. {@code fee} is the amount of the swept asset that was withheld for gas. */
     private record Sent(long nonce, Unswept deposits, Price price, BigInteger fee, long timeMs) {}

@@ -114,7 +114,7 @@ final class BlockScanner {
         if (head.height() - nextHeight > MAX_BLOCKS) {
             session.waits(BEHIND, head.height() - nextHeight + " blocks have not been read yet");
         } else {
-            session.troubles().clear(BEHIND);
+            session.alerts().clear(BEHIND);
         }
         return read;
     }
@@ -157,7 +157,7 @@ final class BlockScanner {
             session.waits(DISAGREE, "the nodes disagree about block " + nextHeight + ": if this lasts, one is wrong");
             return false;
         }
-        session.troubles().clear(DISAGREE);
+        session.alerts().clear(DISAGREE);
         hashes.put(nextHeight++, versions.get(0).hash());
         hashes.headMap(nextHeight - MAX_REORG_DEPTH).clear();
         return true;

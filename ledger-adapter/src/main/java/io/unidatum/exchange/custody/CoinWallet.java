@@ -125,14 +125,14 @@ final class CoinWallet implements Wallets {
         final PaymentRequest request = payments.request();
         request.withdrawals = payable.stream().map(Due::id).toList();
         request.change = selection.changeOutputs(coins, units);
-        final String obstacle = sign("pay", request, coins, rate);
+        final String blocker = sign("pay", request, coins, rate);
         final Set<Long> signed = payments.all().stream()
                 .flatMap(payment -> payment.withdrawals().stream())
                 .map(Payment.Withdrawal::id)
                 .collect(Collectors.toSet());
         for (final Due withdrawal : payable) {
             if (!signed.contains(withdrawal.id())) {
-                final String why = obstacle == null ? "the vault has left it out of a payment" : obstacle;
+                final String why = blocker == null ? "the vault has left it out of a payment" : blocker;
                 due.waits(withdrawal, WaitReason.SIGNATURE, why, nowMs);
             }
         }
@@ -158,13 +158,13 @@ final class CoinWallet implements Wallets {
         final long rate = Math.max(rates.offer(), before + before / 4 + 1);
         final PaymentRequest request = payments.request();
         request.number = payment.number();
-        final String obstacle = sign("raise", request, List.of(), rate);
-        if (obstacle == null) {
+        final String blocker = sign("raise", request, List.of(), rate);
+        if (blocker == null) {
             return null;
         }
         final List<Spent> more =
                 new CoinSelection(free(head), rate).cover(rate * payment.price().gas(), 0);
-        return more.isEmpty() ? obstacle : sign("raise", request, more, rate);
+        return more.isEmpty() ? blocker : sign("raise", request, more, rate);
     }
 
     @Override
@@ -181,9 +181,9 @@ final class CoinWallet implements Wallets {
             final PaymentRequest request = payments.request();
             request.recipient = session.own().cold();
             request.units = BigInteger.valueOf(Math.min(excess, selection.maxPayable(feeLimit())));
-            final String obstacle = sign("move", request, selection.cover(request.units.longValue(), 1), rate);
-            if (obstacle != null) {
-                session.waits("store", asset.asset() + " is not stored: " + obstacle);
+            final String blocker = sign("move", request, selection.cover(request.units.longValue(), 1), rate);
+            if (blocker != null) {
+                session.waits("store", asset.asset() + " is not stored: " + blocker);
             }
         }
         return Map.of(asset.asset(), asset.text(sum));
@@ -210,7 +210,7 @@ final class CoinWallet implements Wallets {
                     : session.own().deposit(coin.account());
             if (node.worth(coin.id(), address) == coin.units()) {
                 doubted.remove(coin.id());
-                session.troubles().clear(coin.id());
+                session.alerts().clear(coin.id());
             } else {
                 doubted.put(coin.id(), coin);
                 session.waits(coin.id(), "the node does not have coin " + coin.id() + " as PostgreSQL does");

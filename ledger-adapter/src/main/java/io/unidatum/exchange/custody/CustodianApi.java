@@ -49,14 +49,14 @@ final class CustodianApi implements HttpHandler {
     @Override
     public void handle(final HttpExchange exchange) throws IOException {
         final byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
-        final JsonResponse answer = answer(exchange, new String(body, StandardCharsets.UTF_8));
-        final byte[] bytes = MAPPER.writeValueAsBytes(answer.body());
+        final JsonResponse response = respond(exchange, new String(body, StandardCharsets.UTF_8));
+        final byte[] bytes = MAPPER.writeValueAsBytes(response.body());
         exchange.getResponseHeaders().set("Content-Type", "application/json");
-        exchange.sendResponseHeaders(answer.status(), bytes.length);
+        exchange.sendResponseHeaders(response.status(), bytes.length);
         exchange.getResponseBody().write(bytes);
     }
 
-    private JsonResponse answer(final HttpExchange exchange, final String body) {
+    private JsonResponse respond(final HttpExchange exchange, final String body) {
         final String uri = exchange.getRequestURI().toString();
         if (!isSigned(exchange, uri, body)) {
             LOGGER.warn("event=custodian_not_authenticated from={}", exchange.getRemoteAddress());
@@ -72,7 +72,7 @@ final class CustodianApi implements HttpHandler {
                     503, "UNAVAILABLE", "this ledger adapter is not active: ask the other one, or later");
         }
         try {
-            return answer(known, exchange.getRequestMethod(), uri.substring(PATH.length()), body);
+            return respond(known, exchange.getRequestMethod(), uri.substring(PATH.length()), body);
         } catch (final IllegalArgumentException | ArithmeticException ex) {
             return JsonResponse.error(400, "INVALID_FIELD", String.valueOf(ex.getMessage()));
         } catch (final SQLException | CommandFailedException ex) {
@@ -81,7 +81,7 @@ final class CustodianApi implements HttpHandler {
         }
     }
 
-    private static JsonResponse answer(
+    private static JsonResponse respond(
             final CustodianService books, final String method, final String path, final String body)
             throws SQLException {
         final boolean isChange = "POST".equals(method);

@@ -24,9 +24,9 @@ final class DepositBacking {
      * The on-chain funds that back a deposit.
      *
      * @param units the backed amount, at most the reported amount.
-     * @param obstacle why they cannot be moved; null if they can.
+     * @param blocker why they cannot be moved; null if they can.
      */
-    record Backing(BigInteger units, String obstacle) {}
+    record Backing(BigInteger units, String blocker) {}
 
     DepositBacking(final NetworkSession session, final ConfirmedBalances balances) {
         this.session = session;
@@ -55,7 +55,7 @@ final class DepositBacking {
         final BigInteger left =
                 AddressHistory.read(session, deposit, head.height(), inFlight).uncommitted(balance);
         final BigInteger units = share.min(left).min(deposit.units()).max(BigInteger.ZERO);
-        return Optional.of(new Backing(units, obstacle(deposit, asset, units.min(balance), head)));
+        return Optional.of(new Backing(units, blocker(deposit, asset, units.min(balance), head)));
     }
 
     /** Excludes the address's other open deposits, so that a real deposit cannot back a false one. */
@@ -86,8 +86,7 @@ final class DepositBacking {
     }
 
     /** Simulates a token sweep, and returns the reason for a failure or null. The native coin cannot be frozen. */
-    private String obstacle(
-            final OpenDeposit deposit, final NetworkAsset asset, final BigInteger units, final Head head)
+    private String blocker(final OpenDeposit deposit, final NetworkAsset asset, final BigInteger units, final Head head)
             throws NodeException {
         if (asset.contract() == null || units.signum() == 0) {
             return null;
@@ -97,7 +96,7 @@ final class DepositBacking {
         final String recipient =
                 wallets.isEmpty() ? session.own().deposit(0) : wallets.get((int) (deposit.account() % wallets.size()));
         final List<Optional<String>> obstacles = AsyncRequest.each(
-                simulations, node -> node.obstacle(deposit.address(), recipient, asset, units, head.height()));
+                simulations, node -> node.blocker(deposit.address(), recipient, asset, units, head.height()));
         return obstacles.stream().flatMap(Optional::stream).findFirst().orElse(null);
     }
 }

@@ -18,7 +18,7 @@ final class DepositChecks {
             WHERE network = d.name AND deposit_id = decode(?, 'hex')""";
 
     private final NetworkSession session;
-    private final Map<String, CompletableFuture<OperatorChecks.Answer>> inFlight = new HashMap<>();
+    private final Map<String, CompletableFuture<OperatorChecks.Response>> inFlight = new HashMap<>();
 
     DepositChecks(final NetworkSession session) {
         this.session = session;
@@ -33,7 +33,7 @@ final class DepositChecks {
         return areNeeded(deposit) && (inFlight.containsKey(deposit.id()) || inFlight.size() >= MAX_IN_FLIGHT);
     }
 
-    void ask(final OpenDeposit deposit, final NetworkAsset asset, final BigInteger units) {
+    void submit(final OpenDeposit deposit, final NetworkAsset asset, final BigInteger units) {
         final Map<String, String> facts = Map.of(
                 "check", "deposit",
                 "deposit_id", deposit.id(),
@@ -43,14 +43,14 @@ final class DepositChecks {
                 "network", session.name(),
                 "transaction_id", deposit.arrival().transaction(),
                 "address", deposit.address());
-        inFlight.put(deposit.id(), session.context().checks.ask(facts));
+        inFlight.put(deposit.id(), session.context().checks.submit(facts));
     }
 
     /** Records the responses received so far. */
     void collect() throws SQLException {
         for (final String id : List.copyOf(inFlight.keySet())) {
             if (inFlight.get(id).isDone()) {
-                final OperatorChecks.Answer response = inFlight.remove(id).join();
+                final OperatorChecks.Response response = inFlight.remove(id).join();
                 session.change(DECIDED, response.decision().text(), response.reason(), id);
             }
         }

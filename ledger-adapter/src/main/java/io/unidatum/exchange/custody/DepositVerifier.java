@@ -111,9 +111,9 @@ final class DepositVerifier {
                     "the balance of " + deposit.address() + " does not back transaction "
                             + deposit.arrival().transaction());
         }
-        return found.obstacle() == null
+        return found.blocker() == null
                 ? new Verdict(missing, null, null)
                 : new Verdict(
-                        missing, IMMOVABLE, "a transfer from " + deposit.address() + " fails: " + found.obstacle());
+                        missing, IMMOVABLE, "a transfer from " + deposit.address() + " fails: " + found.blocker());
     }
 }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DoubtRetries implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(DoubtRetries.class);
-    private static final String TROUBLE = "set aside";
+    private static final String ALERT_SUBJECT = "set aside";
 
     /** The delay starts at 10 s and grows by 50% each time, so these attempts take about a day. */
     private static final int MAX_ATTEMPTS = 22;
@@ -73,8 +73,10 @@ final class DoubtRetries implements AutoCloseable {
                         + row.getLong(2) + " is set aside, since " + row.getString(3)
                         + " (blocks with such transactions: "
                         + row.getLong(4) + ")");
-        oldest.stream().findFirst().ifPresentOrElse(message -> session.waits(TROUBLE, message), () -> session.troubles()
-                .clear(TROUBLE));
+        oldest.stream()
+                .findFirst()
+                .ifPresentOrElse(message -> session.waits(ALERT_SUBJECT, message), () -> session.alerts()
+                        .clear(ALERT_SUBJECT));
         return !oldest.isEmpty();
     }
 

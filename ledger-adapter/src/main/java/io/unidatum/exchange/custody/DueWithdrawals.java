@@ -105,7 +105,7 @@ final class DueWithdrawals {
                                 .map(NetworkAsset::asset)
                                 .toArray(String[]::new)));
         final Set<Long> ids = rows.stream().map(Row::id).collect(Collectors.toSet());
-        waiting.stream().filter(id -> !ids.contains(id)).forEach(id -> session.troubles()
+        waiting.stream().filter(id -> !ids.contains(id)).forEach(id -> session.alerts()
                 .clear("withdrawal " + id));
         waiting.retainAll(ids);
         notBeforeMs.keySet().retainAll(ids);
@@ -180,7 +180,7 @@ final class DueWithdrawals {
         waiting.add(withdrawal.id());
         notBeforeMs.put(withdrawal.id(), nowMs + pauseMs);
         final String about = "withdrawal " + withdrawal.id();
-        session.troubles()
+        session.alerts()
                 .waits(
                         about,
                         about + amount(withdrawal) + " is held: " + detail,
@@ -249,31 +249,31 @@ final class DueWithdrawals {
         final NetworkAsset asset = settings.asset(row.asset());
         final String recipient = destination.on(settings).orElse(null);
         final BigInteger units = asset.units(row.amount()).orElse(null);
-        final String obstacle;
+        final String blocker;
         if (row.refusal() != null) {
-            obstacle = row.refusal();
+            blocker = row.refusal();
         } else if (row.is(HeldItem.State.REJECTED)) {
-            obstacle = "rejected by the operator";
+            blocker = "rejected by the operator";
         } else if (payments.isReleased(row.id())) {
-            obstacle = "it could not be paid when it was first tried";
+            blocker = "it could not be paid when it was first tried";
         } else if (recipient == null) {
-            obstacle = "not an address of " + settings.name();
+            blocker = "not an address of " + settings.name();
         } else if (units == null) {
-            obstacle = asset.asset() + " has only " + asset.decimals() + " decimals there";
+            blocker = asset.asset() + " has only " + asset.decimals() + " decimals there";
         } else if (wallets.isTooSmall(row.amount())) {
-            obstacle = "too little for " + settings.name();
+            blocker = "too little for " + settings.name();
         } else if (isOwn(recipient)) {
-            obstacle = "the address is a wallet of the exchange itself";
+            blocker = "the address is a wallet of the exchange itself";
         } else {
-            obstacle = Destination.hazard(
+            blocker = Destination.hazard(
                             recipient,
                             settings.assets().stream()
                                     .map(NetworkAsset::contract)
                                     .toList())
                     .orElse(null);
         }
-        if (obstacle != null) {
-            fail(row.id(), row.account(), obstacle, nowMs);
+        if (blocker != null) {
+            fail(row.id(), row.account(), blocker, nowMs);
             return Optional.empty();
         }
         final boolean wasRefused = WaitReason.SIGNATURE.text().equals(row.waitReason());

@@ -18,7 +18,7 @@ final class FlowAttribution {
     static final String NONE = "none";
 
     private static final String UNKNOWN = "unknown";
-    private static final String TROUBLE = "attribution";
+    private static final String ALERT_SUBJECT = "attribution";
     private static final String NEXT = """
             SELECT transaction_id FROM network_flows WHERE network = ? AND deposit_address IS NULL AND cost IS NOT NULL
             ORDER BY block_height DESC LIMIT 100""";
@@ -40,7 +40,7 @@ final class FlowAttribution {
         nextMs = nowMs + session.context().roundMs;
         final List<String> ids = session.list(NEXT, row -> row.getString(1));
         if (ids.isEmpty()) {
-            session.troubles().clear(TROUBLE);
+            session.alerts().clear(ALERT_SUBJECT);
             return 0;
         }
         try {
@@ -54,7 +54,8 @@ final class FlowAttribution {
             nextMs = nowMs;
             return ids.size();
         } catch (final NodeException ex) {
-            session.waits(TROUBLE, "deposits to used addresses wait until their sweeps are known: " + ex.getMessage());
+            session.waits(
+                    ALERT_SUBJECT, "deposits to used addresses wait until their sweeps are known: " + ex.getMessage());
             return 0;
         }
     }

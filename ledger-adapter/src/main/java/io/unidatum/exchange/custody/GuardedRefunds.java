@@ -57,7 +57,7 @@ record GuardedRefunds(CommandGateway cluster, VaultClient vault) implements Comm
         request.number = withdrawal;
         String doubt;
         try {
-            doubt = vault.ask("release", request, Payment.class).isEmpty() ? null : "the vault has signed its payment";
+            doubt = vault.call("release", request, Payment.class).isEmpty() ? null : "the vault has signed its payment";
         } catch (final NodeException ex) {
             doubt = ex.getMessage();
         }

@@ -53,7 +53,7 @@ final class HeldDeposits {
         }
         nextReportMs = nowMs + session.context().retryMs;
         final Set<String> open = Set.copyOf(session.list(OPEN, this::report, DepositVerifier.WRONG_RECORD));
-        reported.stream().filter(id -> !open.contains(id)).forEach(session.troubles()::clear);
+        reported.stream().filter(id -> !open.contains(id)).forEach(session.alerts()::clear);
         reported = open;
     }
 

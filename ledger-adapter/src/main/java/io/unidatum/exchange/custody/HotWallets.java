@@ -147,11 +147,11 @@ final class HotWallets implements Wallets {
         final int richest = richest(asset, -1, head);
         final BigInteger units = due.excess(asset, sum).min(spare(richest, asset, head));
         if (units.signum() > 0) {
-            final String obstacle = hasFees(richest, head)
+            final String blocker = hasFees(richest, head)
                     ? move(richest, 0, session.own().cold(), asset, units, head)
                     : gather(asset, units, head);
-            if (obstacle != null) {
-                session.waits("store " + asset.asset(), asset.asset() + " is not stored: " + obstacle);
+            if (blocker != null) {
+                session.waits("store " + asset.asset(), asset.asset() + " is not stored: " + blocker);
             }
         }
         return sum;
@@ -266,17 +266,17 @@ final class HotWallets implements Wallets {
             sweeps.need(asset, units.subtract(sum));
             return "the wallets have too little of it";
         }
-        final String obstacle;
+        final String blocker;
         if (hasFees(giver, head)) {
-            obstacle = move(giver, 0, wallets.get(richest), asset, lacking.min(spare(giver, asset, head)), head);
+            blocker = move(giver, 0, wallets.get(richest), asset, lacking.min(spare(giver, asset, head)), head);
         } else {
             final BigInteger fees = settings.feeLimitUnits().shiftLeft(1);
             final int payer = choose(settings.coin(), fees, head);
-            obstacle = payer < 0
+            blocker = payer < 0
                     ? "the wallets have too little of the coin that fees are paid in"
                     : move(payer, 0, wallets.get(giver), settings.coin(), fees, head);
         }
-        return obstacle == null ? gathering : obstacle;
+        return blocker == null ? gathering : blocker;
     }
 
     private String move(
@@ -313,10 +313,10 @@ final class HotWallets implements Wallets {
                 final PaymentRequest request = request(wallet, head);
                 request.nonce = nonce;
                 request.price = node.price(wallets.get(wallet), wallets.get(wallet), settings.coin(), BigInteger.ZERO);
-                final String obstacle = payments.sign("fill", request);
-                if (obstacle != null) {
+                final String blocker = payments.sign("fill", request);
+                if (blocker != null) {
                     session.waits(
-                            "gap " + wallet, wallets.get(wallet) + " has skipped nonce " + nonce + ": " + obstacle);
+                            "gap " + wallet, wallets.get(wallet) + " has skipped nonce " + nonce + ": " + blocker);
                 }
             }
         }

@@ -44,7 +44,7 @@ final class ItemFailures {
         }
         try {
             step.run();
-            session.troubles().clear(item);
+            session.alerts().clear(item);
         } catch (final NodeException ex) {
             final long pauseNs = TimeUnit.MILLISECONDS.toNanos(PAUSE_ROUNDS * session.context().roundMs);
             pausedUntilNs.put(item, System.nanoTime() + pauseNs);

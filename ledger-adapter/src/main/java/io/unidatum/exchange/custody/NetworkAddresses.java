@@ -42,12 +42,12 @@ final class NetworkAddresses {
 
     private final String name;
     private final Addresses own;
-    private final NetworkAlerts troubles;
+    private final NetworkAlerts alerts;
 
-    NetworkAddresses(final NetworkSettings settings, final NetworkAlerts troubles) {
+    NetworkAddresses(final NetworkSettings settings, final NetworkAlerts alerts) {
         name = settings.name();
         own = new Addresses(settings);
-        this.troubles = troubles;
+        this.alerts = alerts;
     }
 
     Addresses own() {
@@ -165,7 +165,7 @@ final class NetworkAddresses {
     }
 
     private void alarm(final long account) {
-        troubles.alarm(
+        alerts.alarm(
                 "address",
                 "PostgreSQL had a wrong deposit address for account " + account + ", which is corrected: find out who"
                         + " wrote it, or whether deposit_key was changed",

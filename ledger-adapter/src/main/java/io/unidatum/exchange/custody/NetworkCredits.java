@@ -142,7 +142,7 @@ final class NetworkCredits {
             inFlight.clear();
             return false;
         }
-        session.troubles().clear(LOST);
+        session.alerts().clear(LOST);
         return due > 0;
     }
 
@@ -160,8 +160,8 @@ final class NetworkCredits {
                 break;
             }
         }
-        if (commands.trouble() != null) {
-            session.waits("credits", commands.trouble());
+        if (commands.problem() != null) {
+            session.waits("credits", commands.problem());
         }
         return work;
     }
@@ -182,7 +182,7 @@ final class NetworkCredits {
                 return 0;
             }
             if (checks.areNeeded(deposit)) {
-                checks.ask(deposit, asset, units.get());
+                checks.submit(deposit, asset, units.get());
                 return 1;
             }
             balances.forget(deposit);
@@ -211,7 +211,7 @@ final class NetworkCredits {
             return Optional.empty();
         }
         if (held.record(deposit, verdict.get())) {
-            session.troubles().clear(deposit.id());
+            session.alerts().clear(deposit.id());
             return Optional.of(deposit.units().subtract(verdict.get().missing()));
         }
         if (verdict.get().missing().signum() > 0) {
@@ -251,9 +251,9 @@ final class NetworkCredits {
                     reason);
             unclaimed.put(id, reason.name());
         } else if (reason == RejectReason.DEPOSIT_NOT_CHECKED) {
-            commands.trouble("deposits wait until the ledger has caught up with the journal");
+            commands.problem("deposits wait until the ledger has caught up with the journal");
         } else if (reason != RejectReason.DUPLICATE_DEPOSIT) {
-            commands.trouble("the cluster refuses deposits: " + reason
+            commands.problem("the cluster refuses deposits: " + reason
                     + (reason == RejectReason.NOT_AUTHORISED
                             ? ". Give the adapter's key its role: exchange admin principal adapter PUBLIC_KEY"
                             : ""));

@@ -79,7 +79,7 @@ final class NetworkPayouts {
                     FORGOTTEN,
                     "no withdrawal is paid, since the books lack some that were: run exchange settlement adopt");
         } else if (session.settings().withdrawals()) {
-            session.troubles().clear(FORGOTTEN);
+            session.alerts().clear(FORGOTTEN);
             work += wallets.pay(due.next(wallets, nowMs), head, nowMs);
         }
         if (isRound && session.settings().withdrawals()) {
@@ -115,17 +115,17 @@ final class NetworkPayouts {
         if (!isUrgent) {
             payments.post(payment);
         }
-        String obstacle = null;
+        String blocker = null;
         if (isUrgent) {
-            obstacle = wallets.raise(payment, Wallets.Cause.CANCELLED, head);
+            blocker = wallets.raise(payment, Wallets.Cause.CANCELLED, head);
         } else if (!isBooked && (isOld || payments.broadcastError(payment) != null)) {
-            obstacle = wallets.raise(payment, isOld ? Wallets.Cause.OVERDUE : Wallets.Cause.REJECTED, head);
+            blocker = wallets.raise(payment, isOld ? Wallets.Cause.OVERDUE : Wallets.Cause.REJECTED, head);
         }
-        if (obstacle != null || payments.broadcastError(payment) != null) {
+        if (blocker != null || payments.broadcastError(payment) != null) {
             session.waits(
-                    about, about + " is stuck: " + (obstacle == null ? payments.broadcastError(payment) : obstacle));
+                    about, about + " is stuck: " + (blocker == null ? payments.broadcastError(payment) : blocker));
         } else {
-            session.troubles().clear(about);
+            session.alerts().clear(about);
         }
     }
 
@@ -141,7 +141,7 @@ final class NetworkPayouts {
                     "the reserve for fees is down to " + coin.text(left) + " " + coin.asset() + ": send some to "
                             + session.own().wallets().get(0) + ", or fees come out of customers' money");
         } else {
-            session.troubles().clear(RESERVE);
+            session.alerts().clear(RESERVE);
         }
     }
 }

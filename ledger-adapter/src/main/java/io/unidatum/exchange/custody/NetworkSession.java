@@ -17,7 +17,7 @@ record NetworkSession(
         Nodes nodes,
         NetworkAddresses addresses,
         Database database,
-        NetworkAlerts troubles,
+        NetworkAlerts alerts,
         CustodyContext context) {
     String name() {
         return settings.name();
@@ -28,11 +28,11 @@ record NetworkSession(
     }
 
     void waits(final String about, final String message) {
-        troubles.waits(about, message, context.alertExpiryMs);
+        alerts.waits(about, message, context.alertExpiryMs);
     }
 
     void alarm(final String about, final String message) {
-        troubles.alarm(about, message, context.alertExpiryMs);
+        alerts.alarm(about, message, context.alertExpiryMs);
     }
 
     /** Whether every node reports a deposit in the block at this height. */

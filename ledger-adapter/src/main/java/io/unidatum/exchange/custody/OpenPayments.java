@@ -93,7 +93,7 @@ final class OpenPayments {
             final Optional<Mined> version = mined(payment);
             if (version.isPresent()) {
                 onTaken(payment, version.get().transaction());
-                session.troubles().clear(name(payment));
+                session.alerts().clear(name(payment));
             }
         }
         final long from = open.isEmpty() ? next : Math.min(next, open.firstKey());
@@ -152,7 +152,7 @@ final class OpenPayments {
     String sign(final String action, final PaymentRequest request) throws SQLException, NodeException {
         final Payment payment;
         try {
-            payment = vault.ask(action, request, Payment.class).get(0);
+            payment = vault.call(action, request, Payment.class).get(0);
         } catch (final NodeException ex) {
             isComplete &= ex.isRefusal();
             return refusal(ex);
@@ -179,7 +179,7 @@ final class OpenPayments {
     String sweep(final PaymentRequest request) throws NodeException {
         try {
             return session.nodes()
-                    .post(vault.ask("sweep", request, String.class).get(0));
+                    .post(vault.call("sweep", request, String.class).get(0));
         } catch (final NodeException ex) {
             return refusal(ex);
         }
@@ -190,7 +190,7 @@ final class OpenPayments {
         final PaymentRequest request = request();
         request.number = withdrawal;
         try {
-            final List<Payment> signed = vault.ask("release", request, Payment.class);
+            final List<Payment> signed = vault.call("release", request, Payment.class);
             if (!signed.isEmpty() && signed.get(0).network().equals(session.name())) {
                 keep(signed.get(0));
             }
@@ -227,7 +227,7 @@ final class OpenPayments {
         final List<Payment> all = new ArrayList<>();
         do {
             request.number = all.isEmpty() ? from : all.get(all.size() - 1).number() + 1;
-        } while (all.addAll(vault.ask("payments", request, Payment.class)));
+        } while (all.addAll(vault.call("payments", request, Payment.class)));
         return all;
     }
 

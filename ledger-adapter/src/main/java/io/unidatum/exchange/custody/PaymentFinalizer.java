@@ -65,9 +65,9 @@ final class PaymentFinalizer {
 
     int doWork(final Head head, final long nowMs) throws SQLException, NodeException {
         final int outcomes = commands.collect(this::onOutcome);
-        if (commands.trouble() != null) {
-            session.waits("ends", commands.trouble());
-            commands.trouble(null);
+        if (commands.problem() != null) {
+            session.waits("ends", commands.problem());
+            commands.problem(null);
         }
         states = states(withdrawals());
         final Map<Payment, Mined> mined = new HashMap<>();
@@ -210,7 +210,7 @@ final class PaymentFinalizer {
         if (result.accepted()) {
             LOGGER.info("event=withdrawal_ended network={} withdrawal={}", session.name(), id);
         } else if (result.rejectReason() != RejectReason.UNKNOWN_WITHDRAWAL) {
-            commands.trouble("the cluster refuses to end withdrawals: " + result.rejectReason());
+            commands.problem("the cluster refuses to end withdrawals: " + result.rejectReason());
         }
     }
 

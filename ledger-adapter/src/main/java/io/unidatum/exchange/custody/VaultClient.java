@@ -39,7 +39,7 @@ public final class VaultClient {
      *
      * @throws NodeException if the vault does not respond, or refuses ({@link NodeException#isRefusal}).
      */
-    public <T> List<T> ask(final String action, final Object request, final Class<T> type) throws NodeException {
+    public <T> List<T> call(final String action, final Object request, final Class<T> type) throws NodeException {
         try {
             final HttpResponse<String> response = http.send(HttpRequest.newBuilder(url.resolve("/vault/" + action))
                     .header("Authorization", "Bearer " + secret)

@@ -8,8 +8,8 @@ import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.OperatorChecks;
-import io.unidatum.exchange.runtime.OperatorChecks.Answer;
 import io.unidatum.exchange.runtime.OperatorChecks.Decision;
+import io.unidatum.exchange.runtime.OperatorChecks.Response;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -59,7 +59,7 @@ public final class WithdrawalChecks {
     private final String ended;
     private final Unpaid unpaid;
     private final long pollMs;
-    private final Map<Long, CompletableFuture<Answer>> inFlight = new HashMap<>();
+    private final Map<Long, CompletableFuture<Response>> inFlight = new HashMap<>();
     private long nextMs;
 
     /** Whether it is certain that a refused withdrawal was not paid. */
@@ -103,13 +103,13 @@ public final class WithdrawalChecks {
     private int decide(final Database database) throws SQLException {
         final List<Withdrawal> undecided = database.byIndex(connection -> undecided(connection, which));
         inFlight.keySet().retainAll(undecided.stream().map(Withdrawal::id).toList());
-        final Map<Withdrawal, Answer> decisions = new LinkedHashMap<>();
+        final Map<Withdrawal, Response> decisions = new LinkedHashMap<>();
         for (final Withdrawal withdrawal : undecided) {
-            final Answer answer = withdrawal.obstacle() == null
-                    ? ask(withdrawal)
-                    : new Answer(Decision.REFUSED, withdrawal.obstacle());
-            if (answer != null) {
-                decisions.put(withdrawal, answer);
+            final Response response = withdrawal.blocker() == null
+                    ? submit(withdrawal)
+                    : new Response(Decision.REFUSED, withdrawal.blocker());
+            if (response != null) {
+                decisions.put(withdrawal, response);
             }
         }
         if (!decisions.isEmpty()) {
@@ -121,9 +121,9 @@ public final class WithdrawalChecks {
     }
 
     /** Calls the operator's program asynchronously; returns null until it responds. */
-    private Answer ask(final Withdrawal withdrawal) {
+    private Response submit(final Withdrawal withdrawal) {
         if (!checks.isOn()) {
-            return new Answer(Decision.ACCEPTED, "");
+            return new Response(Decision.ACCEPTED, "");
         }
         if (!inFlight.containsKey(withdrawal.id()) && inFlight.size() < MAX_IN_FLIGHT) {
             final Map<String, Object> facts = new LinkedHashMap<>();
@@ -136,18 +136,18 @@ public final class WithdrawalChecks {
             facts.put("address", destination.address());
             facts.computeIfAbsent("chain", key -> destination.chain());
             facts.put("requested_at", withdrawal.requestedAt().toString());
-            inFlight.put(withdrawal.id(), checks.ask(facts));
+            inFlight.put(withdrawal.id(), checks.submit(facts));
         }
-        final CompletableFuture<Answer> answer = inFlight.get(withdrawal.id());
-        return answer == null ? null : answer.getNow(null);
+        final CompletableFuture<Response> response = inFlight.get(withdrawal.id());
+        return response == null ? null : response.getNow(null);
     }
 
-    private Void write(final Connection connection, final Map<Withdrawal, Answer> decisions) throws SQLException {
+    private Void write(final Connection connection, final Map<Withdrawal, Response> decisions) throws SQLException {
         Sql.batch(connection, DECIDE, decisions.entrySet(), decision -> new Object[] {
             decision.getKey().id(),
             decision.getValue().decision().text(),
             decision.getValue().reason(),
-            decision.getKey().obstacle() == null && checks.isOn() ? "checks" : "exchange"
+            decision.getKey().blocker() == null && checks.isOn() ? "checks" : "exchange"
         });
         return null;
     }
@@ -156,7 +156,7 @@ public final class WithdrawalChecks {
         int work = 0;
         final List<Refused> refused = database.byIndex(connection -> refused(connection, ended));
         if (refused.isEmpty()) {
-            commands.trouble(null);
+            commands.problem(null);
         }
         for (final Refused withdrawal : refused) {
             // A restored database may lack the record of this withdrawal's payment.
@@ -177,10 +177,10 @@ public final class WithdrawalChecks {
 
     private static List<Withdrawal> undecided(final Connection connection, final String assets) throws SQLException {
         final boolean hasRule = Sql.is(connection, HAS_RULE);
-        final String obstacle = hasRule ? RULE + "(w.account_id, a.name, w.address, w.requested_at)" : "NULL::text";
+        final String blocker = hasRule ? RULE + "(w.account_id, a.name, w.address, w.requested_at)" : "NULL::text";
         return Sql.list(
                 connection,
-                String.format(UNDECIDED, obstacle, assets),
+                String.format(UNDECIDED, blocker, assets),
                 row -> new Withdrawal(
                         row.getLong(1),
                         row.getLong(2),
@@ -200,7 +200,7 @@ public final class WithdrawalChecks {
     }
 
     private record Withdrawal(
-            long id, long account, String address, String asset, long amount, Instant requestedAt, String obstacle) {}
+            long id, long account, String address, String asset, long amount, Instant requestedAt, String blocker) {}
 
     private record Refused(long id, long account, String address, String asset, String reason) {}
 }

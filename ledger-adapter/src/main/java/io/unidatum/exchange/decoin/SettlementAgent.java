@@ -239,7 +239,7 @@ public final class SettlementAgent implements Agent {
             return 0;
         }
         LOGGER.warn("settlement was told to resume: {}", control.resume());
-        final String obstacle =
+        final String blocker =
                 switch (control.resume()) {
                     case CONTINUE, NEW_CHAIN -> new Resumption(client, database, control, session.book(), nowMs).run();
                     case SHOW, ADOPT ->
@@ -247,12 +247,12 @@ public final class SettlementAgent implements Agent {
                                 new RecoveryContext(control, database, client, signer()),
                                 control.resume() == Control.Resume.ADOPT);
                 };
-        if (obstacle == null) {
+        if (blocker == null) {
             session = null;
             retryAtMs = 0;
         } else {
-            session.guard().stayStopped(obstacle);
-            stop(obstacle);
+            session.guard().stayStopped(blocker);
+            stop(blocker);
         }
         return 1;
     }

@@ -53,7 +53,7 @@ final class TradeProofs implements JsonEndpoint {
     }
 
     @Override
-    public JsonResponse answer(final JsonRequest request) throws SQLException {
+    public JsonResponse respond(final JsonRequest request) throws SQLException {
         final long tradeId = id(request.path());
         final DataSource source = dataSource.get();
         if (source == null) {

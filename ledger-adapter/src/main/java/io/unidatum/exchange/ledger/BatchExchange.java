@@ -31,19 +31,19 @@ final class BatchExchange {
         return other;
     }
 
-    /** Returns the batch to write, or null. It stays the same until {@link #giveBack}. Writer thread only. */
+    /** Returns the batch to write, or null. It stays the same until {@link #release}. Writer thread only. */
     JournalBatch peek() {
         return full.get();
     }
 
     /** Returns the current batch to the follower for reuse. Writer thread only. */
-    void giveBack() {
+    void release() {
         final JournalBatch done = full.getAndSet(null);
         empty.set(done);
         LockSupport.unpark(follower);
     }
 
-    /** Records the batch's write time; call before {@link #giveBack}. Writer thread only. */
+    /** Records the batch's write time; call before {@link #release}. Writer thread only. */
     void wrote(final long durationNs) {
         writeNs = durationNs;
     }

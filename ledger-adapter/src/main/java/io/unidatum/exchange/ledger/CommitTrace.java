@@ -20,7 +20,7 @@ final class CommitTrace {
         final long nowNs = System.nanoTime();
         orders.forEachCreated(order -> {
             if (tracing.isTraced(order.requestIdHigh, order.requestIdLow)) {
-                tracing.tell(
+                tracing.recordSpan(
                         order.requestIdHigh,
                         order.requestIdLow,
                         new Step(

@@ -196,10 +196,10 @@ final class LedgerWriter implements Agent {
             return;
         }
         if (batch.origin() != exchange.startPoint()) {
-            exchange.giveBack();
+            exchange.release();
         } else if (batch.end().sequence() <= store.reached()) {
             committed = batch.end();
-            exchange.giveBack();
+            exchange.release();
         }
     }
 
@@ -218,7 +218,7 @@ final class LedgerWriter implements Agent {
         if (batch != null && batch.origin() == exchange.startPoint() && stored.equals(batch.end())) {
             LOGGER.info("event=commit_confirmed sequence={}", stored.sequence());
             committed = stored;
-            exchange.giveBack();
+            exchange.release();
         } else if (!stored.equals(committed)) {
             reload(loaded);
         }
@@ -235,7 +235,7 @@ final class LedgerWriter implements Agent {
         committed = loaded.stored();
         // Discard the old batch first: any batch that arrives after the restart may belong to the new start point.
         if (exchange.peek() != null) {
-            exchange.giveBack();
+            exchange.release();
         }
         exchange.startFrom(loaded);
     }
@@ -260,7 +260,7 @@ final class LedgerWriter implements Agent {
             return 0;
         }
         if (batch.origin() != exchange.startPoint()) {
-            exchange.giveBack();
+            exchange.release();
             return 1;
         }
         state = state.busySince(epochClock.time());
@@ -269,7 +269,7 @@ final class LedgerWriter implements Agent {
             exchange.wrote(clock.nanoTime() - startNs);
             committed = batch.end();
             state = state.wrote(batch.rows(), batch.lastTimeNs());
-            exchange.giveBack();
+            exchange.release();
             onCommitted.accept(committed.sequence());
         } else if (store.isNewest(term.token())) {
             reload(store.load());

@@ -36,7 +36,7 @@ class StuckWorkerTest {
         try (StallingServer server = new StallingServer(mode)) {
             final VaultClient vault = new VaultClient(server.url(), "secret", TIMEOUT);
 
-            assertThatThrownBy(() -> vault.ask("payments", Map.of(), String.class))
+            assertThatThrownBy(() -> vault.call("payments", Map.of(), String.class))
                     .hasMessageContaining("timed out")
                     .isInstanceOfSatisfying(NodeException.class, failure -> assertThat(failure.isRefusal())
                             .isFalse());

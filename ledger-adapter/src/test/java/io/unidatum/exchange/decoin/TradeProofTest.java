@@ -101,18 +101,18 @@ class TradeProofTest {
             assertThat(proof(proofs, 1).state()).isEqualTo("netted");
             assertThat(proof(proofs, 1).flaw()).isNull();
             assertThat(proof(proofs, 1).transfers()).isEmpty();
-            assertThat(proofs.answer(new JsonRequest("2", Map.of())).status()).isEqualTo(404);
-            assertThatThrownBy(() -> proofs.answer(new JsonRequest("x", Map.of())))
+            assertThat(proofs.respond(new JsonRequest("2", Map.of())).status()).isEqualTo(404);
+            assertThatThrownBy(() -> proofs.respond(new JsonRequest("x", Map.of())))
                     .isInstanceOf(IllegalArgumentException.class);
             assertThat(new TradeProofs(() -> null)
-                            .answer(new JsonRequest("2", Map.of()))
+                            .respond(new JsonRequest("2", Map.of()))
                             .status())
                     .isEqualTo(503);
         }
     }
 
     private static TradeProof proof(final TradeProofs proofs, final long tradeId) throws Exception {
-        final JsonResponse answer = proofs.answer(new JsonRequest(String.valueOf(tradeId), Map.of()));
+        final JsonResponse answer = proofs.respond(new JsonRequest(String.valueOf(tradeId), Map.of()));
         assertThat(answer.status()).isEqualTo(200);
         return (TradeProof) answer.body();
     }

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.runtime.OperatorChecks;
-import io.unidatum.exchange.runtime.OperatorChecks.Answer;
 import io.unidatum.exchange.runtime.OperatorChecks.Decision;
+import io.unidatum.exchange.runtime.OperatorChecks.Response;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -14,8 +14,8 @@ import java.util.Map;
 record CustomerChecks(Database database, OperatorChecks checks) {
     /** Throws if the operator has rejected the customer or has not decided yet. */
     void require(final Person person, final String clientAddress) {
-        final Answer answer = storedDecision(person);
-        final Answer decided = answer == null ? screen(person, clientAddress) : answer;
+        final Response response = storedDecision(person);
+        final Response decided = response == null ? screen(person, clientAddress) : response;
         if (decided.decision() == Decision.WAITING) {
             throw new Refusal(
                     403,
@@ -31,29 +31,29 @@ record CustomerChecks(Database database, OperatorChecks checks) {
         }
     }
 
-    private Answer storedDecision(final Person person) {
+    private Response storedDecision(final Person person) {
         return database.find(
                 "SELECT state, reason FROM customer_check WHERE person_id = ?",
-                row -> new Answer(Decision.valueOf(row.getString(1).toUpperCase(Locale.ROOT)), row.getString(2)),
+                row -> new Response(Decision.valueOf(row.getString(1).toUpperCase(Locale.ROOT)), row.getString(2)),
                 person.id());
     }
 
-    private Answer screen(final Person person, final String clientAddress) {
+    private Response screen(final Person person, final String clientAddress) {
         if (!checks.isOn()) {
-            return new Answer(Decision.ACCEPTED, "");
+            return new Response(Decision.ACCEPTED, "");
         }
         final Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("check", "customer");
         facts.put("customer", Long.toString(person.id()));
         facts.put("email", person.email());
         facts.put("client_address", clientAddress);
-        final Answer answer = checks.ask(facts).join();
+        final Response response = checks.submit(facts).join();
         database.change(
                 "INSERT INTO customer_check (person_id, state, reason, decided_by) VALUES (?, ?, ?, 'checks')"
                         + " ON CONFLICT DO NOTHING",
                 person.id(),
-                answer.decision().text(),
-                answer.reason());
-        return answer;
+                response.decision().text(),
+                response.reason());
+        return response;
     }
 }

@@ -156,14 +156,14 @@ final class MailQueue implements AutoCloseable {
             isRefused = false;
             return true;
         } catch (final MessagingException | RuntimeException ex) {
-            final String answer = Mailer.describeFailure(ex);
+            final String response = Mailer.describeFailure(ex);
             if (Mailer.isRecipientInvalid(ex)) {
-                LOGGER.info("event=mail_address_refused answer=\"{}\"", answer);
+                LOGGER.info("event=mail_address_refused answer=\"{}\"", response);
                 return true;
             }
             isRefused = true;
             final boolean isLast = nextTry.isAfter(next.end());
-            LOGGER.error("event=mail_not_sent tries={} given_up={} answer=\"{}\"", next.tries() + 1, isLast, answer);
+            LOGGER.error("event=mail_not_sent tries={} given_up={} answer=\"{}\"", next.tries() + 1, isLast, response);
             return isLast;
         }
     }

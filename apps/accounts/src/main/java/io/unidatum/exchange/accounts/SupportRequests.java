@@ -190,7 +190,7 @@ public final class SupportRequests {
      * @throws Refusal if no registered user owns the account.
      * @throws SQLException on a database error.
      */
-    public long ask(
+    public long submit(
             final long account,
             final Kind kind,
             final String email,

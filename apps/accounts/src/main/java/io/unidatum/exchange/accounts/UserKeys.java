@@ -134,13 +134,13 @@ final class UserKeys {
             // The secret is not disclosed until all limits are in place.
             limits.forEach(limit -> commands.limit(key, limit));
             final String may = request.mayWithdraw() ? " It can withdraw." : request.mayTrade() ? " It can trade." : "";
-            final String whose = key.account() == person.account() ? "account" : "sub-account " + key.account();
+            final String accountLabel = key.account() == person.account() ? "account" : "sub-account " + key.account();
             final String message = database.run(connection -> notifier.notifyWithUndo(
                     connection,
                     person,
                     "New API key",
-                    "An API key was created for your " + whose + ": " + SecurityNotifier.quote(request.label()) + "."
-                            + may,
+                    "An API key was created for your " + accountLabel + ": " + SecurityNotifier.quote(request.label())
+                            + "." + may,
                     token));
             return new CreatedKey(key, message);
         } catch (final Refusal ex) {

@@ -296,16 +296,16 @@ public final class Housekeeping implements Agent {
         if (report == null || !known.knowsSpaceReports() || known.reportedScarce() == diskWatch.isScarce()) {
             return;
         }
-        final RejectReason answer =
+        final RejectReason rejectReason =
                 report.send(aeron, diskWatch.isScarce(), diskWatch.freeBytes(), facts.clusterTime());
-        if (answer == RejectReason.NONE) {
+        if (rejectReason == RejectReason.NONE) {
             LOGGER.info("disk reported: scarce={} freeBytes={}", diskWatch.isScarce(), diskWatch.freeBytes());
-        } else if (answer == RejectReason.NOT_AUTHORISED) {
+        } else if (rejectReason == RejectReason.NOT_AUTHORISED) {
             throw new IllegalStateException("the cluster does not accept this node's reports of its disk: give "
                     + "its key the role with 'exchange admin principal node "
                     + HexFormat.of().formatHex(ctx.key.publicKey()) + "'");
         } else {
-            throw new IllegalStateException("the report of this node's disk had no effect: " + answer);
+            throw new IllegalStateException("the report of this node's disk had no effect: " + rejectReason);
         }
     }
 

@@ -92,11 +92,11 @@ public final class LogInvitation extends WatchedSendEndpoint {
             final InetSocketAddress follower,
             final DriverConductorProxy conductorProxy) {
         if (isInviting && start != null) {
-            final boolean asksForSetup = (message.flags() & StatusMessageFlyweight.SEND_SETUP_FLAG) != 0;
-            if (!asksForSetup) {
+            final boolean requestsSetup = (message.flags() & StatusMessageFlyweight.SEND_SETUP_FLAG) != 0;
+            if (!requestsSetup) {
                 joinedFollowers.add(follower);
             }
-            final boolean isRejoining = asksForSetup && joinedFollowers.contains(follower);
+            final boolean isRejoining = requestsSetup && joinedFollowers.contains(follower);
             isInviting = !isRejoining && isYounger(start, ELECTION_NS);
         }
         super.onStatusMessage(message, buffer, length, follower, conductorProxy);

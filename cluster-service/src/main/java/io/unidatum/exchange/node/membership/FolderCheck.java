@@ -34,7 +34,7 @@ final class FolderCheck {
 
     /** Erases torn writes, and returns a damaged file that prevents the node from starting, if any. */
     Optional<Path> run() throws IOException {
-        acceptLossIfAsked();
+        acceptLossIfRequested();
         final boolean hasRecordings =
                 !ArchiveCheck.idsWithFiles(self.archiveDir()).isEmpty();
         if (!hasRecordings
@@ -93,7 +93,7 @@ final class FolderCheck {
         return positions;
     }
 
-    private void acceptLossIfAsked() throws IOException {
+    private void acceptLossIfRequested() throws IOException {
         final Path request = self.dataDir().resolve(ACCEPT_LOSS);
         if (Files.exists(request)) {
             LOGGER.warn("forgetting how far this node has executed the Raft log, as requested: file={}", request);

@@ -34,7 +34,7 @@ public final class MemberStateEndpoint implements JsonEndpoint {
     }
 
     @Override
-    public JsonResponse answer(final JsonRequest request) {
+    public JsonResponse respond(final JsonRequest request) {
         if (!isHistoryReliable.getAsBoolean()) {
             return JsonResponse.error(503, "UNAVAILABLE", "this node's files are damaged or have not been checked yet");
         }

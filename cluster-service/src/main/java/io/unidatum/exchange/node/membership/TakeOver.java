@@ -41,7 +41,7 @@ public record TakeOver(long term, long logPosition, long sequence, long timeNs, 
     }
 
     /** Fetches the record from a member; empty if the member does not respond or has not been promoted. */
-    public static Optional<TakeOver> ask(final JsonClient client, final MemberEndpoints member) {
+    public static Optional<TakeOver> fetch(final JsonClient client, final MemberEndpoints member) {
         try {
             return Optional.of(MAPPER.treeToValue(client.get(member.status(), PATH), TakeOver.class));
         } catch (final IOException ex) {
@@ -52,7 +52,7 @@ public record TakeOver(long term, long logPosition, long sequence, long timeNs, 
     /** Fetches the record from the first member that knows the final sequence. */
     public static Optional<TakeOver> fetchComplete(final JsonClient client, final List<MemberEndpoints> members) {
         return members.stream()
-                .flatMap(member -> ask(client, member).stream())
+                .flatMap(member -> fetch(client, member).stream())
                 .filter(takeOver -> takeOver.sequence != UNKNOWN)
                 .findFirst();
     }

@@ -35,7 +35,7 @@ public final class StateQueryEndpoint implements JsonEndpoint {
     }
 
     @Override
-    public JsonResponse answer(final JsonRequest request) throws InterruptedException, ExecutionException {
+    public JsonResponse respond(final JsonRequest request) throws InterruptedException, ExecutionException {
         final StateQuery query = StateQuery.parse(request.query());
         final long minSequence = request.number("min_sequence", 0, 0, Long.MAX_VALUE);
         if (query.selectsAccounts()) {

@@ -78,7 +78,7 @@ public final class SiteSurvey {
     private void add(final MemberEndpoints member, final Consumer<String> progress) throws IOException {
         final JsonNode health = health(member.status());
         if (!Standby.ROLE.equals(health.path("role").asText())) {
-            begun = TakeOver.ask(client, member).orElse(begun);
+            begun = TakeOver.fetch(client, member).orElse(begun);
             nodes++;
             return;
         }

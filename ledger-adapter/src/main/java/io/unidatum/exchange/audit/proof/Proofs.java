@@ -73,7 +73,7 @@ public final class Proofs implements LedgerCompanion {
 
     @Override
     public void serve(final StatusServer server) {
-        server.serve("/internal/proof", this::answer);
+        server.serve("/internal/proof", this::respond);
     }
 
     @Override
@@ -143,7 +143,7 @@ public final class Proofs implements LedgerCompanion {
         }
     }
 
-    private JsonResponse answer(final JsonRequest request) throws SQLException {
+    private JsonResponse respond(final JsonRequest request) throws SQLException {
         if (context.interval.isZero()) {
             return JsonResponse.error(404, "UNKNOWN_STATEMENT", "this exchange publishes no proof of reserves");
         }

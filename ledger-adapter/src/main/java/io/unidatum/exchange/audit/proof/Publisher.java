@@ -145,7 +145,7 @@ final class Publisher {
 
     private Signatures sign(final Statement statement, final List<Holder> holders) throws NodeException {
         if (vault != null) {
-            return vault.ask("statement", new SigningRequest(statement, holders), Signatures.class)
+            return vault.call("statement", new SigningRequest(statement, holders), Signatures.class)
                     .get(0);
         }
         final String key = context.adapterKey.publicKeyHex();

@@ -147,7 +147,7 @@ final class NetworkHoldings {
 
     private boolean canSend(final String sender, final String recipient, final BigInteger units) throws NodeException {
         return simulation
-                .obstacle(sender, recipient, books.asset(), units, books.height())
+                .blocker(sender, recipient, books.asset(), units, books.height())
                 .isEmpty();
     }
 

@@ -88,7 +88,7 @@ final class DecoinPayouts {
         }
         final List<Withdrawal> unpaid = transfers.database().byIndex(this::unpaid);
         if (unpaid.isEmpty()) {
-            commands.trouble(null);
+            commands.problem(null);
         }
         final boolean isPaused = !unpaid.isEmpty()
                 && transfers.database().byIndex(WithdrawalPauses::assets).contains("DEC");

@@ -70,7 +70,7 @@ final class DepositCredits {
         nextMs = nowMs + context.pollMs;
         final List<Due> all = transfers.database().byIndex(this::due);
         if (all.isEmpty()) {
-            commands.trouble(null);
+            commands.problem(null);
         }
         all.stream().filter(Due::isRejected).forEach(due -> unclaimed.put(due.txId(), "refused by the operator"));
         cover.request(all.stream().filter(due -> !due.isRejected()).toList());
@@ -100,10 +100,10 @@ final class DepositCredits {
             LOGGER.error("deposit={} account={} cannot be credited: {}", txId, result.account(), reason);
             unclaimed.put(txId, reason.name());
         } else if (reason == RejectReason.DEPOSIT_NOT_CHECKED) {
-            commands.trouble("deposits wait until the ledger has caught up with the journal");
+            commands.problem("deposits wait until the ledger has caught up with the journal");
         } else if (reason != RejectReason.DUPLICATE_DEPOSIT) {
             LOGGER.error("deposit={} account={} is not credited yet: {}", txId, result.account(), reason);
-            commands.trouble("the cluster refuses deposits: " + reason
+            commands.problem("the cluster refuses deposits: " + reason
                     + (reason == RejectReason.NOT_AUTHORISED
                             ? ". Give the adapter's key its role: exchange admin principal adapter PUBLIC_KEY"
                             : ""));

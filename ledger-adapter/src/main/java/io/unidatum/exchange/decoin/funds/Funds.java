@@ -104,10 +104,10 @@ public final class Funds implements LedgerCompanion, FundsWork.Factory, DepositR
     public Map<String, Object> health() {
         final Map<String, Object> facts = new LinkedHashMap<>();
         final FundsCycle running = cycle;
-        final String trouble = running == null ? null : running.trouble();
-        facts.put("status", trouble == null ? "UP" : "DEGRADED");
-        if (trouble != null) {
-            facts.put("message", trouble);
+        final String problem = running == null ? null : running.problem();
+        facts.put("status", problem == null ? "UP" : "DEGRADED");
+        if (problem != null) {
+            facts.put("message", problem);
         }
         facts.put("scannedHeight", running == null ? -1 : Math.max(-1, running.nextHeight() - 1));
         facts.put("waitingWithdrawals", running == null ? 0 : running.waiting());

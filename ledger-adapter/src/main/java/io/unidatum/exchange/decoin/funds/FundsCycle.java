@@ -27,7 +27,7 @@ final class FundsCycle implements FundsWork {
     private final ClusterCommands[] commands;
     private volatile long nextHeight = -1;
     private volatile int waiting;
-    private volatile String trouble;
+    private volatile String problem;
 
     FundsCycle(
             final FundsContext context,
@@ -82,11 +82,11 @@ final class FundsCycle implements FundsWork {
         work += ends.doWork(nowMs);
         work += sweeps.doWork(nowMs, payouts.fundsAreMissing());
         work += blockTrigger.doWork(nowMs);
-        if (work > 0 || trouble != null || waiting != payouts.waiting()) {
+        if (work > 0 || problem != null || waiting != payouts.waiting()) {
             nextHeight = scanner.nextHeight();
             waiting = payouts.waiting();
-            trouble = Stream.of(commands)
-                    .map(ClusterCommands::trouble)
+            problem = Stream.of(commands)
+                    .map(ClusterCommands::problem)
                     .filter(text -> text != null)
                     .findFirst()
                     .orElse(payouts.reason());
@@ -105,7 +105,7 @@ final class FundsCycle implements FundsWork {
     }
 
     /** Returns the problem to report to operators; null if there is none. Thread safe. */
-    String trouble() {
-        return trouble;
+    String problem() {
+        return problem;
     }
 }

@@ -49,7 +49,7 @@ final class WithdrawalFinalizer {
         nextMs = nowMs + context.pollMs;
         final List<Paid> all = transfers.database().byIndex(this::paid);
         if (all.isEmpty()) {
-            commands.trouble(null);
+            commands.problem(null);
         }
         for (final Paid paid : all) {
             work += commands.send(
@@ -70,7 +70,7 @@ final class WithdrawalFinalizer {
             LOGGER.info("withdrawal={} account={} completed", id, result.account());
         } else if (result.rejectReason() != RejectReason.UNKNOWN_WITHDRAWAL) {
             LOGGER.error("withdrawal={} is paid but cannot be completed: {}", id, result.rejectReason());
-            commands.trouble("the cluster refuses to end withdrawals: " + result.rejectReason());
+            commands.problem("the cluster refuses to end withdrawals: " + result.rejectReason());
         }
     }
 

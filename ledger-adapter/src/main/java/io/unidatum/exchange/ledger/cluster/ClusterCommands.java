@@ -34,7 +34,7 @@ public final class ClusterCommands {
     private final Runnable after;
     private final Map<String, CompletableFuture<CommandResult>> inFlight = new HashMap<>();
     private final Map<String, Long> notBeforeMs = new HashMap<>();
-    private String trouble;
+    private String problem;
 
     /**
      * Creates a sender.
@@ -67,13 +67,13 @@ public final class ClusterCommands {
     }
 
     /** Returns the latest problem, for the health report; null if there is none. */
-    public String trouble() {
-        return trouble;
+    public String problem() {
+        return problem;
     }
 
     /** Sets the problem to report, or clears it if null. */
-    public void trouble(final String what) {
-        trouble = what;
+    public void problem(final String what) {
+        problem = what;
     }
 
     /** Whether there is capacity, and no command for this subject is in flight or was sent within the retry delay. */
@@ -89,7 +89,7 @@ public final class ClusterCommands {
             return 0;
         }
         if (gateway == null) {
-            trouble = "the adapter has no key for the cluster: set ADAPTER_KEY_FILE";
+            problem = "the adapter has no key for the cluster: set ADAPTER_KEY_FILE";
             return 0;
         }
         if (notBeforeMs.size() >= MAX_REMEMBERED) {
@@ -103,7 +103,7 @@ public final class ClusterCommands {
             return 1;
         } catch (final RejectedExecutionException ex) {
             // The pool outlives sessions, so commands of ended ones pile up while the cluster is unreachable.
-            trouble = "the cluster does not answer: too many commands are waiting for it";
+            problem = "the cluster does not answer: too many commands are waiting for it";
             return 0;
         }
     }
@@ -123,7 +123,7 @@ public final class ClusterCommands {
                 onFailure(entry.getKey(), response);
             } else {
                 after.run();
-                trouble = null;
+                problem = null;
                 onOutcome.accept(entry.getKey(), response.join());
             }
         }
@@ -134,7 +134,7 @@ public final class ClusterCommands {
     private void onFailure(final String subject, final CompletableFuture<CommandResult> response) {
         response.whenComplete((result, failure) -> {
             final Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-            trouble = "the cluster does not answer: " + cause.getMessage();
+            problem = "the cluster does not answer: " + cause.getMessage();
             if (cause instanceof CommandFailedException) {
                 LOGGER.warn("about={} no outcome yet, sending it again: {}", subject, cause.getMessage());
             } else {

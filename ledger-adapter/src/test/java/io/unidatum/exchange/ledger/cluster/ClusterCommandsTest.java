@@ -26,7 +26,7 @@ class ClusterCommandsTest {
 
         assertThat(send(commands, "first", 0)).isEqualTo(1);
         assertThat(send(commands, "second", 0)).isZero();
-        assertThat(commands.trouble()).contains("too many commands");
+        assertThat(commands.problem()).contains("too many commands");
 
         queue.remove().run();
         assertThat(send(commands, "second", RETRY_MS - 1)).isZero();
@@ -34,7 +34,7 @@ class ClusterCommandsTest {
         queue.remove().run();
 
         assertThat(commands.collect((about, result) -> {})).isEqualTo(2);
-        assertThat(commands.trouble()).isNull();
+        assertThat(commands.problem()).isNull();
     }
 
     private static int send(final ClusterCommands commands, final String about, final long nowMs) {

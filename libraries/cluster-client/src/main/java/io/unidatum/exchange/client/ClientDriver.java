@@ -54,8 +54,7 @@ public final class ClientDriver implements AutoCloseable {
                 .publicationConnectionTimeoutNs(TimeUnit.SECONDS.toNanos(2))
                 .publicationLingerTimeoutNs(TimeUnit.SECONDS.toNanos(1));
         if (idle == IdleStrategies.ADAPTIVE) {
-            loop = DriverLoop.start(
-                    "media-driver", ClientDriver::thread, () -> Math.max(ctx.restNs, longestAgentRestNs()));
+            loop = DriverLoop.start("media-driver", ClientDriver::thread, () -> Math.max(ctx.restNs, maxAgentRestNs()));
             driver = loop.launch(context);
         } else {
             loop = null;
@@ -133,7 +132,7 @@ public final class ClientDriver implements AutoCloseable {
     }
 
     /** Uses the longest requested pause, so the busiest client determines the degree of batching. */
-    long longestAgentRestNs() {
+    long maxAgentRestNs() {
         long longest = 0;
         for (final LongSupplier restNs : agentRests) {
             longest = Math.max(longest, restNs.getAsLong());

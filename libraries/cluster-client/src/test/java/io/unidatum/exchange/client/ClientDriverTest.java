@@ -11,10 +11,10 @@ class ClientDriverTest {
         try (ClientDriver driver = ClientDriver.launch(new ClientDriverContext())) {
             final AutoCloseable busy = driver.run(new IdleAgent(), () -> 250);
             final AutoCloseable calm = driver.run(new IdleAgent(), () -> 0);
-            assertThat(driver.longestAgentRestNs()).isEqualTo(250);
+            assertThat(driver.maxAgentRestNs()).isEqualTo(250);
 
             busy.close();
-            assertThat(driver.longestAgentRestNs()).isZero();
+            assertThat(driver.maxAgentRestNs()).isZero();
             calm.close();
         }
     }

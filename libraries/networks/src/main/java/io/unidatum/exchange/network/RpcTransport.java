@@ -141,23 +141,23 @@ final class RpcTransport {
             final String retryAfter,
             final InputStream body)
             throws IOException {
-        final String answers = "answers " + calls.get(0).method() + " with HTTP " + status;
+        final String responses = "answers " + calls.get(0).method() + " with HTTP " + status;
         if (status == TOO_MANY_REQUESTS) {
             throw backOff(retryAfter);
         }
         if (status == PAYLOAD_TOO_LARGE) {
-            throw failure(answers, Kind.TOO_LARGE);
+            throw failure(responses, Kind.TOO_LARGE);
         }
         final Kind unexpected = status == OK ? Kind.MALFORMED : Kind.UNAVAILABLE;
         final Map<Integer, Envelope<T>> envelopes;
         try (JsonParser parser = MAPPER.createParser(body)) {
             envelopes = envelopes(parser, reader, calls.size());
         } catch (final NodeException ex) {
-            throw failure(answers + ", but " + ex.getMessage(), ex.kind());
+            throw failure(responses + ", but " + ex.getMessage(), ex.kind());
         } catch (final StreamConstraintsException ex) {
-            throw failure(answers + " and a value that is too large", Kind.TOO_LARGE);
+            throw failure(responses + " and a value that is too large", Kind.TOO_LARGE);
         } catch (final JsonProcessingException ex) {
-            throw failure(answers + " and a body that is not JSON: is this its address?", unexpected);
+            throw failure(responses + " and a body that is not JSON: is this its address?", unexpected);
         }
         if (envelopes.values().stream()
                 .anyMatch(each -> each.error() != null && each.error().isRateLimit())) {
@@ -168,7 +168,7 @@ final class RpcTransport {
         for (final RpcCall call : calls) {
             final Envelope<T> envelope = envelopes.get(replies.size() + 1);
             if (envelope == null || envelope.error() == null && (status != OK || envelope.result() == null)) {
-                throw failure(answers + " and no result", unexpected);
+                throw failure(responses + " and no result", unexpected);
             }
             replies.add(reply(call, envelope, calls.size() > 1));
         }

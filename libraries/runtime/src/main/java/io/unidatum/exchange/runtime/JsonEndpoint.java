@@ -10,5 +10,5 @@ public interface JsonEndpoint {
      * @throws Exception on failure. An {@link IllegalArgumentException} produces a 400 response with its message; any
      *     other exception produces a 503.
      */
-    JsonResponse answer(JsonRequest request) throws Exception;
+    JsonResponse respond(JsonRequest request) throws Exception;
 }

@@ -54,15 +54,15 @@ final class JsonRoute implements HttpHandler {
 
     private void serve(final HttpExchange exchange) {
         try {
-            send(exchange, answer(exchange.getRequestURI(), exchange.getRequestBody()));
+            send(exchange, respond(exchange.getRequestURI(), exchange.getRequestBody()));
         } catch (final IOException ex) {
             LOGGER.debug("event=answer_not_sent path={} reason={}", path, ex.toString());
         }
     }
 
-    private JsonResponse answer(final URI uri, final InputStream body) {
+    private JsonResponse respond(final URI uri, final InputStream body) {
         try {
-            return below(uri) ? endpoint.answer(request(uri, body)) : notFound();
+            return below(uri) ? endpoint.respond(request(uri, body)) : notFound();
         } catch (final IllegalArgumentException ex) {
             return JsonResponse.error(400, "INVALID_PARAMETER", String.valueOf(ex.getMessage()));
         } catch (final InterruptedException ex) {
@@ -100,8 +100,8 @@ final class JsonRoute implements HttpHandler {
         return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 
-    private static void send(final HttpExchange exchange, final JsonResponse answer) throws IOException {
-        final byte[] body = MAPPER.writeValueAsBytes(answer.body());
-        StatusServer.send(exchange, answer.status(), "application/json", body);
+    private static void send(final HttpExchange exchange, final JsonResponse response) throws IOException {
+        final byte[] body = MAPPER.writeValueAsBytes(response.body());
+        StatusServer.send(exchange, response.status(), "application/json", body);
     }
 }

@@ -50,7 +50,7 @@ public final class OperatorChecks {
      *
      * @param reason an explanation for the customer, at most 64 printable ASCII characters; empty if there is none.
      */
-    public record Answer(Decision decision, String reason) {}
+    public record Response(Decision decision, String reason) {}
 
     /** Creates a client for the service at a URL. A null URL disables screening, so everything is accepted. */
     public OperatorChecks(final URI url, final String secret) {
@@ -77,15 +77,15 @@ public final class OperatorChecks {
     }
 
     /** Submits a case's attributes (strings, numbers and booleans). A failed call completes with WAITING. */
-    public CompletableFuture<Answer> ask(final Map<String, ?> facts) {
+    public CompletableFuture<Response> submit(final Map<String, ?> facts) {
         if (url == null) {
-            return CompletableFuture.completedFuture(new Answer(Decision.ACCEPTED, ""));
+            return CompletableFuture.completedFuture(new Response(Decision.ACCEPTED, ""));
         }
         return client.sendAsync(request(facts))
                 .thenApply(response -> read(response.statusCode(), response.body()))
                 .exceptionally(failure -> {
                     LOGGER.warn("event=operator_check_failed url={} reason={}", Secret.hideIn(url), failure.toString());
-                    return new Answer(Decision.WAITING, "the operator's checks did not answer");
+                    return new Response(Decision.WAITING, "the operator's checks did not answer");
                 });
     }
 
@@ -104,21 +104,21 @@ public final class OperatorChecks {
         }
     }
 
-    private static Answer read(final int status, final String body) {
+    private static Response read(final int status, final String body) {
         try {
-            final JsonNode answer = MAPPER.readTree(body);
-            final String decision = answer.path("decision").asText();
-            final String sanitised = answer.path("reason").asText().replaceAll("[^ -~]", "?");
+            final JsonNode json = MAPPER.readTree(body);
+            final String decision = json.path("decision").asText();
+            final String sanitised = json.path("reason").asText().replaceAll("[^ -~]", "?");
             final String reason =
                     sanitised.length() > MAX_REASON_LENGTH ? sanitised.substring(0, MAX_REASON_LENGTH) : sanitised;
             if (status == 200) {
                 switch (decision) {
                     case "accept":
-                        return new Answer(Decision.ACCEPTED, reason);
+                        return new Response(Decision.ACCEPTED, reason);
                     case "refuse":
-                        return new Answer(Decision.REFUSED, reason);
+                        return new Response(Decision.REFUSED, reason);
                     case "wait":
-                        return new Answer(Decision.WAITING, reason);
+                        return new Response(Decision.WAITING, reason);
                     default:
                         break;
                 }

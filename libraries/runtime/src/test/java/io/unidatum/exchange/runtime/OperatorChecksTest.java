@@ -3,8 +3,8 @@ package io.unidatum.exchange.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.unidatum.exchange.runtime.OperatorChecks.Answer;
 import io.unidatum.exchange.runtime.OperatorChecks.Decision;
+import io.unidatum.exchange.runtime.OperatorChecks.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -56,7 +56,7 @@ class OperatorChecksTest {
     @Test
     void shouldSignWhatItAsks() throws Exception {
         answer = "{\"decision\":\"accept\"}";
-        assertThat(ask(program.getAddress().getPort())).isEqualTo(new Answer(Decision.ACCEPTED, ""));
+        assertThat(submit(program.getAddress().getPort())).isEqualTo(new Response(Decision.ACCEPTED, ""));
         assertThat(question).isEqualTo("{\"check\":\"customer\"}");
         final Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(SECRET.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
@@ -79,26 +79,26 @@ class OperatorChecksTest {
             final int code, final String body, final Decision decision, final String reason) {
         status = code;
         answer = body;
-        assertThat(ask(program.getAddress().getPort())).isEqualTo(new Answer(decision, reason));
+        assertThat(submit(program.getAddress().getPort())).isEqualTo(new Response(decision, reason));
     }
 
     @Test
     void shouldWaitForTheOperatorWhenNothingAnswersOrTheAnswerHasNoEnd() throws IOException {
-        final Answer waiting = new Answer(Decision.WAITING, "the operator's checks did not answer");
+        final Response waiting = new Response(Decision.WAITING, "the operator's checks did not answer");
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(ask(silent.getLocalPort(), Duration.ofMillis(700))).isEqualTo(waiting);
+            assertThat(submit(silent.getLocalPort(), Duration.ofMillis(700))).isEqualTo(waiting);
         }
         answer = "{\"decision\":\"accept\",\"reason\":\"" + "a".repeat(20_000) + "\"}";
-        assertThat(ask(program.getAddress().getPort())).isEqualTo(waiting);
+        assertThat(submit(program.getAddress().getPort())).isEqualTo(waiting);
     }
 
-    private static Answer ask(final int port) {
-        return ask(port, Duration.ofSeconds(30));
+    private static Response submit(final int port) {
+        return submit(port, Duration.ofSeconds(30));
     }
 
-    private static Answer ask(final int port, final Duration timeout) {
+    private static Response submit(final int port, final Duration timeout) {
         return new OperatorChecks(URI.create("http://127.0.0.1:" + port + "/check"), SECRET, timeout)
-                .ask(Map.of("check", "customer"))
+                .submit(Map.of("check", "customer"))
                 .join();
     }
 }

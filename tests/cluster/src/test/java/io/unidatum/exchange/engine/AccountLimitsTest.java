@@ -181,14 +181,14 @@ class AccountLimitsTest {
                 ALICE, c -> c.setAccountLimits(BTC_USD, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE)));
     }
 
-    private Answer byQuoteAmount(final String amount) {
+    private Response byQuoteAmount(final String amount) {
         return special(BUY, "1", "0", order -> order.orderType(OrderType.MARKET)
                 .timeInForce(TimeInForce.IOC)
                 .quantity(0)
                 .quoteAmount(d(amount)));
     }
 
-    private Answer special(
+    private Response special(
             final Side side, final String quantity, final String price, final Consumer<NewOrderEncoder> terms) {
         return exchange.trade(ALICE, c -> {
             final byte[] message =
@@ -199,7 +199,7 @@ class AccountLimitsTest {
     }
 
     /** A bid below the market, and a stop that buys above it. */
-    private Answer oco(final String quantity, final String limitPrice, final String stopPrice) {
+    private Response oco(final String quantity, final String limitPrice, final String stopPrice) {
         return exchange.trade(
                 ALICE, OcoMessage.of(BUY, quantity, limitPrice, stopPrice).stopLimit(stopPrice));
     }
@@ -213,8 +213,8 @@ class AccountLimitsTest {
         accept(exchange.operate(account, c -> c.setAccountLimits(instrument, d(quantity), d(notional), d(position))));
     }
 
-    private void refused(final RejectReason reason, final Answer answer) {
-        assertThat(answer.reason()).isEqualTo(reason);
+    private void refused(final RejectReason reason, final Response response) {
+        assertThat(response.reason()).isEqualTo(reason);
         Invariants.check(exchange.machine.state(), reason.name());
     }
 }

@@ -82,16 +82,16 @@ class AuditTest {
         samples.forEach((templateId, sample) -> {
             final Exchange exchange = exchange();
             final int frames = exchange.journal.frames.size();
-            final Answer answer = exchange.operate(0, sample);
-            assertThat(answer.isAccepted()).as("%d: %s", templateId, answer).isTrue();
-            assertThat(answer.firstSequence()).as("template %d", templateId).isPositive();
+            final Response response = exchange.operate(0, sample);
+            assertThat(response.isAccepted()).as("%d: %s", templateId, response).isTrue();
+            assertThat(response.firstSequence()).as("template %d", templateId).isPositive();
             final List<long[]> origins = new ArrayList<>();
             exchange.journal.frames.subList(frames, exchange.journal.frames.size()).stream()
                     .map(AuditTest::originOfFirst)
                     .forEach(origins::add);
             assertThat(origins)
                     .as("template %d", templateId)
-                    .containsExactly(new long[] {answer.requestIdHigh(), answer.requestIdLow()});
+                    .containsExactly(new long[] {response.requestIdHigh(), response.requestIdLow()});
         });
     }
 

@@ -110,8 +110,8 @@ class BalancesQueryTest {
         exchange.commands.requestId++;
         final byte[] message = exchange.commands.balancesQuery(cursor);
         final int length = exchange.machine.onCommand(exchange.now, key, new UnsafeBuffer(message), 0, message.length);
-        final UnsafeBuffer answer = new UnsafeBuffer(Exchange.response(exchange.machine, length));
-        final BalancesDecoder d = new BalancesDecoder().wrapAndApplyHeader(answer, 0, new MessageHeaderDecoder());
+        final UnsafeBuffer response = new UnsafeBuffer(Exchange.response(exchange.machine, length));
+        final BalancesDecoder d = new BalancesDecoder().wrapAndApplyHeader(response, 0, new MessageHeaderDecoder());
         assertThat(d.requestIdLow()).isEqualTo(exchange.commands.requestId);
         final long next = d.nextCursor();
         final long lastSequence = d.lastSequence();

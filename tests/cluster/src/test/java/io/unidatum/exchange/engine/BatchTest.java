@@ -38,7 +38,7 @@ class BatchTest {
     @Test
     void shouldCarryOutEachCommandInItsTurnAndAnswerEach() {
         final int frames = exchange.journal.frames.size();
-        final List<Answer> answers = batch(
+        final List<Response> responses = batch(
                 order(ALICE, SELL, "5", "100"),
                 order(BOB, BUY, "2", "100"),
                 cancel(ALICE, 77),
@@ -52,16 +52,16 @@ class BatchTest {
                         "traded 1 with 2: 2 at 100",
                         "reduced 1: 3 at 100 to 2 at 100, held 2",
                         "cancelled 1: 2 at 100, USER, held 0");
-        assertThat(answers.stream().map(Answer::reason))
+        assertThat(responses.stream().map(Response::reason))
                 .containsExactly(
                         RejectReason.NONE,
                         RejectReason.NONE,
                         RejectReason.UNKNOWN_ORDER,
                         RejectReason.NONE,
                         RejectReason.NONE);
-        assertThat(answers.stream().map(Answer::orderId)).containsExactly(1L, 2L, 0L, 1L, 1L);
-        assertThat(answers.stream().map(Answer::account)).containsExactly(ALICE, BOB, ALICE, ALICE, ALICE);
-        assertThat(answers.get(3).firstSequence()).isEqualTo(answers.get(1).lastSequence() + 1);
+        assertThat(responses.stream().map(Response::orderId)).containsExactly(1L, 2L, 0L, 1L, 1L);
+        assertThat(responses.stream().map(Response::account)).containsExactly(ALICE, BOB, ALICE, ALICE, ALICE);
+        assertThat(responses.get(3).firstSequence()).isEqualTo(responses.get(1).lastSequence() + 1);
         // Each command gets its own frames.
         assertThat(exchange.journal.frames).hasSize(frames + 4);
     }
@@ -89,17 +89,17 @@ class BatchTest {
         final byte[] first = order(ALICE, SELL, "5", "100");
         final byte[] second = cancel(ALICE, 77);
         final byte[] third = order(BOB, BUY, "1", "100");
-        final List<Answer> before = batch(first, second);
+        final List<Response> before = batch(first, second);
         exchange.journal.take();
 
-        final List<Answer> answers = batch(first, third, second, third, first);
+        final List<Response> responses = batch(first, third, second, third, first);
         assertThat(EventTexts.take(exchange))
                 .containsExactly("accepted 2 of 1002: BUY 1 at 100, held 100.2", "traded 1 with 2: 1 at 100");
-        assertThat(answers.stream().map(Answer::replayed)).containsExactly(true, false, true, true, true);
-        assertThat(answers.get(0).lastSequence()).isEqualTo(before.get(0).lastSequence());
-        assertThat(answers.get(2).reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
-        assertThat(answers.get(3).filledQuantity()).isEqualTo(d("1"));
-        assertThat(answers.get(4)).isEqualTo(answers.get(0));
+        assertThat(responses.stream().map(Response::replayed)).containsExactly(true, false, true, true, true);
+        assertThat(responses.get(0).lastSequence()).isEqualTo(before.get(0).lastSequence());
+        assertThat(responses.get(2).reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
+        assertThat(responses.get(3).filledQuantity()).isEqualTo(d("1"));
+        assertThat(responses.get(4)).isEqualTo(responses.get(0));
         // Reuse the id with different content, and then resend the original outside a batch.
         final byte[] changed = first.clone();
         changed[changed.length - 1] ^= 1;
@@ -113,9 +113,9 @@ class BatchTest {
         exchange.commands.validUntil = exchange.now - SECOND;
         exchange.commands.requestId++;
         final byte[] late = exchange.commands.cancel(1, "");
-        assertThat(send(OPERATOR, order, late).stream().map(Answer::reason))
+        assertThat(send(OPERATOR, order, late).stream().map(Response::reason))
                 .containsExactly(RejectReason.NOT_AUTHORISED, RejectReason.NOT_AUTHORISED);
-        assertThat(send(GATEWAY, order, late).stream().map(Answer::reason))
+        assertThat(send(GATEWAY, order, late).stream().map(Response::reason))
                 .containsExactly(RejectReason.NONE, RejectReason.EXPIRED_COMMAND);
     }
 
@@ -124,9 +124,9 @@ class BatchTest {
         final byte[][] orders = IntStream.range(0, 64)
                 .mapToObj(i -> order(ALICE, SELL, "0.01", "10" + i % 10))
                 .toArray(byte[][]::new);
-        final List<Answer> answers = batch(orders);
-        assertThat(answers).hasSize(64).allMatch(Answer::isAccepted);
-        assertThat(answers.get(63).orderId()).isEqualTo(64);
+        final List<Response> responses = batch(orders);
+        assertThat(responses).hasSize(64).allMatch(Response::isAccepted);
+        assertThat(responses.get(63).orderId()).isEqualTo(64);
     }
 
     @Test
@@ -159,21 +159,21 @@ class BatchTest {
     private void malformed(final byte[] message) {
         remembered = exchange.machine.rememberedRequestCount();
         final Business before = Business.of(exchange.machine);
-        final Answer answer = exchange.send(GATEWAY, message);
-        assertThat(answer.reason()).isEqualTo(RejectReason.MALFORMED);
-        assertThat(answer.commandTemplateId()).isEqualTo(17);
-        assertThat(exchange.answers()).hasSize(1);
+        final Response response = exchange.send(GATEWAY, message);
+        assertThat(response.reason()).isEqualTo(RejectReason.MALFORMED);
+        assertThat(response.commandTemplateId()).isEqualTo(17);
+        assertThat(exchange.responses()).hasSize(1);
         assertThat(Business.of(exchange.machine)).isEqualTo(before);
     }
 
-    private List<Answer> batch(final byte[]... messages) {
+    private List<Response> batch(final byte[]... messages) {
         return send(GATEWAY, messages);
     }
 
-    private List<Answer> send(final PrincipalKey key, final byte[]... messages) {
+    private List<Response> send(final PrincipalKey key, final byte[]... messages) {
         exchange.send(key, 0, c -> c.batch(messages));
         Invariants.check(exchange.machine.state(), "batch");
-        return exchange.answers();
+        return exchange.responses();
     }
 
     private byte[] order(final long account, final Side side, final String quantity, final String price) {

@@ -224,27 +224,27 @@ class CapacityTest {
         accept(exchange.operate(c -> c.setCapacity(Capacity.NONE.with(resource, limit))));
     }
 
-    private Answer subAccount() {
+    private Response subAccount() {
         return exchange.trade(MAKER, c -> c.setSubAccount(0, "desk " + c.requestId));
     }
 
-    private Answer quote(final long account, final String price) {
+    private Response quote(final long account, final String price) {
         return exchange.trade(
                 account,
                 c -> c.massQuote(
                         DEC_USD, 0, SelfTradePrevention.CANCEL_NEWEST, new Commands.Level(SELL, d(price), d("1"))));
     }
 
-    private Answer spendingLimit(final String asset) {
+    private Response spendingLimit(final String asset) {
         return exchange.operate(MAKER, c -> c.setSpendingLimit(1, asset, 5, SpendingPeriod.DAY));
     }
 
-    private Answer connection(final long id, final ConnectionState state) {
+    private Response connection(final long id, final ConnectionState state) {
         exchange.commands.connectionId = id;
         return exchange.trade(MAKER, c -> c.setConnection(5, SECOND, state));
     }
 
-    private Answer withdraw() {
+    private Response withdraw() {
         accept(exchange.operate(c -> c.setWithdrawalRules(DEC, 0, 1, 0, true, "")));
         return exchange.trade(MAKER, c -> c.requestWithdrawal(DEC, d("1"), 0, "DECab"));
     }
@@ -253,8 +253,8 @@ class CapacityTest {
         return exchange.log.get(exchange.log.size() - 1).message();
     }
 
-    private static void refused(final RejectReason reason, final Answer answer) {
-        assertThat(answer.reason()).isEqualTo(reason);
-        assertThat(answer.lastSequence()).isZero();
+    private static void refused(final RejectReason reason, final Response response) {
+        assertThat(response.reason()).isEqualTo(reason);
+        assertThat(response.lastSequence()).isZero();
     }
 }

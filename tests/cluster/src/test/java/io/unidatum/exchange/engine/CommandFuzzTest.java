@@ -135,13 +135,13 @@ class CommandFuzzTest {
             assertThat(Business.of(exchange.machine)).as(context).isEqualTo(before);
             return;
         }
-        assertThat(length % Answer.LENGTH).as(context).isZero();
-        final Answer answer = Answer.decode(exchange.machine.response());
-        if (answer.reason() == RejectReason.MALFORMED) {
-            assertThat(length).as(context).isEqualTo(Answer.LENGTH);
+        assertThat(length % Response.LENGTH).as(context).isZero();
+        final Response response = Response.decode(exchange.machine.response());
+        if (response.reason() == RejectReason.MALFORMED) {
+            assertThat(length).as(context).isEqualTo(Response.LENGTH);
             assertThat(Business.of(exchange.machine)).as(context).isEqualTo(before);
             assertThat(exchange.machine.rememberedRequestCount()).as(context).isEqualTo(remembered);
-        } else if (length == Answer.LENGTH && !answer.isAccepted()) {
+        } else if (length == Response.LENGTH && !response.isAccepted()) {
             assertThat(Business.of(exchange.machine)).as(context).isEqualTo(before);
         }
     }

@@ -110,12 +110,12 @@ class CommandProofTest {
         final int length = deposit.apply(new Commands()).length;
         for (int i = 0; i < length; i++) {
             final int at = i;
-            final Answer answer = exchange.adapt(1001, c -> {
+            final Response response = exchange.adapt(1001, c -> {
                 final byte[] message = deposit.apply(c);
                 message[at] ^= 1;
                 return message;
             });
-            assertThat(answer.isAccepted()).as("byte %s", i).isFalse();
+            assertThat(response.isAccepted()).as("byte %s", i).isFalse();
         }
         accept(exchange.adapt(1001, deposit));
     }
@@ -139,11 +139,11 @@ class CommandProofTest {
     @Test
     void shouldRefuseAProvenCommandThatIsValidForTooLong() {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));
-        final Answer answer = exchange.operate(1001, proven(OPERATOR, c -> {
+        final Response response = exchange.operate(1001, proven(OPERATOR, c -> {
             c.validUntil = exchange.now + 31 * SECOND;
             return c.adjust(Exchange.DEC, d("5"), "why");
         }));
-        assertThat(answer.reason()).isEqualTo(RejectReason.VALID_UNTIL_TOO_FAR);
+        assertThat(response.reason()).isEqualTo(RejectReason.VALID_UNTIL_TOO_FAR);
     }
 
     @Test

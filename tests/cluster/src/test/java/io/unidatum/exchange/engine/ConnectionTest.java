@@ -301,12 +301,12 @@ class ConnectionTest {
         accept(set(account, id, session, graceSeconds * SECOND, OPEN));
     }
 
-    private Answer set(
+    private Response set(
             final long account, final long id, final long session, final long grace, final ConnectionState state) {
         exchange.commands.connectionId = id;
-        final Answer answer = exchange.trade(account, c -> c.setConnection(session, grace, state));
+        final Response response = exchange.trade(account, c -> c.setConnection(session, grace, state));
         exchange.commands.connectionId = 0;
-        return answer;
+        return response;
     }
 
     /** Places a buy order for one unit on a logical connection. */

@@ -83,7 +83,7 @@ class DepositWindowTest {
         accept(node.operate(c -> c.setCapacity(Capacity.NONE.with(Resource.DEPOSIT_IDS, WINDOW))));
     }
 
-    private static Answer deposit(final Exchange node, final long id, final long checkedSequence) {
+    private static Response deposit(final Exchange node, final long id, final long checkedSequence) {
         return node.adapt(MAKER, c -> c.deposit(BTC, 1, id, checkedSequence));
     }
 }

@@ -79,7 +79,7 @@ class DeterminismTest {
     private static void replay(
             final EngineUnderTest engine, final ModelledExchange original, final int from, final int to) {
         for (int i = from; i < to; i++) {
-            assertThat(engine.apply(original.log.get(i))).isEqualTo(original.answers.get(i));
+            assertThat(engine.apply(original.log.get(i))).isEqualTo(original.responses.get(i));
         }
     }
 

@@ -45,9 +45,9 @@ class ExtremeValuesTest {
         final int length = encode(sample).length;
         for (int newLength = 0; newLength <= length + 16; newLength++) {
             if (newLength != length) {
-                final Answer answer =
+                final Response response =
                         sendAndCheck(sample.key, Arrays.copyOf(encode(sample), newLength), "length " + newLength);
-                assertThat(answer.reason()).isEqualTo(RejectReason.MALFORMED);
+                assertThat(response.reason()).isEqualTo(RejectReason.MALFORMED);
             }
         }
     }
@@ -68,8 +68,8 @@ class ExtremeValuesTest {
     @Test
     void shouldRejectRandomBytes() {
         Property.tries(1000).check(byteArrays(0, 300), bytes -> {
-            final Answer answer = sendAndCheck(Exchange.OPERATOR, bytes, "random bytes");
-            assertThat(answer.reason()).isNotEqualTo(RejectReason.NONE);
+            final Response response = sendAndCheck(Exchange.OPERATOR, bytes, "random bytes");
+            assertThat(response.reason()).isNotEqualTo(RejectReason.NONE);
         });
     }
 
@@ -81,20 +81,20 @@ class ExtremeValuesTest {
         return sample.command.apply(exchange.commands);
     }
 
-    private Answer sendAndCheck(final PrincipalKey key, final byte[] message, final String context) {
+    private Response sendAndCheck(final PrincipalKey key, final byte[] message, final String context) {
         if (isQuery(message)) {
             return rejected();
         }
         doWhatIsDue();
-        final Answer answer = exchange.send(key, message);
+        final Response response = exchange.send(key, message);
         final Business after = Business.of(exchange.machine);
-        if (!answer.isAccepted() || answer.replayed()) {
+        if (!response.isAccepted() || response.replayed()) {
             assertThat(after).as(context).isEqualTo(business);
         } else {
             Invariants.check(exchange.machine.state(), context);
         }
         business = after;
-        return answer;
+        return response;
     }
 
     /** Fires any timers that earlier commands have scheduled. */
@@ -111,8 +111,8 @@ class ExtremeValuesTest {
         return message.length >= HEADER && (message[2] == 2 || message[2] == 3) && message[3] == 0;
     }
 
-    private static Answer rejected() {
-        return new Answer(0, 0, 0, 0, RejectReason.MALFORMED, null, null, false, 0, 0, 0, 0, 0, 0, 0, 0);
+    private static Response rejected() {
+        return new Response(0, 0, 0, 0, RejectReason.MALFORMED, null, null, false, 0, 0, 0, 0, 0, 0, 0, 0);
     }
 
     private static void put(final byte[] message, final int at, final int width, final long value) {

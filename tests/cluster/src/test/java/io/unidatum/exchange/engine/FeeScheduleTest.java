@@ -143,8 +143,8 @@ class FeeScheduleTest {
     }
 
     /** The maker's and the taker's fee of the last trade. */
-    private String fees(final Answer answer) {
-        accept(answer);
+    private String fees(final Response response) {
+        accept(response);
         return market.take().stream()
                 .filter(line -> line.contains(" fees "))
                 .reduce((first, last) -> last)

@@ -128,9 +128,9 @@ class FieldExtremesTest {
     private static void check(final ModelledExchange exchange, final Step step, final byte[] message) {
         final long hash = exchange.engine.machine.chainHash();
         final long deadline = exchange.engine.machine.nextDeadline();
-        final byte[] answer = exchange.send(step, message);
+        final byte[] response = exchange.send(step, message);
         final boolean isOneRejection =
-                answer.length == BLOCK + CommandOutcomeDecoder.BLOCK_LENGTH && reason(answer) != RejectReason.NONE;
+                response.length == BLOCK + CommandOutcomeDecoder.BLOCK_LENGTH && reason(response) != RejectReason.NONE;
         if (isOneRejection) {
             // The model's whole state is compared after each command, and a reject changes nothing in it.
             assertThat(exchange.engine.machine.chainHash()).isEqualTo(hash);
@@ -138,9 +138,9 @@ class FieldExtremesTest {
         }
     }
 
-    private static RejectReason reason(final byte[] answer) {
+    private static RejectReason reason(final byte[] response) {
         return new CommandOutcomeDecoder()
-                .wrapAndApplyHeader(new UnsafeBuffer(answer), 0, new MessageHeaderDecoder())
+                .wrapAndApplyHeader(new UnsafeBuffer(response), 0, new MessageHeaderDecoder())
                 .rejectReason();
     }
 

@@ -234,11 +234,11 @@ class FirmTest {
         assertThat(restored.state().accounts.get(sub).limited).isTrue();
     }
 
-    private Answer create(final long master, final String name) {
+    private Response create(final long master, final String name) {
         return exchange.trade(master, c -> c.setSubAccount(0, name));
     }
 
-    private Answer transfer(final long from, final long to, final int asset, final String amount) {
+    private Response transfer(final long from, final long to, final int asset, final String amount) {
         return exchange.trade(MAKER, c -> c.transfer(from, to, asset, d(amount)));
     }
 }

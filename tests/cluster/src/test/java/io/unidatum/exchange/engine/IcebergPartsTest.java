@@ -39,7 +39,7 @@ final class IcebergPartsTest {
         assertThat(market.take()).filteredOn(line -> line.startsWith("trade")).hasSize(100);
     }
 
-    private Answer iceberg(final String quantity, final String display) {
+    private Response iceberg(final String quantity, final String display) {
         return market.order(
                 MAKER,
                 Side.SELL,
@@ -50,7 +50,7 @@ final class IcebergPartsTest {
                 order -> order.displayQuantity(d(display)));
     }
 
-    private Answer amend(final long order, final String quantity) {
+    private Response amend(final long order, final String quantity) {
         return market.exchange.trade(MAKER, c -> c.amend(order, "", 0, d(quantity)));
     }
 }

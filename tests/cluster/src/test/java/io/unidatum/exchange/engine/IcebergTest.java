@@ -157,7 +157,7 @@ class IcebergTest {
         return MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
     }
 
-    private Answer send(final long account, final OrderMessage message) {
+    private Response send(final long account, final OrderMessage message) {
         return market.exchange.trade(account, message);
     }
 }

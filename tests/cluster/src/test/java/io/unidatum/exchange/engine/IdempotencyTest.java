@@ -33,11 +33,11 @@ class IdempotencyTest {
     @Test
     void shouldAnswerARepeatedRequestAsTheFirstTime() {
         final byte[] message = buy(1, "10", exchange.now + 5 * SECOND);
-        final Answer first = exchange.send(GATEWAY, message);
+        final Response first = exchange.send(GATEWAY, message);
         exchange.journal.take();
         exchange.cancel(ALICE, first.orderId());
         exchange.journal.take();
-        final Answer second = exchange.send(GATEWAY, message);
+        final Response second = exchange.send(GATEWAY, message);
 
         assertThat(exchange.journal.take()).isEmpty();
         assertThat(second.replayed()).isTrue();
@@ -49,7 +49,7 @@ class IdempotencyTest {
         final byte[] message = buy(1, "1000", exchange.now + 5 * SECOND);
         assertThat(exchange.send(GATEWAY, message).reason()).isEqualTo(RejectReason.INSUFFICIENT_BALANCE);
         exchange.deposit(ALICE, Exchange.USD, "1000000");
-        final Answer second = exchange.send(GATEWAY, message);
+        final Response second = exchange.send(GATEWAY, message);
 
         assertThat(second.reason()).isEqualTo(RejectReason.INSUFFICIENT_BALANCE);
         assertThat(second.replayed()).isTrue();
@@ -58,7 +58,7 @@ class IdempotencyTest {
     @Test
     void shouldRejectTheSameIdWithOtherContent() {
         accept(exchange.send(GATEWAY, buy(1, "10", exchange.now + 5 * SECOND)));
-        final Answer other = exchange.send(GATEWAY, buy(1, "11", exchange.now + 5 * SECOND));
+        final Response other = exchange.send(GATEWAY, buy(1, "11", exchange.now + 5 * SECOND));
 
         assertThat(other.reason()).isEqualTo(RejectReason.REQUEST_ID_REUSED);
         assertThat(other.replayed()).isFalse();
@@ -66,11 +66,11 @@ class IdempotencyTest {
 
     @Test
     void shouldTakeALaterValidUntilForTheSameContent() {
-        final Answer first = exchange.send(GATEWAY, buy(1, "10", exchange.now + 5 * SECOND));
+        final Response first = exchange.send(GATEWAY, buy(1, "10", exchange.now + 5 * SECOND));
         exchange.now += 4 * SECOND;
-        final Answer second = exchange.send(GATEWAY, buy(1, "10", exchange.now + 5 * SECOND));
+        final Response second = exchange.send(GATEWAY, buy(1, "10", exchange.now + 5 * SECOND));
         exchange.now += 4 * SECOND;
-        final Answer third = exchange.send(GATEWAY, buy(1, "10", exchange.now + 5 * SECOND));
+        final Response third = exchange.send(GATEWAY, buy(1, "10", exchange.now + 5 * SECOND));
 
         assertThat(second.replayed()).isTrue();
         assertThat(third.replayed()).isTrue();
@@ -85,7 +85,7 @@ class IdempotencyTest {
             orderIds[i] = exchange.send(GATEWAY, buy(i + 1, "1", validUntil)).orderId();
         }
         for (int i = 0; i < orderIds.length; i++) {
-            final Answer again = exchange.send(GATEWAY, buy(i + 1, "1", validUntil + SECOND));
+            final Response again = exchange.send(GATEWAY, buy(i + 1, "1", validUntil + SECOND));
             assertThat(again.replayed()).isTrue();
             assertThat(again.orderId()).isEqualTo(orderIds[i]);
         }
@@ -106,9 +106,9 @@ class IdempotencyTest {
         assertThat(exchange.send(GATEWAY, buy(1, "10", ValidUntil.REPLAY_ONLY)).reason())
                 .isEqualTo(RejectReason.EXPIRED_COMMAND);
         assertThat(exchange.journal.take()).isEmpty();
-        final Answer first = exchange.send(GATEWAY, buy(1, "10", exchange.now + SECOND));
+        final Response first = exchange.send(GATEWAY, buy(1, "10", exchange.now + SECOND));
 
-        final Answer again = exchange.send(GATEWAY, buy(1, "10", ValidUntil.REPLAY_ONLY));
+        final Response again = exchange.send(GATEWAY, buy(1, "10", ValidUntil.REPLAY_ONLY));
 
         assertThat(again.replayed()).isTrue();
         assertThat(again.orderId()).isPositive().isEqualTo(first.orderId());
@@ -141,7 +141,7 @@ class IdempotencyTest {
         exchange.now += 3600 * SECOND;
         exchange.machine.onNewTerm(exchange.now);
         exchange.now += 20 * SECOND;
-        final Answer again = exchange.send(GATEWAY, buy(1, "10", exchange.now + 25 * SECOND));
+        final Response again = exchange.send(GATEWAY, buy(1, "10", exchange.now + 25 * SECOND));
 
         assertThat(again.replayed()).isTrue();
         assertThat(exchange.journal.take()).isEmpty();
@@ -189,7 +189,7 @@ class IdempotencyTest {
         assertThat(exchange.send(GATEWAY, message).reason()).isEqualTo(RejectReason.RATE_LIMITED);
         exchange.now += SECOND;
 
-        final Answer again = exchange.send(GATEWAY, message);
+        final Response again = exchange.send(GATEWAY, message);
         accept(again);
         assertThat(again.replayed()).isFalse();
     }
@@ -209,13 +209,13 @@ class IdempotencyTest {
     @Test
     void shouldKeepTheRequestAcrossASnapshot() {
         final byte[] message = buy(1, "10", exchange.now + 5 * SECOND);
-        final Answer first = exchange.send(GATEWAY, message);
+        final Response first = exchange.send(GATEWAY, message);
         final ExchangeStateMachine restored =
                 new ExchangeStateMachine((buffer, offset, length, sequence, count, hash, position) -> {});
         Exchange.restore(restored, exchange.snapshot());
         restored.onCommand(exchange.now, GATEWAY, new UnsafeBuffer(message), 0, message.length);
 
-        assertThat(Answer.decode(restored.response()))
+        assertThat(Response.decode(restored.response()))
                 .usingRecursiveComparison()
                 .ignoringFields("replayed")
                 .isEqualTo(first);
@@ -231,10 +231,10 @@ class IdempotencyTest {
                 exchange.now + 7, PrincipalKey.NONE, new UnsafeBuffer(query), 0, query.length);
 
         assertThat(length).isEqualTo(MessageHeaderDecoder.ENCODED_LENGTH + ClusterTimeDecoder.BLOCK_LENGTH);
-        final ClusterTimeDecoder answer =
+        final ClusterTimeDecoder response =
                 new ClusterTimeDecoder().wrapAndApplyHeader(exchange.machine.response(), 0, new MessageHeaderDecoder());
-        assertThat(answer.time()).isEqualTo(exchange.now + 7);
-        assertThat(answer.lastSequence()).isEqualTo(exchange.machine.lastSequence());
+        assertThat(response.time()).isEqualTo(exchange.now + 7);
+        assertThat(response.lastSequence()).isEqualTo(exchange.machine.lastSequence());
         assertThat(Business.of(exchange.machine)).isEqualTo(before);
     }
 
@@ -243,9 +243,9 @@ class IdempotencyTest {
         exchange.limit(ALICE, Side.BUY, "1", "1");
         final long time = exchange.machine.time();
         exchange.now -= 10 * SECOND;
-        final Answer answer = exchange.limit(ALICE, Side.BUY, "1", "2");
+        final Response response = exchange.limit(ALICE, Side.BUY, "1", "2");
 
-        assertThat(answer.time()).isEqualTo(time);
+        assertThat(response.time()).isEqualTo(time);
         assertThat(exchange.machine.time()).isEqualTo(time);
     }
 

@@ -28,10 +28,10 @@ class JournalFramesTest {
             accept(exchange.limit(1001, Side.SELL, "0.01", "1"));
         }
         exchange.journal.frames.clear();
-        final Answer answer = exchange.limit(1002, Side.BUY, "1.01", "1");
+        final Response response = exchange.limit(1002, Side.BUY, "1.01", "1");
 
         // The events are one acceptance, 100 trades, and the resting of the remainder.
-        assertThat(answer.lastSequence() - answer.firstSequence() + 1).isEqualTo(102);
+        assertThat(response.lastSequence() - response.firstSequence() + 1).isEqualTo(102);
         final List<RecordedJournal.Frame> frames = exchange.journal.frames;
         assertThat(frames).hasSize(3);
         for (int i = 0; i < frames.size(); i++) {

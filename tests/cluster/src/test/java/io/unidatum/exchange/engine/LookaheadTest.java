@@ -34,7 +34,7 @@ class LookaheadTest {
                     }
                     engine.machine.prepare();
                 }
-                assertThat(engine.apply(original.log.get(i))).isEqualTo(original.answers.get(i));
+                assertThat(engine.apply(original.log.get(i))).isEqualTo(original.responses.get(i));
             }
             check(engine, original);
         });
@@ -57,7 +57,7 @@ class LookaheadTest {
                 if (random.nextInt(3) == 0) {
                     engine.machine.prepare();
                 }
-                assertThat(engine.apply(original.log.get(i))).isEqualTo(original.answers.get(i));
+                assertThat(engine.apply(original.log.get(i))).isEqualTo(original.responses.get(i));
             }
             check(engine, original);
         });

@@ -114,7 +114,7 @@ class MakerProtectionTest {
         accept(exchange.trade(MAKER, c -> c.setMakerProtection(DEC_USD, d(quantity), SECOND, freezeNs)));
     }
 
-    private Answer quote() {
+    private Response quote() {
         final Commands.Level[] levels = IntStream.rangeClosed(100, 102)
                 .mapToObj(price -> new Commands.Level(SELL, d(Integer.toString(price)), d("2")))
                 .toArray(Commands.Level[]::new);

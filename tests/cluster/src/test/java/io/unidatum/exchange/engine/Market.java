@@ -56,16 +56,16 @@ final class Market {
         take();
     }
 
-    Answer sell(final String quantity, final String price) {
+    Response sell(final String quantity, final String price) {
         return exchange.limit(MAKER, Side.SELL, quantity, price);
     }
 
-    Answer buy(final String quantity, final String price) {
+    Response buy(final String quantity, final String price) {
         return exchange.limit(TAKER, Side.BUY, quantity, price);
     }
 
     /** Places a DEC/USD order. {@code changes} sets any fields beyond those of a limit order. */
-    Answer order(
+    Response order(
             final long account,
             final Side side,
             final OrderType type,
@@ -80,7 +80,7 @@ final class Market {
         });
     }
 
-    Answer status(final InstrumentStatus status, final long durationNs) {
+    Response status(final InstrumentStatus status, final long durationNs) {
         return exchange.operate(c -> c.setInstrumentStatus(DEC_USD, status, durationNs, "operator"));
     }
 
@@ -130,8 +130,8 @@ final class Market {
         assertThat(take()).containsExactly(expected);
     }
 
-    void assertRejected(final RejectReason reason, final Answer answer) {
-        assertThat(answer.reason()).isEqualTo(reason);
+    void assertRejected(final RejectReason reason, final Response response) {
+        assertThat(response.reason()).isEqualTo(reason);
         assertThat(take()).isEmpty();
     }
 }

@@ -168,9 +168,9 @@ class MarketStatusTest {
         accept(market.status(InstrumentStatus.HALTED, SECOND));
         market.take();
         market.waitUntil(1);
-        final Answer answer = market.exchange.cancel(Market.MAKER, 77);
-        assertThat(answer.reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
-        assertThat(answer.firstSequence()).isZero();
+        final Response response = market.exchange.cancel(Market.MAKER, 77);
+        assertThat(response.reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
+        assertThat(response.firstSequence()).isZero();
         market.assertEvents("status 1 OPEN (halt is over) by itself");
     }
 
@@ -179,9 +179,9 @@ class MarketStatusTest {
         accept(market.status(InstrumentStatus.HALTED, SECOND));
         market.waitUntil(1);
         final int frames = market.exchange.journal.frames.size();
-        final Answer answer = market.sell("1", "100");
+        final Response response = market.sell("1", "100");
         assertThat(market.exchange.journal.frames).hasSize(frames + 2);
-        assertThat(answer.lastSequence() - answer.firstSequence()).isEqualTo(1);
+        assertThat(response.lastSequence() - response.firstSequence()).isEqualTo(1);
     }
 
     @Test
@@ -297,7 +297,7 @@ class MarketStatusTest {
                 instrument, side, OrderType.LIMIT, TimeInForce.GTC, instrument == 3 ? 100 : 100 * one, one, "");
     }
 
-    private Answer all(final InstrumentStatus status) {
+    private Response all(final InstrumentStatus status) {
         return market.exchange.operate(c -> c.setInstrumentStatus(0, status, "all"));
     }
 }

@@ -42,15 +42,15 @@ class MassCancelTest {
 
     @Test
     void shouldCancelAllOrdersOfAnAccountByTheirIds() {
-        final Answer answer = massCancel(ALICE, 0, NULL_VAL);
+        final Response response = massCancel(ALICE, 0, NULL_VAL);
         assertThat(EventTexts.take(exchange))
                 .containsExactly(
                         "cancelled 1: 1 at 90, MASS_CANCEL, held 1370.736",
                         "cancelled 2: 2 at 110, MASS_CANCEL, held 0",
                         "cancelled 4: 1 at 1000, MASS_CANCEL, held 368.736",
                         "cancelled 5: 4 at 92, MASS_CANCEL, held 0");
-        assertThat(answer.lastSequence() - answer.firstSequence() + 1).isEqualTo(4);
-        assertThat(answer.orderId()).isZero();
+        assertThat(response.lastSequence() - response.firstSequence() + 1).isEqualTo(4);
+        assertThat(response.orderId()).isZero();
         assertThat(exchange.machine.openOrderCount()).isEqualTo(1);
     }
 
@@ -73,10 +73,10 @@ class MassCancelTest {
 
     @Test
     void shouldBeAcceptedWithNothingToCancel() {
-        final Answer answer = massCancel(BOB, BTC_USD, SELL);
-        accept(answer);
-        assertThat(answer.firstSequence()).isZero();
-        assertThat(answer.lastSequence()).isZero();
+        final Response response = massCancel(BOB, BTC_USD, SELL);
+        accept(response);
+        assertThat(response.firstSequence()).isZero();
+        assertThat(response.lastSequence()).isZero();
         assertThat(exchange.journal.take()).isEmpty();
     }
 
@@ -155,7 +155,7 @@ class MassCancelTest {
         }
     }
 
-    private Answer massCancel(final long account, final long instrument, final Side side) {
+    private Response massCancel(final long account, final long instrument, final Side side) {
         return exchange.trade(account, c -> c.massCancel(instrument, side));
     }
 

@@ -36,7 +36,7 @@ class MassQuoteTest {
 
     @Test
     void shouldPlaceALevelAfterTheOther() {
-        final Answer answer = quote(bid("99", "1"), ask("101", "2"), bid("98", "3"));
+        final Response response = quote(bid("99", "1"), ask("101", "2"), bid("98", "3"));
         assertThat(EventTexts.take(exchange))
                 .containsExactly(
                         "accepted 1 of 1001: BUY 1 at 99, held 99.198",
@@ -45,9 +45,9 @@ class MassQuoteTest {
                         "rested 2: 2 at 101",
                         "accepted 3 of 1001: BUY 3 at 98, held 393.786",
                         "rested 3: 3 at 98");
-        assertThat(answer.orderId()).isZero();
-        assertThat(answer.status().name()).isEqualTo("NULL_VAL");
-        assertThat(answer.lastSequence() - answer.firstSequence()).isEqualTo(5);
+        assertThat(response.orderId()).isZero();
+        assertThat(response.status().name()).isEqualTo("NULL_VAL");
+        assertThat(response.lastSequence() - response.firstSequence()).isEqualTo(5);
     }
 
     @Test
@@ -256,26 +256,26 @@ class MassQuoteTest {
                         "cancelled 2: 1 at 101, DISCONNECT, held 0");
     }
 
-    private void refused(final RejectReason reason, final Answer answer) {
-        assertThat(answer.reason()).isEqualTo(reason);
+    private void refused(final RejectReason reason, final Response response) {
+        assertThat(response.reason()).isEqualTo(reason);
         assertThat(exchange.machine.lastSequence()).isEqualTo(sequence);
         Invariants.check(exchange.machine.state(), reason.name());
     }
 
-    private Answer quote(final Level... levels) {
+    private Response quote(final Level... levels) {
         return quote(0, levels);
     }
 
-    private Answer quote(final int flags, final Level... levels) {
+    private Response quote(final int flags, final Level... levels) {
         return send(MAKER, DEC_USD, flags, levels);
     }
 
-    private Answer send(final long account, final long instrument, final int flags, final Level... levels) {
+    private Response send(final long account, final long instrument, final int flags, final Level... levels) {
         sequence = exchange.machine.lastSequence();
-        final Answer answer =
+        final Response response =
                 exchange.trade(account, c -> c.massQuote(instrument, flags, SelfTradePrevention.NULL_VAL, levels));
         Invariants.check(exchange.machine.state(), "quoted");
-        return answer;
+        return response;
     }
 
     private void status(final InstrumentStatus status) {

@@ -36,11 +36,12 @@ class OcoTest {
 
     @Test
     void shouldHoldTheLargerNeedOnce() {
-        final Answer answer = send(TAKER, OcoMessage.of(BUY, "2", "95", "105").ids("profit", "loss"));
+        final Response response =
+                send(TAKER, OcoMessage.of(BUY, "2", "95", "105").ids("profit", "loss"));
 
         // The limit leg needs 190.38. The stop leg needs 2 x 115.5 plus the 0.2 % fee, or 231.462.
-        assertThat(answer.orderId()).isEqualTo(3);
-        assertThat(answer.status()).isEqualTo(OrderStatus.NEW);
+        assertThat(response.orderId()).isEqualTo(3);
+        assertThat(response.status()).isEqualTo(OrderStatus.NEW);
         final long available = d("99999998.998") - d("231.462");
         assertThat(market.exchange.journal.take())
                 .containsExactly(
@@ -181,8 +182,8 @@ class OcoTest {
     void shouldEndTheStopLegIfTheLimitLegMeetsItsOwnAccount() {
         market.exchange.limit(MAKER, BUY, "1", "106"); // order 3
         market.take();
-        final Answer answer = send(MAKER, OcoMessage.of(SELL, "2", "105", "95")); // orders 4 and 5
-        assertThat(answer.cancelReason()).isEqualTo(CancelReason.SELF_TRADE);
+        final Response response = send(MAKER, OcoMessage.of(SELL, "2", "105", "95")); // orders 4 and 5
+        assertThat(response.cancelReason()).isEqualTo(CancelReason.SELF_TRADE);
         assertThat(market.take()).endsWith("cancelled 4 2 SELF_TRADE", "cancelled 5 2 OCO");
     }
 
@@ -284,7 +285,7 @@ class OcoTest {
                 clientOrderId);
     }
 
-    private Answer send(final long account, final OcoMessage message) {
+    private Response send(final long account, final OcoMessage message) {
         return market.exchange.trade(account, message);
     }
 }

@@ -32,7 +32,7 @@ class OrderLifecycleTest {
 
     @Test
     void shouldHoldTheWorstCaseOfABuyFeesIncluded() {
-        final Answer answer = exchange.limit(ALICE, BUY, "10", "100");
+        final Response response = exchange.limit(ALICE, BUY, "10", "100");
 
         // The hold is 10 x 100 = 1000 plus the 0.2 % fee.
         assertThat(exchange.journal.take())
@@ -53,11 +53,11 @@ class OrderLifecycleTest {
                                 TimeInForce.GTC,
                                 ""),
                         new Event.Rested(1, 1, d("100"), d("10"), DEC_USD, BUY));
-        assertThat(answer.status()).isEqualTo(OrderStatus.NEW);
-        assertThat(answer.orderId()).isEqualTo(1);
-        assertThat(answer.leavesQuantity()).isEqualTo(d("10"));
-        assertThat(answer.lastSequence())
-                .isEqualTo(answer.firstSequence() + 1)
+        assertThat(response.status()).isEqualTo(OrderStatus.NEW);
+        assertThat(response.orderId()).isEqualTo(1);
+        assertThat(response.leavesQuantity()).isEqualTo(d("10"));
+        assertThat(response.lastSequence())
+                .isEqualTo(response.firstSequence() + 1)
                 .isEqualTo(exchange.machine.lastSequence());
     }
 
@@ -65,7 +65,7 @@ class OrderLifecycleTest {
     void shouldTradeAtTheMakersPriceAndReleaseTheImprovement() {
         exchange.limit(ALICE, SELL, "10", "100");
         exchange.journal.take();
-        final Answer answer = exchange.limit(BOB, BUY, "4", "110");
+        final Response response = exchange.limit(BOB, BUY, "4", "110");
 
         // Bob held 4 x 110 = 440 plus a fee of 0.88, and pays 400 plus 0.80. Alice receives 400 less 0.40.
         assertThat(exchange.journal.take())
@@ -95,10 +95,10 @@ class OrderLifecycleTest {
                                 new Event.Leg(1, ALICE, 5, d("6"), d("0.4"), d("90"), d("6"), d("10399.6"), 0),
                                 new Event.Leg(2, BOB, 5, 0, d("0.8"), d("104"), 0, d("9599.2"), 0),
                                 BUY));
-        assertThat(answer.status()).isEqualTo(OrderStatus.FILLED);
-        assertThat(answer.filledNotional()).isEqualTo(d("400"));
-        assertThat(answer.fee()).isEqualTo(d("0.8"));
-        assertThat(answer.leavesQuantity()).isZero();
+        assertThat(response.status()).isEqualTo(OrderStatus.FILLED);
+        assertThat(response.filledNotional()).isEqualTo(d("400"));
+        assertThat(response.fee()).isEqualTo(d("0.8"));
+        assertThat(response.leavesQuantity()).isZero();
     }
 
     @Test
@@ -115,16 +115,16 @@ class OrderLifecycleTest {
                 1003, c -> c.newOrder(Exchange.DEC_BTC, BUY, OrderType.LIMIT, TimeInForce.GTC, fortune, d("1"), "")));
         exchange.journal.take();
 
-        final Answer answer = exchange.trade(
+        final Response response = exchange.trade(
                 1004,
                 c -> c.newOrder(
                         Exchange.DEC_BTC, SELL, OrderType.LIMIT, TimeInForce.GTC, Long.MAX_VALUE / 111, d("100"), ""));
 
-        assertThat(answer.status()).isEqualTo(OrderStatus.PARTIALLY_FILLED);
+        assertThat(response.status()).isEqualTo(OrderStatus.PARTIALLY_FILLED);
         final Account seller = exchange.machine.state().accounts.get(1004);
         final Asset dec = exchange.machine.state().assets.get(Exchange.DEC);
         assertThat(seller.held(dec)).isEqualTo(d("99"));
-        accept(exchange.cancel(1004, answer.orderId()));
+        accept(exchange.cancel(1004, response.orderId()));
         assertThat(seller.available(dec)).isEqualTo(d("99"));
         Invariants.check(exchange.machine.state(), "after the cancel");
     }
@@ -133,13 +133,13 @@ class OrderLifecycleTest {
     void shouldReleaseTheWholeHoldOnCancel() {
         final long order = exchange.limit(ALICE, BUY, "10", "100").orderId();
         exchange.journal.take();
-        final Answer answer = exchange.cancel(ALICE, order);
+        final Response response = exchange.cancel(ALICE, order);
 
         assertThat(exchange.journal.take())
                 .containsExactly(new Event.Cancelled(
                         1, ALICE, 5, 2, d("100"), d("10"), d("10000"), 0, DEC_USD, BUY, CancelReason.USER));
-        assertThat(answer.status()).isEqualTo(OrderStatus.CANCELLED);
-        assertThat(answer.cancelReason()).isEqualTo(CancelReason.USER);
+        assertThat(response.status()).isEqualTo(OrderStatus.CANCELLED);
+        assertThat(response.cancelReason()).isEqualTo(CancelReason.USER);
         assertThat(exchange.cancel(ALICE, order).reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
     }
 
@@ -160,7 +160,7 @@ class OrderLifecycleTest {
         exchange.limit(ALICE, SELL, "2", "101");
         final long order = exchange.limit(BOB, BUY, "5", "100").orderId();
         exchange.journal.take();
-        final Answer answer = exchange.amend(BOB, order, "101", "0");
+        final Response response = exchange.amend(BOB, order, "101", "0");
 
         // The hold is 5 x 101 = 505 plus a fee of 1.01. As taker, the order pays 2 x 101 = 202 plus 0.404.
         assertThat(exchange.journal.take())
@@ -191,26 +191,26 @@ class OrderLifecycleTest {
                                 new Event.Leg(2, BOB, 6, d("3"), d("0.404"), d("102"), 0, d("9493.99"), d("303.606")),
                                 BUY),
                         new Event.Rested(2, 5, d("101"), d("3"), DEC_USD, BUY));
-        assertThat(answer.status()).isEqualTo(OrderStatus.PARTIALLY_FILLED);
-        assertThat(answer.filledQuantity()).isEqualTo(d("2"));
-        assertThat(answer.leavesQuantity()).isEqualTo(d("3"));
+        assertThat(response.status()).isEqualTo(OrderStatus.PARTIALLY_FILLED);
+        assertThat(response.filledQuantity()).isEqualTo(d("2"));
+        assertThat(response.leavesQuantity()).isEqualTo(d("3"));
     }
 
     @Test
     void shouldCancelTheRemainderOfImmediateOrCancel() {
         exchange.limit(ALICE, SELL, "2", "100");
         exchange.journal.take();
-        final Answer answer = exchange.ioc(BOB, BUY, "5", "100");
+        final Response response = exchange.ioc(BOB, BUY, "5", "100");
 
         final List<Event> events = exchange.journal.take();
         assertThat(events).hasSize(3);
         assertThat(events.get(2))
                 .isEqualTo(new Event.Cancelled(
                         2, BOB, 6, 0, d("100"), d("3"), d("9799.6"), 0, DEC_USD, BUY, CancelReason.IOC_REMAINDER));
-        assertThat(answer.status()).isEqualTo(OrderStatus.CANCELLED);
-        assertThat(answer.cancelReason()).isEqualTo(CancelReason.IOC_REMAINDER);
-        assertThat(answer.filledQuantity()).isEqualTo(d("2"));
-        assertThat(answer.leavesQuantity()).isZero();
+        assertThat(response.status()).isEqualTo(OrderStatus.CANCELLED);
+        assertThat(response.cancelReason()).isEqualTo(CancelReason.IOC_REMAINDER);
+        assertThat(response.filledQuantity()).isEqualTo(d("2"));
+        assertThat(response.leavesQuantity()).isZero();
     }
 
     @Test
@@ -219,13 +219,13 @@ class OrderLifecycleTest {
         exchange.limit(ALICE, SELL, "1", "110.05");
         exchange.limit(ALICE, SELL, "1", "110.06");
         exchange.journal.take();
-        final Answer answer = exchange.market(BOB, BUY, "3");
+        final Response response = exchange.market(BOB, BUY, "3");
 
         // The 10 % band gives 110.055, which is rounded down to the tick.
         final List<Event> events = exchange.journal.take();
         assertThat(((Event.Accepted) events.get(0)).price()).isEqualTo(d("110.05"));
-        assertThat(answer.cancelReason()).isEqualTo(CancelReason.PROTECTION_PRICE);
-        assertThat(answer.filledNotional()).isEqualTo(d("210.1"));
+        assertThat(response.cancelReason()).isEqualTo(CancelReason.PROTECTION_PRICE);
+        assertThat(response.filledNotional()).isEqualTo(d("210.1"));
     }
 
     @Test
@@ -234,31 +234,31 @@ class OrderLifecycleTest {
         exchange.limit(BOB, BUY, "1", "90.05");
         exchange.limit(BOB, BUY, "1", "90.04");
         exchange.journal.take();
-        final Answer answer = exchange.market(ALICE, SELL, "3");
+        final Response response = exchange.market(ALICE, SELL, "3");
 
         // The band gives 90.045, which is rounded up to the tick.
         assertThat(((Event.Accepted) exchange.journal.take().get(0)).price()).isEqualTo(d("90.05"));
-        assertThat(answer.cancelReason()).isEqualTo(CancelReason.PROTECTION_PRICE);
-        assertThat(answer.filledQuantity()).isEqualTo(d("2"));
+        assertThat(response.cancelReason()).isEqualTo(CancelReason.PROTECTION_PRICE);
+        assertThat(response.filledQuantity()).isEqualTo(d("2"));
     }
 
     @Test
     void shouldCancelWhatAMarketOrderFindsNoLiquidityFor() {
         exchange.limit(ALICE, SELL, "1", "100");
-        final Answer answer = exchange.market(BOB, BUY, "3");
+        final Response response = exchange.market(BOB, BUY, "3");
 
-        assertThat(answer.status()).isEqualTo(OrderStatus.CANCELLED);
-        assertThat(answer.cancelReason()).isEqualTo(CancelReason.NO_LIQUIDITY);
-        assertThat(answer.filledQuantity()).isEqualTo(d("1"));
+        assertThat(response.status()).isEqualTo(OrderStatus.CANCELLED);
+        assertThat(response.cancelReason()).isEqualTo(CancelReason.NO_LIQUIDITY);
+        assertThat(response.filledQuantity()).isEqualTo(d("1"));
     }
 
     @Test
     void shouldCancelTheNewestInsteadOfASelfTrade() {
         exchange.limit(ALICE, SELL, "1", "100");
-        final Answer answer = exchange.limit(ALICE, BUY, "1", "100");
+        final Response response = exchange.limit(ALICE, BUY, "1", "100");
 
-        assertThat(answer.status()).isEqualTo(OrderStatus.CANCELLED);
-        assertThat(answer.cancelReason()).isEqualTo(CancelReason.SELF_TRADE);
+        assertThat(response.status()).isEqualTo(OrderStatus.CANCELLED);
+        assertThat(response.cancelReason()).isEqualTo(CancelReason.SELF_TRADE);
         assertThat(exchange.machine.openOrderCount()).isEqualTo(1);
     }
 
@@ -266,11 +266,11 @@ class OrderLifecycleTest {
     void shouldChargeManySmallFillsNoMoreThanOneLargeOne() {
         // 0.01 x 0.01 is a notional of 0.0001: 0.1 % of it is 0.0000001 for each of a hundred fills.
         exchange.limit(ALICE, SELL, "1", "0.01");
-        Answer answer = null;
+        Response response = null;
         for (int i = 0; i < 100; i++) {
-            answer = exchange.ioc(BOB, BUY, "0.01", "0.01");
+            response = exchange.ioc(BOB, BUY, "0.01", "0.01");
         }
-        assertThat(answer.fee()).isEqualTo(20);
+        assertThat(response.fee()).isEqualTo(20);
         final Account fees = exchange.machine.state().feeAccount();
         final Asset usd = exchange.machine.state().assets.get(Exchange.USD);
         // The maker's order pays ceil(0.01 x 0.1 %) = 1000 units once, the takers 20 each.
@@ -308,9 +308,9 @@ class OrderLifecycleTest {
     @Test
     void shouldCancelAndAmendByClientOrderId() {
         exchange.order(ALICE, SELL, OrderType.LIMIT, TimeInForce.GTC, "5", "100", "my order 1");
-        final Answer amended = exchange.trade(ALICE, c -> c.amend(0, "my order 1", 0, d("4")));
+        final Response amended = exchange.trade(ALICE, c -> c.amend(0, "my order 1", 0, d("4")));
         assertThat(amended.leavesQuantity()).isEqualTo(d("4"));
-        final Answer cancelled = exchange.trade(ALICE, c -> c.cancel(0, "my order 1"));
+        final Response cancelled = exchange.trade(ALICE, c -> c.cancel(0, "my order 1"));
         assertThat(cancelled.status()).isEqualTo(OrderStatus.CANCELLED);
         assertThat(exchange.machine.openOrderCount()).isZero();
     }

@@ -233,11 +233,11 @@ class OrderListTest {
                 .isEqualTo(NewOrderDecoder.BLOCK_LENGTH);
     }
 
-    private Answer bracket() {
+    private Response bracket() {
         return list(ListType.BRACKET, limit(BUY, "5", "99"), limit(SELL, "0", "110"), stop(SELL, "0", "95"));
     }
 
-    private Answer list(final ListType type, final OrderMessage... orders) {
+    private Response list(final ListType type, final OrderMessage... orders) {
         return exchange.trade(
                 TRADER,
                 c -> c.list(type, Stream.of(orders).map(order -> order.apply(c)).toList()));

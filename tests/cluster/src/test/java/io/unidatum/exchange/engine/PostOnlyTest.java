@@ -55,7 +55,7 @@ class PostOnlyTest {
         assertThat(market.take()).containsExactly("accepted 2", "rested 2 1 @ 101");
     }
 
-    private Answer send(final long account, final OrderMessage message) {
+    private Response send(final long account, final OrderMessage message) {
         return market.exchange.trade(account, message);
     }
 }

@@ -30,16 +30,16 @@ class PriceCollarTest {
         market.sell("1", "105");
         market.sell("1", "105.01");
         market.take();
-        final Answer answer = market.buy("3", "106");
+        final Response response = market.buy("3", "106");
         market.assertEvents(
                 "accepted 5",
                 "traded 3/5 1 @ 105 BUY fees 0.105/0.21",
                 "cancelled 5 2 PRICE_COLLAR",
                 "status 1 HALTED until 30000 ms (price collar) by itself");
-        assertThat(answer.isAccepted()).isTrue();
-        assertThat(answer.status()).isEqualTo(OrderStatus.CANCELLED);
-        assertThat(answer.cancelReason()).isEqualTo(CancelReason.PRICE_COLLAR);
-        assertThat(answer.filledQuantity()).isEqualTo(d("1"));
+        assertThat(response.isAccepted()).isTrue();
+        assertThat(response.status()).isEqualTo(OrderStatus.CANCELLED);
+        assertThat(response.cancelReason()).isEqualTo(CancelReason.PRICE_COLLAR);
+        assertThat(response.filledQuantity()).isEqualTo(d("1"));
         market.timer(31);
         market.assertEvents("status 1 OPEN (halt is over) by itself");
         // The collar is now centred on 105.
@@ -139,10 +139,10 @@ class PriceCollarTest {
         market.sell("1", "106");
         market.buy("1", "99");
         market.take();
-        final Answer answer = market.exchange.amend(TAKER, 4, "107", "0");
+        final Response response = market.exchange.amend(TAKER, 4, "107", "0");
         market.assertEvents(
                 "amended 4 1 @ 107", "cancelled 4 1 PRICE_COLLAR", "status 1 HALTED (price collar) by itself");
-        assertThat(answer.cancelReason()).isEqualTo(CancelReason.PRICE_COLLAR);
+        assertThat(response.cancelReason()).isEqualTo(CancelReason.PRICE_COLLAR);
     }
 
     @Test

@@ -31,13 +31,13 @@ class QuoteAmountTest {
         market.sell("1", "100"); // order 1
         market.sell("5", "101"); // order 2
         market.take();
-        final Answer answer = send(TAKER, forAmount("250"));
+        final Response response = send(TAKER, forAmount("250"));
 
         // After the 0.2 % fee, 249.50099800 remains, which buys 1 at 100 and then 1.48 at 101.
-        assertThat(answer.status()).isEqualTo(OrderStatus.FILLED);
-        assertThat(answer.filledQuantity()).isEqualTo(d("2.48"));
-        assertThat(answer.filledNotional()).isEqualTo(d("249.48"));
-        assertThat(answer.fee()).isEqualTo(d("0.49896"));
+        assertThat(response.status()).isEqualTo(OrderStatus.FILLED);
+        assertThat(response.filledQuantity()).isEqualTo(d("2.48"));
+        assertThat(response.filledNotional()).isEqualTo(d("249.48"));
+        assertThat(response.fee()).isEqualTo(d("0.49896"));
         final Event.Accepted accepted =
                 (Event.Accepted) market.exchange.journal.take().get(0);
         assertThat(accepted.quantity()).isEqualTo(d("2.48"));
@@ -71,11 +71,11 @@ class QuoteAmountTest {
         accept(send(TAKER, limit(SELL, "2", "100").reduceOnly())); // order 3
         market.sell("5", "105"); // order 4
         market.take();
-        final Answer answer = send(MAKER, forAmount("210").preventing(SelfTradePrevention.CANCEL_OLDEST));
+        final Response response = send(MAKER, forAmount("210").preventing(SelfTradePrevention.CANCEL_OLDEST));
 
         // The buyer's own offer at 105 is ignored too, so the quantity of 1.90 follows from the worst price of 110.
-        assertThat(answer.filledQuantity()).isEqualTo(d("1.9"));
-        assertThat(answer.filledNotional()).isEqualTo(d("190"));
+        assertThat(response.filledQuantity()).isEqualTo(d("1.9"));
+        assertThat(response.filledNotional()).isEqualTo(d("190"));
     }
 
     @Test
@@ -104,7 +104,7 @@ class QuoteAmountTest {
         assertThat(send(TAKER, forAmount("1000")).filledQuantity()).isEqualTo(d("2"));
     }
 
-    private Answer send(final long account, final OrderMessage message) {
+    private Response send(final long account, final OrderMessage message) {
         return market.exchange.trade(account, message);
     }
 }

@@ -73,9 +73,9 @@ class ReduceOnlyTest {
     void shouldNotSellMoreThanThereIsWhenItTakes() {
         market.exchange.limit(MAKER, BUY, "9", "99"); // order 3
         market.take();
-        final Answer answer = send(TAKER, market(SELL, "6").reduceOnly());
+        final Response response = send(TAKER, market(SELL, "6").reduceOnly());
         market.assertEvents("accepted 4", "reduced 4 by 2 to 4 REDUCE_ONLY", "traded 3/4 4 @ 99 SELL fees 0.396/0.792");
-        assertThat(answer.filledQuantity()).isEqualTo(d("4"));
+        assertThat(response.filledQuantity()).isEqualTo(d("4"));
         assertPosition(TAKER, "0", "0", "-4");
     }
 
@@ -159,7 +159,7 @@ class ReduceOnlyTest {
         assertThat(position.realised()).isEqualTo(d(realised));
     }
 
-    private Answer send(final long account, final OrderMessage message) {
+    private Response send(final long account, final OrderMessage message) {
         return market.exchange.trade(account, message);
     }
 }

@@ -222,10 +222,10 @@ class RejectTest {
             final long account,
             final Function<Commands, byte[]> command) {
         final Business before = Business.of(exchange.machine);
-        final Answer answer = exchange.send(key, account, command);
-        assertThat(answer.reason()).isEqualTo(reason);
-        assertThat(answer.firstSequence()).isZero();
-        assertThat(answer.lastSequence()).isZero();
+        final Response response = exchange.send(key, account, command);
+        assertThat(response.reason()).isEqualTo(reason);
+        assertThat(response.firstSequence()).isZero();
+        assertThat(response.lastSequence()).isZero();
         assertThat(Business.of(exchange.machine)).isEqualTo(before);
     }
 

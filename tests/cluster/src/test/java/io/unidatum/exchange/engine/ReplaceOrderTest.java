@@ -122,13 +122,13 @@ class ReplaceOrderTest {
     }
 
     private long place(final Function<Commands, byte[]> order) {
-        final Answer answer = exchange.trade(OWNER, order);
-        accept(answer);
+        final Response response = exchange.trade(OWNER, order);
+        accept(response);
         market.take();
-        return answer.orderId();
+        return response.orderId();
     }
 
-    private Answer replace(final long orderId, final OrderMessage order) {
+    private Response replace(final long orderId, final OrderMessage order) {
         return exchange.trade(OWNER, c -> c.replace(orderId, OrderStatus.NULL_VAL, order.apply(c)));
     }
 }

@@ -17,7 +17,7 @@ class RestoredSequenceTest {
             restored.machine.onRestored(restored.now);
             restored.machine.onNewTerm(restored.now);
             final long gapEnd = restored.machine.lastSequence();
-            final Answer order = restored.limit(1001, Side.SELL, "1", "100");
+            final Response order = restored.limit(1001, Side.SELL, "1", "100");
 
             assertThat(gapEnd).isGreaterThan(lost).isLessThan(1L << 52);
             assertThat(order.firstSequence()).isEqualTo(gapEnd + 1);

@@ -218,7 +218,7 @@ class RetentionTest {
         accept(adapt(c -> c.acknowledge(consumer, sequence, position)));
     }
 
-    private Answer adapt(final Function<Commands, byte[]> command) {
+    private Response adapt(final Function<Commands, byte[]> command) {
         return exchange.send(Exchange.ADAPTER, 0, command);
     }
 
@@ -227,8 +227,8 @@ class RetentionTest {
         assertThat(exchange.machine.retention().floorPosition()).isEqualTo(position);
     }
 
-    private static void suspended(final Answer answer) {
-        assertThat(answer.reason()).isEqualTo(RejectReason.ORDER_ENTRY_SUSPENDED);
+    private static void suspended(final Response response) {
+        assertThat(response.reason()).isEqualTo(RejectReason.ORDER_ENTRY_SUSPENDED);
     }
 
     private void rejected(final RejectReason reason, final Function<Commands, byte[]> command) {

@@ -36,52 +36,52 @@ class SelfTradePreventionTest {
 
     @Test
     void shouldCancelTheNewest() {
-        final Answer answer = buy(SelfTradePrevention.CANCEL_NEWEST, "4");
+        final Response response = buy(SelfTradePrevention.CANCEL_NEWEST, "4");
         market.assertEvents("accepted 4", "traded 1/4 1 @ 99 BUY fees 0.099/0.198", "cancelled 4 3 SELF_TRADE");
-        assertThat(answer.cancelReason()).isEqualTo(CancelReason.SELF_TRADE);
+        assertThat(response.cancelReason()).isEqualTo(CancelReason.SELF_TRADE);
     }
 
     @Test
     void shouldCancelTheOldestAndGoOn() {
-        final Answer answer = buy(SelfTradePrevention.CANCEL_OLDEST, "4");
+        final Response response = buy(SelfTradePrevention.CANCEL_OLDEST, "4");
         market.assertEvents(
                 "accepted 4",
                 "traded 1/4 1 @ 99 BUY fees 0.099/0.198",
                 "cancelled 2 1 SELF_TRADE",
                 "traded 3/4 3 @ 100 BUY fees 0.3/0.6");
-        assertThat(answer.status()).isEqualTo(OrderStatus.FILLED);
+        assertThat(response.status()).isEqualTo(OrderStatus.FILLED);
     }
 
     @Test
     void shouldCancelBoth() {
-        final Answer answer = buy(SelfTradePrevention.CANCEL_BOTH, "4");
+        final Response response = buy(SelfTradePrevention.CANCEL_BOTH, "4");
         market.assertEvents(
                 "accepted 4",
                 "traded 1/4 1 @ 99 BUY fees 0.099/0.198",
                 "cancelled 2 1 SELF_TRADE",
                 "cancelled 4 3 SELF_TRADE");
-        assertThat(answer.status()).isEqualTo(OrderStatus.CANCELLED);
-        assertThat(answer.filledQuantity()).isEqualTo(d("1"));
+        assertThat(response.status()).isEqualTo(OrderStatus.CANCELLED);
+        assertThat(response.filledQuantity()).isEqualTo(d("1"));
     }
 
     @Test
     void shouldDecrementBothAndGoOnWithTheRest() {
-        final Answer answer = buy(SelfTradePrevention.DECREMENT_AND_CANCEL, "4");
+        final Response response = buy(SelfTradePrevention.DECREMENT_AND_CANCEL, "4");
         market.assertEvents(
                 "accepted 4",
                 "traded 1/4 1 @ 99 BUY fees 0.099/0.198",
                 "cancelled 2 1 SELF_TRADE",
                 "reduced 4 by 1 to 2 SELF_TRADE",
                 "traded 3/4 2 @ 100 BUY fees 0.2/0.4");
-        assertThat(answer.status()).isEqualTo(OrderStatus.FILLED);
-        assertThat(answer.filledQuantity()).isEqualTo(d("3"));
+        assertThat(response.status()).isEqualTo(OrderStatus.FILLED);
+        assertThat(response.filledQuantity()).isEqualTo(d("3"));
     }
 
     @Test
     void shouldDecrementTheRestingOrderAndCancelTheOneThatHasNoneLeft() {
         market.exchange.limit(TAKER, SELL, "9", "98"); // order 4
         market.exchange.journal.take();
-        final Answer answer = buy(SelfTradePrevention.DECREMENT_AND_CANCEL, "4"); // order 5
+        final Response response = buy(SelfTradePrevention.DECREMENT_AND_CANCEL, "4"); // order 5
 
         final Account taker = market.exchange.machine.state().accounts.get(TAKER);
         final Asset dec = market.exchange.machine.state().assets.get(Exchange.DEC);
@@ -102,10 +102,10 @@ class SelfTradePreventionTest {
                         Exchange.DEC_USD,
                         SELL,
                         CancelReason.SELF_TRADE));
-        assertThat(answer.status()).isEqualTo(OrderStatus.CANCELLED);
-        assertThat(answer.cancelReason()).isEqualTo(CancelReason.SELF_TRADE);
-        assertThat(answer.filledQuantity()).isZero();
-        assertThat(answer.leavesQuantity()).isZero();
+        assertThat(response.status()).isEqualTo(OrderStatus.CANCELLED);
+        assertThat(response.cancelReason()).isEqualTo(CancelReason.SELF_TRADE);
+        assertThat(response.filledQuantity()).isZero();
+        assertThat(response.leavesQuantity()).isZero();
     }
 
     @Test
@@ -117,7 +117,7 @@ class SelfTradePreventionTest {
         assertThat(market.take()).contains("cancelled 2 1 SELF_TRADE").endsWith("traded 3/4 3 @ 100 BUY fees 0.3/0.6");
     }
 
-    private Answer buy(final SelfTradePrevention prevention, final String quantity) {
+    private Response buy(final SelfTradePrevention prevention, final String quantity) {
         return market.exchange.trade(
                 TAKER, limit(BUY, quantity, "100").in(TimeInForce.GTC).preventing(prevention));
     }

@@ -41,7 +41,7 @@ class SmallestOrderTest {
         assertTooSmall(limit(ALICE, SELL, "1", "0.00000999"));
         accept(limit(ALICE, SELL, "1", "0.00001"));
 
-        final Answer order = limit(ALICE, SELL, "3", "0.000005");
+        final Response order = limit(ALICE, SELL, "3", "0.000005");
         accept(order);
         assertTooSmall(exchange.amend(ALICE, order.orderId(), "0", "1"));
         assertTooSmall(exchange.amend(ALICE, order.orderId(), "0.00000333", "0"));
@@ -59,17 +59,17 @@ class SmallestOrderTest {
         accept(market("10"));
     }
 
-    private Answer limit(final long account, final Side side, final String quantity, final String price) {
+    private Response limit(final long account, final Side side, final String quantity, final String price) {
         return exchange.trade(
                 account, c -> c.newOrder(DEC_BTC, side, OrderType.LIMIT, TimeInForce.GTC, d(price), d(quantity), ""));
     }
 
-    private Answer market(final String quantity) {
+    private Response market(final String quantity) {
         return exchange.trade(
                 ALICE, c -> c.newOrder(DEC_BTC, SELL, OrderType.MARKET, TimeInForce.IOC, 0, d(quantity), ""));
     }
 
-    private Answer quote(final String price) {
+    private Response quote(final String price) {
         return exchange.trade(
                 ALICE,
                 c -> c.massQuote(
@@ -80,7 +80,7 @@ class SmallestOrderTest {
                         new Level(SELL, d(price), d("1"))));
     }
 
-    private static void assertTooSmall(final Answer answer) {
-        assertThat(answer.reason()).isEqualTo(RejectReason.ORDER_TOO_SMALL);
+    private static void assertTooSmall(final Response response) {
+        assertThat(response.reason()).isEqualTo(RejectReason.ORDER_TOO_SMALL);
     }
 }

@@ -73,7 +73,7 @@ final class SpecialOrderHistories {
     }
 
     /** Sends one more command. */
-    Answer step() {
+    Response step() {
         exchange.now += random.nextInt(2_000_000);
         final long account = FIRST_ACCOUNT + random.nextInt(ACCOUNTS);
         final int kind = random.nextInt(100);

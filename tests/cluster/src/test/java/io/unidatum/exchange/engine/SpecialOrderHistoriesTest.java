@@ -24,11 +24,11 @@ class SpecialOrderHistoriesTest {
         for (int i = 0; i < COMMANDS; i++) {
             final Business before = i % 10 == 0 ? Business.of(history.exchange.machine) : null;
             final long sequence = history.exchange.machine.lastSequence();
-            final Answer answer = history.step();
-            Invariants.check(history.exchange.machine.state(), "seed " + seed + " command " + i + " " + answer);
-            if (!answer.isAccepted() && before != null && history.exchange.machine.lastSequence() == sequence) {
+            final Response response = history.step();
+            Invariants.check(history.exchange.machine.state(), "seed " + seed + " command " + i + " " + response);
+            if (!response.isAccepted() && before != null && history.exchange.machine.lastSequence() == sequence) {
                 assertThat(Business.of(history.exchange.machine))
-                        .as("seed %d command %d %s", seed, i, answer)
+                        .as("seed %d command %d %s", seed, i, response)
                         .isEqualTo(before);
             }
         }
@@ -36,18 +36,18 @@ class SpecialOrderHistoriesTest {
 
     @Test
     void shouldComeAcrossEveryEventAndMostAnswers() {
-        final Map<RejectReason, Integer> answers = new EnumMap<>(RejectReason.class);
+        final Map<RejectReason, Integer> responses = new EnumMap<>(RejectReason.class);
         final List<Event> events = new ArrayList<>();
         for (int seed = 1; seed <= 4; seed++) {
             final SpecialOrderHistories history =
                     new SpecialOrderHistories(SpecialOrderHistories.opened(seed % 2 == 0), seed);
             for (int i = 0; i < COMMANDS; i++) {
-                answers.merge(history.step().reason(), 1, Integer::sum);
+                responses.merge(history.step().reason(), 1, Integer::sum);
             }
             events.addAll(history.exchange.journal.take());
         }
-        assertThat(answers.get(RejectReason.NONE)).isGreaterThan(COMMANDS);
-        assertThat(answers)
+        assertThat(responses.get(RejectReason.NONE)).isGreaterThan(COMMANDS);
+        assertThat(responses)
                 .containsKeys(
                         RejectReason.POST_ONLY_WOULD_TAKE,
                         RejectReason.NO_POSITION_TO_REDUCE,

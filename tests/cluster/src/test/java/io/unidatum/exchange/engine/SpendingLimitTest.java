@@ -125,22 +125,22 @@ class SpendingLimitTest {
                 .isEqualTo(RejectReason.UNSUPPORTED);
     }
 
-    private Answer limit(final String asset, final String amount, final SpendingPeriod period) {
+    private Response limit(final String asset, final String amount, final SpendingPeriod period) {
         return exchange.operate(TAKER, c -> c.setSpendingLimit(KEY, asset, d(amount), period));
     }
 
-    private Answer buy(final String quantity) {
+    private Response buy(final String quantity) {
         return withKey(OrderMessage.limit(BUY, quantity, "100"));
     }
 
-    private Answer withKey(final Function<Commands, byte[]> command) {
+    private Response withKey(final Function<Commands, byte[]> command) {
         exchange.commands.actor = KEY;
-        final Answer answer = exchange.trade(TAKER, command);
+        final Response response = exchange.trade(TAKER, command);
         exchange.commands.actor = 0;
-        return answer;
+        return response;
     }
 
-    private static void refused(final Answer answer) {
-        assertThat(answer.reason()).isEqualTo(RejectReason.SPENDING_LIMIT);
+    private static void refused(final Response response) {
+        assertThat(response.reason()).isEqualTo(RejectReason.SPENDING_LIMIT);
     }
 }

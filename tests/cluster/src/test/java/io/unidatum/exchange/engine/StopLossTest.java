@@ -324,7 +324,7 @@ class StopLossTest {
         accept(list(ListType.BRACKET, limit(BUY, "5", "100"), exits));
     }
 
-    private Answer list(final ListType type, final OrderMessage entry, final OrderMessage... exits) {
+    private Response list(final ListType type, final OrderMessage entry, final OrderMessage... exits) {
         entryId = state.nextOrderId;
         stopId = entryId + exits.length;
         final Stream<OrderMessage> orders = Stream.concat(Stream.of(entry), Stream.of(exits));
@@ -332,7 +332,7 @@ class StopLossTest {
                 TRADER, c -> c.list(type, orders.map(order -> order.apply(c)).toList()));
     }
 
-    private Answer moveStop(final String stopPrice) {
+    private Response moveStop(final String stopPrice) {
         return exchange.trade(TRADER, c -> c.amendStop(stopId, 0, 0, d(stopPrice)));
     }
 

@@ -37,10 +37,10 @@ class StopOrderTest {
         market.lastPrice("100"); // orders 1 and 2
         market.buy("5", "94");
         market.take();
-        final Answer answer = send(MAKER, stop(SELL, "2", "95"));
+        final Response response = send(MAKER, stop(SELL, "2", "95"));
 
-        assertThat(answer.status()).isEqualTo(OrderStatus.NEW);
-        assertThat(answer.leavesQuantity()).isEqualTo(d("2"));
+        assertThat(response.status()).isEqualTo(OrderStatus.NEW);
+        assertThat(response.leavesQuantity()).isEqualTo(d("2"));
         market.assertEvents("accepted 4", "terms 4 stop 95");
 
         market.buy("1", "95"); // order 5
@@ -238,11 +238,11 @@ class StopOrderTest {
         market.lastPrice("100");
         market.buy("5", "99"); // order 3
         market.take();
-        final Answer answer = send(MAKER, stop(SELL, "1", "100"));
+        final Response response = send(MAKER, stop(SELL, "1", "100"));
 
         // The response describes the order as it was before it triggered.
-        assertThat(answer.status()).isEqualTo(OrderStatus.NEW);
-        assertThat(answer.filledQuantity()).isZero();
+        assertThat(response.status()).isEqualTo(OrderStatus.NEW);
+        assertThat(response.filledQuantity()).isZero();
         market.assertEvents(
                 "accepted 4",
                 "terms 4 stop 100",
@@ -256,15 +256,15 @@ class StopOrderTest {
         market.lastPrice("100");
         market.buy("5", "99"); // order 3
 
-        final Answer sold = send(MAKER, stop(SELL, "1", "100"));
+        final Response sold = send(MAKER, stop(SELL, "1", "100"));
         assertThat(sold.status()).isEqualTo(OrderStatus.FILLED);
         assertThat(sold.filledNotional()).isEqualTo(d("99"));
 
-        final Answer vanished = send(MAKER, stop(SELL, "1", "120"));
+        final Response vanished = send(MAKER, stop(SELL, "1", "120"));
         assertThat(vanished.status()).isEqualTo(OrderStatus.CANCELLED);
         assertThat(vanished.cancelReason()).isEqualTo(CancelReason.PROTECTION_PRICE);
 
-        final Answer pair = send(MAKER, OcoMessage.of(SELL, "1", "105", "100"));
+        final Response pair = send(MAKER, OcoMessage.of(SELL, "1", "105", "100"));
         assertThat(pair.status()).isEqualTo(OrderStatus.CANCELLED);
         assertThat(pair.cancelReason()).isEqualTo(CancelReason.OCO);
     }
@@ -392,12 +392,12 @@ class StopOrderTest {
         return io.unidatum.exchange.protocol.Decimal8.format(d("100") - steps * d("0.01"));
     }
 
-    private Answer amend(
+    private Response amend(
             final long account, final long order, final String price, final String quantity, final String stopPrice) {
         return market.exchange.trade(account, c -> c.amendStop(order, d(price), d(quantity), d(stopPrice)));
     }
 
-    private Answer send(final long account, final Function<Commands, byte[]> command) {
+    private Response send(final long account, final Function<Commands, byte[]> command) {
         return market.exchange.trade(account, command);
     }
 }

@@ -35,12 +35,12 @@ class TimeInForceTest {
         market.sell("1", "100"); // order 1
         market.sell("1", "101"); // order 2
         market.take();
-        final Answer killed = send(TAKER, limit(BUY, "2", "100").in(TimeInForce.FOK));
+        final Response killed = send(TAKER, limit(BUY, "2", "100").in(TimeInForce.FOK));
         assertThat(killed.status()).isEqualTo(OrderStatus.CANCELLED);
         assertThat(killed.cancelReason()).isEqualTo(CancelReason.FILL_OR_KILL);
         market.assertEvents("accepted 3", "cancelled 3 2 FILL_OR_KILL");
 
-        final Answer filled = send(TAKER, limit(BUY, "2", "101").in(TimeInForce.FOK));
+        final Response filled = send(TAKER, limit(BUY, "2", "101").in(TimeInForce.FOK));
         assertThat(filled.status()).isEqualTo(OrderStatus.FILLED);
         market.assertEvents(
                 "accepted 4", "traded 1/4 1 @ 100 BUY fees 0.1/0.2", "traded 2/4 1 @ 101 BUY fees 0.101/0.202");
@@ -64,9 +64,9 @@ class TimeInForceTest {
         market.take();
         assertThat(send(TAKER, limit(BUY, "2", "100").in(TimeInForce.FOK)).cancelReason())
                 .isEqualTo(CancelReason.FILL_OR_KILL);
-        final Answer answer =
+        final Response response =
                 send(TAKER, limit(BUY, "2", "100").in(TimeInForce.FOK).preventing(SelfTradePrevention.CANCEL_OLDEST));
-        assertThat(answer.status()).isEqualTo(OrderStatus.FILLED);
+        assertThat(response.status()).isEqualTo(OrderStatus.FILLED);
     }
 
     @Test
@@ -169,7 +169,7 @@ class TimeInForceTest {
                 .isEqualTo(RejectReason.UNSUPPORTED);
     }
 
-    private Answer send(final long account, final OrderMessage message) {
+    private Response send(final long account, final OrderMessage message) {
         return market.exchange.trade(account, message);
     }
 }

@@ -152,7 +152,7 @@ class TrailingStopTest {
         assertThat(market.instrument().triggers.waiting().get(0).stopTicks).isEqualTo(9_600);
     }
 
-    private Answer send(final long account, final OrderMessage message) {
+    private Response send(final long account, final OrderMessage message) {
         return market.exchange.trade(account, message);
     }
 }

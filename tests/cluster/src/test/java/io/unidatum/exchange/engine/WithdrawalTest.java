@@ -39,10 +39,10 @@ class WithdrawalTest {
     @Test
     void shouldHoldPayAndGiveWhatIsLeftOfTheFeeToTheHouse() {
         rules("0.1", "1", "50", true);
-        final Answer answer = request(1001, "20");
-        accept(answer);
-        assertThat(answer.orderId()).isEqualTo(1);
-        assertThat(answer.status()).isEqualTo(OrderStatus.NULL_VAL);
+        final Response response = request(1001, "20");
+        accept(response);
+        assertThat(response.orderId()).isEqualTo(1);
+        assertThat(response.status()).isEqualTo(OrderStatus.NULL_VAL);
         accept(end(1001, 1, WithdrawalState.COMPLETED, "0.04", 77));
 
         assertThat(EventTexts.take(exchange))
@@ -202,8 +202,8 @@ class WithdrawalTest {
 
     @Test
     void shouldGiveTheSameWithdrawalForTheSameRequest() {
-        final Answer first = request(1001, "20");
-        final Answer again =
+        final Response first = request(1001, "20");
+        final Response again =
                 exchange.send(GATEWAY, exchange.log.get(exchange.log.size() - 1).message());
         assertThat(again.replayed()).isTrue();
         assertThat(again.orderId()).isEqualTo(first.orderId());
@@ -281,11 +281,11 @@ class WithdrawalTest {
         accept(exchange.operate(c -> c.setWithdrawalRules(DEC, d(fee), d(minimum), d(dailyLimit), enabled, "why")));
     }
 
-    private Answer request(final long account, final String amount) {
+    private Response request(final long account, final String amount) {
         return exchange.trade(account, c -> c.requestWithdrawal(DEC, d(amount), d("0.1"), ADDRESS));
     }
 
-    private Answer end(
+    private Response end(
             final long account,
             final long id,
             final WithdrawalState state,

@@ -115,22 +115,24 @@ final class CommandText {
     }
 
     /** Returns a coverage label for each response, naming its reject reason. */
-    static List<String> outcomes(final byte[] answers) {
+    static List<String> outcomes(final byte[] responses) {
         final List<String> outcomes = new ArrayList<>();
-        if (isBalances(answers)) {
+        if (isBalances(responses)) {
             return List.of("balances");
         }
         final CommandOutcomeDecoder decoder = new CommandOutcomeDecoder();
-        for (int at = 0; at < answers.length; at += decoder.encodedLength() + MessageHeaderDecoder.ENCODED_LENGTH) {
-            decoder.wrapAndApplyHeader(new UnsafeBuffer(answers), at, new MessageHeaderDecoder());
+        for (int at = 0; at < responses.length; at += decoder.encodedLength() + MessageHeaderDecoder.ENCODED_LENGTH) {
+            decoder.wrapAndApplyHeader(new UnsafeBuffer(responses), at, new MessageHeaderDecoder());
             outcomes.add("answer " + decoder.rejectReason());
         }
         return outcomes;
     }
 
-    private static boolean isBalances(final byte[] answers) {
-        return answers.length > 0
-                && new MessageHeaderDecoder().wrap(new UnsafeBuffer(answers), 0).templateId()
+    private static boolean isBalances(final byte[] responses) {
+        return responses.length > 0
+                && new MessageHeaderDecoder()
+                                .wrap(new UnsafeBuffer(responses), 0)
+                                .templateId()
                         == BalancesDecoder.TEMPLATE_ID;
     }
 

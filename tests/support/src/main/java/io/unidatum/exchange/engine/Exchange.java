@@ -100,19 +100,19 @@ final class Exchange {
         }
     }
 
-    Answer limit(final long account, final Side side, final String quantity, final String price) {
+    Response limit(final long account, final Side side, final String quantity, final String price) {
         return order(account, side, OrderType.LIMIT, TimeInForce.GTC, quantity, price, "");
     }
 
-    Answer ioc(final long account, final Side side, final String quantity, final String price) {
+    Response ioc(final long account, final Side side, final String quantity, final String price) {
         return order(account, side, OrderType.LIMIT, TimeInForce.IOC, quantity, price, "");
     }
 
-    Answer market(final long account, final Side side, final String quantity) {
+    Response market(final long account, final Side side, final String quantity) {
         return order(account, side, OrderType.MARKET, TimeInForce.IOC, quantity, "0", "");
     }
 
-    Answer order(
+    Response order(
             final long account,
             final Side side,
             final OrderType type,
@@ -123,32 +123,32 @@ final class Exchange {
         return trade(account, c -> c.newOrder(DEC_USD, side, type, timeInForce, d(price), d(quantity), clientOrderId));
     }
 
-    Answer cancel(final long account, final long orderId) {
+    Response cancel(final long account, final long orderId) {
         return trade(account, c -> c.cancel(orderId, ""));
     }
 
-    Answer amend(final long account, final long orderId, final String newPrice, final String newQuantity) {
+    Response amend(final long account, final long orderId, final String newPrice, final String newQuantity) {
         return trade(account, c -> c.amend(orderId, "", d(newPrice), d(newQuantity)));
     }
 
-    Answer operate(final Function<Commands, byte[]> command) {
+    Response operate(final Function<Commands, byte[]> command) {
         return operate(0, command);
     }
 
-    Answer operate(final long account, final Function<Commands, byte[]> command) {
+    Response operate(final long account, final Function<Commands, byte[]> command) {
         return send(OPERATOR, account, command);
     }
 
-    Answer adapt(final long account, final Function<Commands, byte[]> command) {
+    Response adapt(final long account, final Function<Commands, byte[]> command) {
         return send(ADAPTER, account, command);
     }
 
-    Answer trade(final long account, final Function<Commands, byte[]> command) {
+    Response trade(final long account, final Function<Commands, byte[]> command) {
         return send(GATEWAY, account, command);
     }
 
     /** Sends a new request of an account, valid for five seconds. */
-    Answer send(final PrincipalKey key, final long account, final Function<Commands, byte[]> command) {
+    Response send(final PrincipalKey key, final long account, final Function<Commands, byte[]> command) {
         commands.requestId++;
         commands.account = account;
         commands.validUntil = now + 5 * SECOND;
@@ -162,17 +162,17 @@ final class Exchange {
     }
 
     /** Returns the outcomes of the last command; a batch has one per inner command. */
-    List<Answer> answers() {
+    List<Response> responses() {
         final byte[] response = log.get(log.size() - 1).response;
-        final List<Answer> answers = new ArrayList<>();
-        for (int at = 0; at < response.length; at += Answer.LENGTH) {
-            answers.add(Answer.decode(new UnsafeBuffer(response, at, Answer.LENGTH)));
+        final List<Response> responses = new ArrayList<>();
+        for (int at = 0; at < response.length; at += Response.LENGTH) {
+            responses.add(Response.decode(new UnsafeBuffer(response, at, Response.LENGTH)));
         }
-        return answers;
+        return responses;
     }
 
     /** Sends a message as it is. */
-    Answer send(final PrincipalKey key, final byte[] message) {
+    Response send(final PrincipalKey key, final byte[] message) {
         now += 1000;
         // Use an odd offset to catch code that assumes a particular offset or alignment.
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[message.length + 3]);
@@ -181,7 +181,7 @@ final class Exchange {
         assertThat(length).isPositive();
         assertThat(journal.hasCommandEnded()).isTrue();
         log.add(new Logged(key, now, message, response(machine, length)));
-        return Answer.decode(machine.response());
+        return Response.decode(machine.response());
     }
 
     static byte[] response(final ExchangeStateMachine machine, final int length) {
@@ -210,8 +210,8 @@ final class Exchange {
         }
     }
 
-    static void accept(final Answer answer) {
-        assertThat(answer.isAccepted()).as("%s", answer).isTrue();
+    static void accept(final Response outcome) {
+        assertThat(outcome.isAccepted()).as("%s", outcome).isTrue();
     }
 
     /** Parses a decimal into base units. */

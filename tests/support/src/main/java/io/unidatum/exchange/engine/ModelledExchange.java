@@ -28,7 +28,7 @@ final class ModelledExchange {
     /** All inputs so far. */
     final List<StepWriter.Input> log = new ArrayList<>();
     /** The engine's response to each input. */
-    final List<byte[]> answers = new ArrayList<>();
+    final List<byte[]> responses = new ArrayList<>();
 
     /** Coverage counters, by name. */
     final Map<String, Long> seen = new TreeMap<>();
@@ -111,23 +111,23 @@ final class ModelledExchange {
     /** Sends a raw message with the key that the step would use, and returns the common response. */
     byte[] send(final Step step, final byte[] message) {
         apply(writer.toInput(step, message));
-        return answers.get(answers.size() - 1);
+        return responses.get(responses.size() - 1);
     }
 
     /** Applies an input to the engine and the model, and compares the results. */
     void apply(final StepWriter.Input input) {
         log.add(input);
         final byte[] expected = applyToModel(input);
-        final byte[] answer;
+        final byte[] actual;
         try {
             // Nothing has been scanned yet, so all that the input changes must pass the barrier.
             final SlicedSnapshot snapshot = new SlicedSnapshot(engine.machine);
             final RejectReason verdict = test(input);
-            answer = engine.apply(input);
-            answers.add(answer);
+            actual = engine.apply(input);
+            responses.add(actual);
             snapshot.finish();
             if (verdict != null && !isSizedByAmount(input.message())) {
-                requirePredicted(verdict, answer);
+                requirePredicted(verdict, actual);
             }
         } catch (final RuntimeException | AssertionError e) {
             throw new AssertionError(describe("the engine threw " + e), e);
@@ -137,13 +137,13 @@ final class ModelledExchange {
         if (!events.equals(expectedEvents)) {
             throw new AssertionError(describe("events differ" + difference(expectedEvents, events)));
         }
-        if (!Arrays.equals(expected, answer)) {
+        if (!Arrays.equals(expected, actual)) {
             throw new AssertionError(describe(
-                    "answers differ\n  model:  " + CommandText.of(expected) + "\n  engine: " + CommandText.of(answer)));
+                    "answers differ\n  model:  " + CommandText.of(expected) + "\n  engine: " + CommandText.of(actual)));
         }
-        compareStates(events, answer);
+        compareStates(events, actual);
         events.forEach(event -> seen.merge(event.kind(), 1L, Long::sum));
-        CommandText.outcomes(answer).forEach(outcome -> seen.merge(outcome, 1L, Long::sum));
+        CommandText.outcomes(actual).forEach(outcome -> seen.merge(outcome, 1L, Long::sum));
     }
 
     /** Runs an order as a TestOrder first; null for other inputs. Any side effect would diverge from the model. */
@@ -155,21 +155,21 @@ final class ModelledExchange {
                 input.time(), input.key(), input.sessionId(), TraderCommands.testOf(input.message()), false));
         return templateOf(response) == OrderTestedDecoder.TEMPLATE_ID
                 ? RejectReason.NONE
-                : Answer.decode(new UnsafeBuffer(response)).reason();
+                : Response.decode(new UnsafeBuffer(response)).reason();
     }
 
     /** Checks that TestOrder predicted the result. It ignores request ids, load and a dormant ReplaceOrder. */
     private void requirePredicted(final RejectReason verdict, final byte[] response) {
 
-        final Answer answer = Answer.decode(new UnsafeBuffer(response));
-        final boolean isExempt = answer.replayed()
-                || answer.reason() == RejectReason.REQUEST_ID_REUSED
-                || answer.reason() == RejectReason.RATE_LIMITED
-                || answer.reason() == RejectReason.OVERLOADED
-                || answer.commandTemplateId() == ReplaceOrderDecoder.TEMPLATE_ID
+        final Response actual = Response.decode(new UnsafeBuffer(response));
+        final boolean isExempt = actual.replayed()
+                || actual.reason() == RejectReason.REQUEST_ID_REUSED
+                || actual.reason() == RejectReason.RATE_LIMITED
+                || actual.reason() == RejectReason.OVERLOADED
+                || actual.commandTemplateId() == ReplaceOrderDecoder.TEMPLATE_ID
                         && !engine.machine.state().knowsVersion9();
-        if (!isExempt && answer.reason() != verdict) {
-            throw new AssertionError("the order tested as " + verdict + ", but was " + answer.reason());
+        if (!isExempt && actual.reason() != verdict) {
+            throw new AssertionError("the order tested as " + verdict + ", but was " + actual.reason());
         }
     }
 
@@ -202,7 +202,7 @@ final class ModelledExchange {
         return new byte[0];
     }
 
-    private void compareStates(final List<ModelEvent> events, final byte[] answer) {
+    private void compareStates(final List<ModelEvent> events, final byte[] actual) {
         final List<ModelMessage> expected = model.snapshot();
         final List<ModelMessage> state = engine.snapshot().stream()
                 .map(ModelMessage::new)
@@ -224,7 +224,7 @@ final class ModelledExchange {
             journalInvariants.onEvents(events);
             journalInvariants.state.check(state);
             Invariants.check(engine.machine.state(), "");
-            stopLosses.check(events, answer, engine.machine);
+            stopLosses.check(events, actual, engine.machine);
         } catch (final AssertionError e) {
             throw new AssertionError(describe("an invariant is broken: " + e.getMessage()), e);
         }
@@ -250,8 +250,8 @@ final class ModelledExchange {
         final StringBuilder text = new StringBuilder("step " + (log.size() - setUp) + ": " + problem + "\nHistory:");
         for (int i = setUp; i < log.size(); i++) {
             text.append("\n  ").append(i - setUp + 1).append(". ").append(log.get(i));
-            if (i < answers.size()) {
-                text.append("\n       -> ").append(CommandText.of(answers.get(i)));
+            if (i < responses.size()) {
+                text.append("\n       -> ").append(CommandText.of(responses.get(i)));
             }
         }
         return text.toString();

@@ -36,7 +36,7 @@ public final class Reference {
     private final EngineUnderTest engine = new EngineUnderTest();
     private final ModelExchange model = new ModelExchange();
     private final StepWriter writer = new StepWriter(model, 0);
-    private final Map<ByteBuffer, ByteBuffer> commandsByAnswer = new HashMap<>();
+    private final Map<ByteBuffer, ByteBuffer> commandsByResponse = new HashMap<>();
     private final Map<UUID, Long> entriesByRequest = new HashMap<>();
     private final Map<Integer, Boolean> hasOrigin = new HashMap<>();
     private long entries;
@@ -91,12 +91,12 @@ public final class Reference {
         }
         final byte[] message = needsProof ? Arrays.copyOf(sent, length) : sent;
         final byte[] expected = model.onCommand(time, sessionId, key, message);
-        final byte[] answer = engine.apply(new StepWriter.Input(time, key, sessionId, message, false));
-        if (!Arrays.equals(expected, answer)) {
+        final byte[] response = engine.apply(new StepWriter.Input(time, key, sessionId, message, false));
+        if (!Arrays.equals(expected, response)) {
             throw new AssertionError("the model answers " + CommandText.of(message) + " with "
-                    + CommandText.of(expected) + ", the state machine with " + CommandText.of(answer));
+                    + CommandText.of(expected) + ", the state machine with " + CommandText.of(response));
         }
-        commandsByAnswer.put(ByteBuffer.wrap(expected), ByteBuffer.wrap(message));
+        commandsByResponse.put(ByteBuffer.wrap(expected), ByteBuffer.wrap(message));
         compareEvents();
     }
 
@@ -119,8 +119,8 @@ public final class Reference {
     }
 
     /** Returns the command for which the model produced this response, or null. */
-    public ByteBuffer commandOf(final byte[] answer) {
-        return commandsByAnswer.get(ByteBuffer.wrap(answer));
+    public ByteBuffer commandOf(final byte[] response) {
+        return commandsByResponse.get(ByteBuffer.wrap(response));
     }
 
     /** Compares the whole state, which takes too long to do after each command. */

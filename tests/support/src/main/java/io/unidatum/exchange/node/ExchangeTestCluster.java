@@ -387,9 +387,9 @@ public final class ExchangeTestCluster implements AutoCloseable {
 
     private void requestSnapshot() {
         try (TestSession operator = connect(operatorKey)) {
-            final Object answer = operator.requestSnapshot();
-            if (!"OK".equals(String.valueOf(answer))) {
-                throw new AssertionError("no snapshot: " + answer);
+            final Object response = operator.requestSnapshot();
+            if (!"OK".equals(String.valueOf(response))) {
+                throw new AssertionError("no snapshot: " + response);
             }
         }
     }

@@ -56,7 +56,7 @@ public final class Surroundings {
 
     @Replaces(StatusServer.class)
     public static StatusServer serve(final StatusServer server, final String path, final JsonEndpoint endpoint) {
-        World.host().pages.put(path, () -> endpoint.answer(null).body());
+        World.host().pages.put(path, () -> endpoint.respond(null).body());
         return null;
     }
 

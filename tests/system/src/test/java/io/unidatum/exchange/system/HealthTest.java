@@ -58,7 +58,7 @@ class HealthTest {
                     .asBoolean(true));
             // At first, orders wait for a new leader and fail with 504 (in doubt). Later ones fail with 503.
             Await.until("orders are refused with 503", TIMEOUT, () -> {
-                final Trader.Answer answer = order();
+                final Trader.Response answer = order();
                 assertThat(answer.status()).as(answer.toString()).isIn(503, 504);
                 return answer.status() == 503 && answer.errorCode().equals("NO_LEADER");
             });
@@ -75,7 +75,7 @@ class HealthTest {
         assertThat(order().status()).isEqualTo(201);
     }
 
-    private Trader.Answer order() {
+    private Trader.Response order() {
         return exchange.trader(1003).place(Trader.limit("DEC/USD", "buy", "1", "1"));
     }
 
@@ -117,7 +117,7 @@ class HealthTest {
 
     private boolean isRedisThere() {
         try {
-            return "PONG".equals(RedisCommands.ask(exchange, "PING"));
+            return "PONG".equals(RedisCommands.execute(exchange, "PING"));
         } catch (final IOException ex) {
             return false;
         }

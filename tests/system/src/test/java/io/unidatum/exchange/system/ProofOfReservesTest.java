@@ -65,7 +65,7 @@ class ProofOfReservesTest {
     @BeforeAll
     static void awaitAProof(final RunningExchange shared) {
         exchange = shared;
-        final Trader.Answer order = exchange.trader(ACCOUNT).place(Trader.limit("BTC/USD", "sell", "2", "900000"));
+        final Trader.Response order = exchange.trader(ACCOUNT).place(Trader.limit("BTC/USD", "sell", "2", "900000"));
         assertThat(order.status()).as(order.toString()).isEqualTo(201);
         final long sequence = Long.parseLong(order.text("sequence"));
         proof = await(OWN, found -> Long.parseLong(field(found, "sequence")) >= sequence);
@@ -254,7 +254,7 @@ class ProofOfReservesTest {
     }
 
     private static JsonNode await(final String path, final Predicate<JsonNode> condition) {
-        final AtomicReference<Trader.Answer> answer = new AtomicReference<>();
+        final AtomicReference<Trader.Response> answer = new AtomicReference<>();
         Await.until(path, SOON, () -> {
             answer.set(exchange.trader(ACCOUNT).get(path));
             return answer.get().status() == 200 && condition.test(answer.get().body());

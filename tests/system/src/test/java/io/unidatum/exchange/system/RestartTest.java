@@ -48,10 +48,10 @@ class RestartTest {
                 .isEqualTo("|100x6 ");
         assertThat(seller.get("/api/v1/account/balance").body().path("balances").toString())
                 .isEqualTo(balances);
-        final Trader.Answer history = exchange.trader(BUYER).get("/api/v1/orders/" + buyId);
+        final Trader.Response history = exchange.trader(BUYER).get("/api/v1/orders/" + buyId);
         assertThat(history.status()).isEqualTo(200);
         assertThat(history.text("status")).isEqualTo("filled");
-        final Trader.Answer cancel = seller.cancel(restingId);
+        final Trader.Response cancel = seller.cancel(restingId);
         assertThat(cancel.status()).as(cancel.toString()).isEqualTo(200);
         assertThat(cancel.text("status")).isEqualTo("cancelled");
     }
@@ -60,7 +60,7 @@ class RestartTest {
     void shouldTakeASnapshotAndStartFromIt() {
         exchange.run(0, "admin", "snapshot");
         final Trader seller = exchange.trader(SELLER);
-        final Trader.Answer order = seller.place(Trader.limit("BTC/ETH", "sell", "3", "105"));
+        final Trader.Response order = seller.place(Trader.limit("BTC/ETH", "sell", "3", "105"));
         assertThat(order.status()).isEqualTo(201);
         final String balances =
                 seller.get("/api/v1/account/balance").body().path("balances").toString();

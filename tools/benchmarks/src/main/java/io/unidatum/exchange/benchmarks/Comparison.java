@@ -72,7 +72,7 @@ public final class Comparison {
         System.out.printf(
                 Locale.ROOT,
                 "  %,d responses from the exchange, %,d of them rejects; %,d requests without a response%n",
-                exchange.answers(),
+                exchange.responses(),
                 exchange.rejects(),
                 exchange.failures());
     }
@@ -102,15 +102,15 @@ public final class Comparison {
     /** Returns true if every request got a response and the exchange rejected at most 2 % of them. */
     public boolean isValid() {
         return exchange.failures() + peer.failures() + durable.failures() == 0
-                && exchange.rejects() <= MAX_REJECT_RATIO * exchange.answers();
+                && exchange.rejects() <= MAX_REJECT_RATIO * exchange.responses();
     }
 
     private boolean hasPeer() {
-        return peer.answers() > 0;
+        return peer.responses() > 0;
     }
 
     private boolean hasDurable() {
-        return durable.answers() > 0;
+        return durable.responses() > 0;
     }
 
     private void row(final String row, final ToDoubleFunction<Sample> figure) {

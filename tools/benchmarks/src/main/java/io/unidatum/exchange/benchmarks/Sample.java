@@ -55,7 +55,7 @@ public final class Sample {
     }
 
     /** Returns the number of responses, including rejections. */
-    public long answers() {
+    public long responses() {
         return answered;
     }
 

@@ -18,12 +18,12 @@ public final class ScannedNetwork {
     /** Creates a scanner that starts after the newest block and watches one account's deposit address. */
     public ScannedNetwork(final NetworkSettings settings, final DataSource dataSource, final int account)
             throws SQLException, NodeException {
-        final NetworkAlerts troubles = new NetworkAlerts(settings.name());
-        final NetworkAddresses addresses = new NetworkAddresses(settings, troubles);
+        final NetworkAlerts alerts = new NetworkAlerts(settings.name());
+        final NetworkAddresses addresses = new NetworkAddresses(settings, alerts);
         final Database database = new Database(dataSource);
         database.transact(connection -> addresses.issueAddress(connection, account));
         nodes = new Nodes(settings);
-        scanner = new BlockScanner(new NetworkSession(settings, nodes, addresses, database, troubles, context));
+        scanner = new BlockScanner(new NetworkSession(settings, nodes, addresses, database, alerts, context));
     }
 
     /** Polls the nodes once, records new blocks, and returns the height that has been read. */

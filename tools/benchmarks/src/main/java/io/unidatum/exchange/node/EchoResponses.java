@@ -20,7 +20,7 @@ final class EchoResponses {
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_COMMANDS * OUTCOME_LENGTH]);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final MessageHeaderEncoder answerHeader = new MessageHeaderEncoder();
+    private final MessageHeaderEncoder responseHeader = new MessageHeaderEncoder();
     private final CommandOutcomeEncoder outcome = new CommandOutcomeEncoder();
     private final ClusterTimeEncoder clusterTime = new ClusterTimeEncoder();
     private int count;
@@ -30,11 +30,11 @@ final class EchoResponses {
      *
      * @return the length of the response in {@link #buffer()}, which for a batch includes all outcomes.
      */
-    int answer(final long timestamp, final DirectBuffer message, final int offset, final int length) {
+    int respond(final long timestamp, final DirectBuffer message, final int offset, final int length) {
         count = 0;
         header.wrap(message, offset);
         if (header.templateId() == ClusterTimeQueryDecoder.TEMPLATE_ID) {
-            clusterTime.wrapAndApplyHeader(buffer, 0, answerHeader).time(timestamp);
+            clusterTime.wrapAndApplyHeader(buffer, 0, responseHeader).time(timestamp);
             return MessageHeaderEncoder.ENCODED_LENGTH + clusterTime.encodedLength();
         }
         if (header.templateId() != BatchDecoder.TEMPLATE_ID) {
@@ -61,7 +61,7 @@ final class EchoResponses {
 
     private void add(final long timestamp, final DirectBuffer message, final int command) {
         final int envelope = command + MessageHeaderDecoder.ENCODED_LENGTH;
-        outcome.wrapAndApplyHeader(buffer, count++ * OUTCOME_LENGTH, answerHeader)
+        outcome.wrapAndApplyHeader(buffer, count++ * OUTCOME_LENGTH, responseHeader)
                 .requestIdHigh(message.getLong(envelope))
                 .requestIdLow(message.getLong(envelope + REQUEST_ID_LOW))
                 .commandTemplateId(header.templateId())

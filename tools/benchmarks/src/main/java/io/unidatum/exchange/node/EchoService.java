@@ -29,7 +29,7 @@ final class EchoService implements ClusteredService {
 
     private final ServiceContext ctx;
     private final int frameLength;
-    private final EchoResponses answers = new EchoResponses();
+    private final EchoResponses responses = new EchoResponses();
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[JournalLayout.MAX_FRAME_LENGTH]);
     private Cluster cluster;
     private Egress egress;
@@ -72,13 +72,13 @@ final class EchoService implements ClusteredService {
             final int offset,
             final int length,
             final Header header) {
-        final int answerLength = answers.answer(timestamp, buffer, offset, length);
-        for (int i = answers.count(); i > 0; i--) {
+        final int responseLength = responses.respond(timestamp, buffer, offset, length);
+        for (int i = responses.count(); i > 0; i--) {
             frame.putLong(0, timestamp);
             record();
         }
         if (session != null) {
-            egress.send(session, answers.buffer(), answerLength);
+            egress.send(session, responses.buffer(), responseLength);
         }
     }
 

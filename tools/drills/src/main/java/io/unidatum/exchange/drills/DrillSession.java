@@ -248,7 +248,7 @@ public final class DrillSession implements AutoCloseable {
     void awaitHealthy(final String after) {
         try {
             Await.until("healthy after " + after, TIMEOUT, () -> health().allMatch(
-                            answer -> "healthy".equals(answer.path("status").asText())));
+                            response -> "healthy".equals(response.path("status").asText())));
         } catch (final IllegalStateException ex) {
             throw new IllegalStateException(ex.getMessage() + "; the gateways say " + health().toList(), ex);
         }

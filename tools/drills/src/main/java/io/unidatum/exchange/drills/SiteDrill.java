@@ -253,7 +253,7 @@ final class SiteDrill implements AutoCloseable {
         final List<Operation> acknowledged =
                 before.stream().filter(Operation::isAcknowledgedWrite).toList();
         final List<Operation> lost = acknowledged.stream()
-                .filter(operation -> operation.answer().sequence() > sequence)
+                .filter(operation -> operation.response().sequence() > sequence)
                 .toList();
         verdict.check("nothing is missing from before the moment that promote names", before(lost, statedMs));
         if (isCutOff) {
@@ -265,7 +265,7 @@ final class SiteDrill implements AutoCloseable {
             verdict.check("at most the last second is missing", before(lost, faultMs - MAX_LOSS_MS));
         }
         final long lastId = acknowledged.stream()
-                .mapToLong(operation -> operation.answer().order().orderId())
+                .mapToLong(operation -> operation.response().order().orderId())
                 .max()
                 .orElseThrow();
         final long reused = new Database(site.exchange())

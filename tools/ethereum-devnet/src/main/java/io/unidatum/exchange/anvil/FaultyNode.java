@@ -45,7 +45,7 @@ public final class FaultyNode implements AutoCloseable {
     private volatile int maxResponse = Integer.MAX_VALUE;
     private volatile Fault fault;
     private volatile String lastBlock;
-    private volatile BinaryOperator<String> lie = (method, answer) -> answer;
+    private volatile BinaryOperator<String> lie = (method, reply) -> reply;
 
     /** The faults that the proxy can inject. */
     public enum Fault {
@@ -73,11 +73,11 @@ public final class FaultyNode implements AutoCloseable {
 
     /** Replaces a pattern in subsequent responses to the methods that match {@code about}. */
     public void lie(final String about, final String pattern, final String replacement) {
-        lie = (method, answer) -> method.matches(about) ? answer.replaceAll(pattern, replacement) : answer;
+        lie = (method, reply) -> method.matches(about) ? reply.replaceAll(pattern, replacement) : reply;
     }
 
     public void beHonest() {
-        lie = (method, answer) -> answer;
+        lie = (method, reply) -> reply;
     }
 
     /** Replaces the set of active quirks. */
@@ -179,7 +179,7 @@ public final class FaultyNode implements AutoCloseable {
     }
 
     private String respond(final JsonNode call, final int room) {
-        final String response = lie.apply(call.path("method").asText(), answer(call));
+        final String response = lie.apply(call.path("method").asText(), respond(call));
         return withId(
                 call,
                 response.length() > room
@@ -205,24 +205,24 @@ public final class FaultyNode implements AutoCloseable {
         }
     }
 
-    private String answer(final JsonNode request) {
+    private String respond(final JsonNode request) {
         final Fault now = fault;
         final Object[] parameters = MAPPER.convertValue(request.path("params"), Object[].class);
         if (now == Fault.LAGS && parameters.length > 0 && "latest".equals(parameters[0])) {
             parameters[0] = lastBlock;
         }
-        final ObjectNode answer;
+        final ObjectNode reply;
         try {
-            answer = new Imitation(node, quirks)
+            reply = new Imitation(node, quirks)
                     .respond(request.path("method").asText(), parameters)
                     .retain("result", "error");
         } catch (final IOException ex) {
             return Imitation.error(Imitation.SERVER_ERROR, ex.getMessage()).toString();
         }
-        addWithdrawal(answer.path("result"));
+        addWithdrawal(reply.path("result"));
         return now != Fault.LIES
-                ? answer.toString()
-                : answer.toString()
+                ? reply.toString()
+                : reply.toString()
                         .replaceAll("(\"value\":\"0x\\w+)", "$10")
                         .replace("\"status\":\"0x1\"", "\"status\":\"0x0\"");
     }

@@ -78,12 +78,12 @@ public final class VaultCommand extends ClusterCommand implements ProcessCommand
         network.fill(ctx, cluster, data, "vault");
         ctx.secret = secret.secret(data);
         final Serving.Launch launch = serving -> VaultServer.launch(ctx);
-        final boolean standsBy = firstSite.isSet() && !Files.exists(ctx.file);
+        final boolean isStandby = firstSite.isSet() && !Files.exists(ctx.file);
         return Serving.until(
                 "vault",
                 data,
                 () -> site.lease(cluster, data, "vault"),
-                standsBy ? serving -> standBy(serving, ctx, launch) : launch);
+                isStandby ? serving -> standBy(serving, ctx, launch) : launch);
     }
 
     private static AutoCloseable standBy(final Serving serving, final VaultContext ctx, final Serving.Launch then)

@@ -26,7 +26,7 @@ public final class RoundTrips {
         final long high = outcome.requestIdHigh();
         final long low = outcome.requestIdLow();
         if (tracing.isTraced(high, low)) {
-            tracing.tell(
+            tracing.recordSpan(
                     high,
                     low,
                     new Step(

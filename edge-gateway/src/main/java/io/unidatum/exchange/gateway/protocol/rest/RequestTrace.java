@@ -23,7 +23,7 @@ record RequestTrace(Tracing tracing) {
         }
         final String route =
                 ctx.currentRoute() == null ? "" : ctx.currentRoute().getPath();
-        tracing.tell(
+        tracing.recordSpan(
                 id.high(),
                 id.low(),
                 new Step(

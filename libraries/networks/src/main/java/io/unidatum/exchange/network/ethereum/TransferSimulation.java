@@ -27,7 +27,7 @@ public final class TransferSimulation {
      *
      * @throws NodeException if the node does not respond, or its response is not understood.
      */
-    public Optional<String> obstacle(
+    public Optional<String> blocker(
             final String sender,
             final String recipient,
             final NetworkAsset token,

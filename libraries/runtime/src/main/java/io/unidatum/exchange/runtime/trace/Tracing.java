@@ -89,7 +89,7 @@ public final class Tracing implements AutoCloseable {
     }
 
     /** Records a span if the request is sampled and the rate limit allows it. */
-    public synchronized void tell(final long requestIdHigh, final long requestIdLow, final Step step) {
+    public synchronized void recordSpan(final long requestIdHigh, final long requestIdLow, final Step step) {
         if (!isTraced(requestIdHigh, requestIdLow) || !isWithinLimit()) {
             return;
         }

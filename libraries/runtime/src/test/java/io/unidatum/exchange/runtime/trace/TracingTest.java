@@ -49,9 +49,9 @@ class TracingTest {
         final TraceSettings settings = new TraceSettings(endpoint, 10, 100);
         try (Tracing gateway = Tracing.launch("gateway", settings);
                 Tracing ledger = Tracing.launch("ledger-adapter", settings)) {
-            gateway.tell(HIGH, LOW, step("POST /api/v1/orders", true));
-            ledger.tell(HIGH, LOW, step("PostgreSQL", false));
-            ledger.tell(HIGH, LOW + 1, step("not chosen", false));
+            gateway.recordSpan(HIGH, LOW, step("POST /api/v1/orders", true));
+            ledger.recordSpan(HIGH, LOW, step("PostgreSQL", false));
+            ledger.recordSpan(HIGH, LOW + 1, step("not chosen", false));
         }
 
         final String traceId =
@@ -68,7 +68,7 @@ class TracingTest {
     void shouldTellNoMoreThanIsAllowedInASecond() {
         try (Tracing tracing = Tracing.launch("gateway", new TraceSettings(endpoint, 1, 3))) {
             for (int i = 0; i < 10; i++) {
-                tracing.tell(HIGH, LOW + i, step("step" + i, true));
+                tracing.recordSpan(HIGH, LOW + i, step("step" + i, true));
             }
         }
 

@@ -16,7 +16,7 @@ final class ModelBalances {
 
     private ModelBalances() {}
 
-    static byte[] answer(final ModelState state, final ModelCommand command) {
+    static byte[] response(final ModelState state, final ModelCommand command) {
         final long cursor = command.read(new BalancesQueryDecoder()).cursor();
         final List<Entry> page = new ArrayList<>();
         long next = 0;

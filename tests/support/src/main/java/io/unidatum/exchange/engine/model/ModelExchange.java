@@ -62,7 +62,7 @@ public final class ModelExchange {
     public byte[] onCommand(
             final long timestamp, final long clusterSessionId, final PrincipalKey principal, final byte[] bytes) {
         onTimer(timestamp);
-        return answer(clusterSessionId, principal, bytes);
+        return respond(clusterSessionId, principal, bytes);
     }
 
     /** Advances to the given cluster time and runs the actions that are due. */
@@ -192,7 +192,7 @@ public final class ModelExchange {
         collars.begin(state);
     }
 
-    private byte[] answer(final long clusterSessionId, final PrincipalKey principal, final byte[] bytes) {
+    private byte[] respond(final long clusterSessionId, final PrincipalKey principal, final byte[] bytes) {
         final ModelCommand command = new ModelCommand(bytes);
         command.clusterSessionId = clusterSessionId;
         command.role = state.roles.get(principal);
@@ -303,11 +303,11 @@ public final class ModelExchange {
         if (state.encodingVersion < 2) {
             return reject(command, RejectReason.UNSUPPORTED);
         }
-        final ByteArrayOutputStream answers = new ByteArrayOutputStream();
+        final ByteArrayOutputStream responses = new ByteArrayOutputStream();
         for (final byte[] message : Collections.unmodifiableList(inner)) {
-            answers.writeBytes(answer(command.clusterSessionId, principal, message));
+            responses.writeBytes(respond(command.clusterSessionId, principal, message));
         }
-        return answers.toByteArray();
+        return responses.toByteArray();
     }
 
     private byte[] balances(final ModelCommand command) {
@@ -322,7 +322,7 @@ public final class ModelExchange {
         }
         return command.role == null
                 ? reject(command, RejectReason.NOT_AUTHORISED)
-                : ModelBalances.answer(state, command);
+                : ModelBalances.response(state, command);
     }
 
     private byte[] reject(final ModelCommand command, final RejectReason reason) {

@@ -91,8 +91,8 @@ final class ModelWithdrawals {
         Rejected.when(withdrawal == null, RejectReason.UNKNOWN_WITHDRAWAL);
         final boolean paid = d.state() == WithdrawalState.COMPLETED;
         Rejected.when(!paid && d.state() != WithdrawalState.FAILED, RejectReason.UNKNOWN_ENUM_VALUE);
-        final long most = paid ? withdrawal.fee : 0;
-        Rejected.when(d.networkFee() < 0 || d.networkFee() > most, RejectReason.INVALID_AMOUNT);
+        final long maxNetworkFee = paid ? withdrawal.fee : 0;
+        Rejected.when(d.networkFee() < 0 || d.networkFee() > maxNetworkFee, RejectReason.INVALID_AMOUNT);
         Rejected.when(!command.isPrintable(EndWithdrawalDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
         final BigInteger hold = withdrawal.hold();
         withdrawal.isOpen = false;

@@ -136,7 +136,7 @@ final class Client {
                         .ingressChannel("aeron:udp?term-length=128k")
                         .ingressEndpoints(MemberEndpoints.ingressEndpoints(members))
                         .egressChannel("aeron:udp?endpoint=127.0.0.1:0|term-length=128k")
-                        .egressListener(this::onAnswer)
+                        .egressListener(this::onResponse)
                         .messageTimeoutNs(TimeUnit.SECONDS.toNanos(2))
                         .idleStrategy(loop.waitInPlace())
                         .credentialsSupplier(this)
@@ -168,19 +168,19 @@ final class Client {
             return work;
         }
 
-        private void onAnswer(
+        private void onResponse(
                 final long sessionId,
                 final long time,
                 final DirectBuffer buffer,
                 final int offset,
                 final int length,
                 final Header header) {
-            final byte[] answer = new byte[length];
-            buffer.getBytes(offset, answer);
-            final ByteBuffer command = checker.reference.commandOf(answer);
+            final byte[] response = new byte[length];
+            buffer.getBytes(offset, response);
+            final ByteBuffer command = checker.reference.commandOf(response);
             if (command == null) {
                 checker.report(
-                        "a response unknown to the model: " + HexFormat.of().formatHex(answer));
+                        "a response unknown to the model: " + HexFormat.of().formatHex(response));
             } else if (open.remove(command) != null) {
                 unanswered--;
                 answered++;

@@ -63,7 +63,7 @@ record Overload(
     /** Places orders for one firm until it is refused, and returns their ids. */
     private List<String> takeShare() {
         final List<String> orders = new ArrayList<>();
-        Trader.Answer response = exchange.trader(1001).place(bid());
+        Trader.Response response = exchange.trader(1001).place(bid());
         while (response.status() == 201 && orders.size() <= limits.share(Resource.ORDERS)) {
             orders.add(response.text("order_id"));
             response = exchange.trader(1001).place(bid());

@@ -59,7 +59,7 @@ final class Probe implements AutoCloseable {
 
     private boolean place() {
         try {
-            final Trader.Answer response =
+            final Trader.Response response =
                     trader.place(Trader.limit("BTC/USD", "buy", "0.001", "1").put("time_in_force", "IOC"));
             if (response.status() == 201) {
                 return true;

@@ -19,7 +19,7 @@ final class Responsiveness {
 
     static void measure(final RunningExchange exchange, final Results results) {
         final IntConsumer order = i -> {
-            final Trader.Answer response = exchange.trader(1001 + i % 2)
+            final Trader.Response response = exchange.trader(1001 + i % 2)
                     .place(Trader.limit("BTC/USD", i % 2 == 0 ? "sell" : "buy", "0.001", "100"));
             if (response.status() != 201) {
                 throw new IllegalStateException("an order was refused: " + response);
@@ -28,7 +28,7 @@ final class Responsiveness {
         IntStream.range(0, WARM_UP_ORDERS).forEach(order);
         results.figure(ORDER, medianMs(ORDERS, order), "ms");
         results.figure(HALT, medianMs(HALTS, i -> exchange.run(0, "admin", "halt", "ETH/USD")), "ms");
-        final Trader.Answer response = exchange.trader(1001).place(Trader.limit("ETH/USD", "buy", "1", "1"));
+        final Trader.Response response = exchange.trader(1001).place(Trader.limit("ETH/USD", "buy", "1", "1"));
         results.expect("the halt takes effect", "INSTRUMENT_HALTED", response.errorCode());
     }
 

@@ -101,7 +101,7 @@ public final class ClusterProgram {
                 if (part == Part.PAUSE) {
                     after.printShares(before);
                 } else {
-                    after.printPerOrder(before, sample.answers());
+                    after.printPerOrder(before, sample.responses());
                 }
             }
         }

@@ -47,18 +47,18 @@ final class Session implements AutoCloseable {
     void open(final OrderCycle cycle) throws IOException {
         final Ed25519Key operatorKey = Ed25519Key.generate();
         try (ClusterClient operator = connect(cluster, driver, operatorKey)) {
-            final Queue<CompletableFuture<CommandResult>> answers = new ArrayDeque<>();
+            final Queue<CompletableFuture<CommandResult>> responses = new ArrayDeque<>();
             ClusterClient last = operator;
             for (final OrderCycle.OpeningCommand command :
                     cycle.opening(operatorKey.publicKey(), gatewayKey.publicKey())) {
                 final ClusterClient sender = command.isFromOperator() ? operator : client;
-                while (answers.size() >= OPENING_WINDOW || sender != last && !answers.isEmpty()) {
-                    check(answers.remove().join());
+                while (responses.size() >= OPENING_WINDOW || sender != last && !responses.isEmpty()) {
+                    check(responses.remove().join());
                 }
                 last = sender;
-                answers.add(send(sender, new UnsafeBuffer(command.bytes()), OPENING_VALID_NS));
+                responses.add(send(sender, new UnsafeBuffer(command.bytes()), OPENING_VALID_NS));
             }
-            answers.forEach(answer -> check(answer.join()));
+            responses.forEach(response -> check(response.join()));
         }
     }
 
@@ -92,9 +92,9 @@ final class Session implements AutoCloseable {
         return sender.send(command, 0, command.capacity(), validNs);
     }
 
-    static void check(final CommandResult answer) {
-        if (answer.rejectReason() != RejectReason.NONE) {
-            throw new IllegalStateException("a command was rejected: " + answer.rejectReason());
+    static void check(final CommandResult response) {
+        if (response.rejectReason() != RejectReason.NONE) {
+            throw new IllegalStateException("a command was rejected: " + response.rejectReason());
         }
     }
 }

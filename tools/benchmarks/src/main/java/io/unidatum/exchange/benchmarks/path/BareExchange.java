@@ -37,7 +37,7 @@ final class BareExchange implements AutoCloseable {
         final HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/"))
                 .POST(HttpRequest.BodyPublishers.ofString("{}"))
                 .build();
-        while (!answers(request)) {
+        while (!isResponding(request)) {
             handler.check();
             Thread.sleep(RETRY_MS);
         }
@@ -54,7 +54,7 @@ final class BareExchange implements AutoCloseable {
         cluster.close();
     }
 
-    private static boolean answers(final HttpRequest request) throws IOException, InterruptedException {
+    private static boolean isResponding(final HttpRequest request) throws IOException, InterruptedException {
         try {
             return HttpClient.newHttpClient()
                             .send(request, HttpResponse.BodyHandlers.discarding())

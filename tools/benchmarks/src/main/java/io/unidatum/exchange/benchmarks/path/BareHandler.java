@@ -73,18 +73,18 @@ public final class BareHandler {
             final Context context = Vertx.currentContext();
             final int order = orders.next(1);
             final int offset = orders.offset(order);
-            final Answer answer = new Answer(context, response);
-            if (!client.submit(orders.buffer(), offset, orders.offset(order + 1) - offset, TIMEOUT_NS, answer)) {
-                answer.onFailure(CommandFailure.BACK_PRESSURED);
+            final PendingResponse pending = new PendingResponse(context, response);
+            if (!client.submit(orders.buffer(), offset, orders.offset(order + 1) - offset, TIMEOUT_NS, pending)) {
+                pending.onFailure(CommandFailure.BACK_PRESSURED);
             }
         });
     }
 
-    private final class Answer implements CommandListener {
+    private final class PendingResponse implements CommandListener {
         private final Context context;
         private final HttpServerResponse response;
 
-        private Answer(final Context context, final HttpServerResponse response) {
+        private PendingResponse(final Context context, final HttpServerResponse response) {
             this.context = context;
             this.response = response;
         }

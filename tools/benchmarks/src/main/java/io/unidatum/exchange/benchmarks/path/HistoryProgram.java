@@ -110,14 +110,14 @@ public final class HistoryProgram {
     }
 
     private static int get(final RunningExchange exchange, final String path, final String mark) throws Exception {
-        final HttpResponse<String> answer = exchange.http()
+        final HttpResponse<String> response = exchange.http()
                 .send(
                         HttpRequest.newBuilder(URI.create(exchange.restUrl(0) + path))
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
-        if (answer.statusCode() != 200) {
-            throw new IllegalStateException(path + ": " + answer.body());
+        if (response.statusCode() != 200) {
+            throw new IllegalStateException(path + ": " + response.body());
         }
-        return answer.body().split(mark, -1).length - 1;
+        return response.body().split(mark, -1).length - 1;
     }
 }

@@ -18,18 +18,18 @@ final class HttpLine extends Load.Line implements Poller.Reader {
 
     private final SocketChannel channel;
     private final Supplier<ByteBuffer> requests;
-    private final Consumer<ByteBuffer> answers;
-    private final ByteBuffer answer = ByteBuffer.allocate(MAX_RESPONSE_LENGTH);
+    private final Consumer<ByteBuffer> responses;
+    private final ByteBuffer response = ByteBuffer.allocate(MAX_RESPONSE_LENGTH);
 
     HttpLine(
             final Poller poller,
             final int port,
             final Supplier<ByteBuffer> requests,
-            final Consumer<ByteBuffer> answers)
+            final Consumer<ByteBuffer> responses)
             throws IOException {
         super(1);
         this.requests = requests;
-        this.answers = answers;
+        this.responses = responses;
         channel = poller.connect(port, this);
     }
 
@@ -48,25 +48,25 @@ final class HttpLine extends Load.Line implements Poller.Reader {
 
     @Override
     public void onReadable() throws IOException {
-        if (channel.read(answer) < 0) {
+        if (channel.read(response) < 0) {
             throw new IOException("the server closed the connection");
         }
         if (isComplete()) {
-            final boolean isAccepted = answer.get(STATUS) == '2';
-            answers.accept(answer.flip());
-            answer.clear();
+            final boolean isAccepted = response.get(STATUS) == '2';
+            responses.accept(response.flip());
+            response.clear();
             answered(isAccepted);
         }
     }
 
     private boolean isComplete() throws IOException {
-        final byte[] bytes = answer.array();
+        final byte[] bytes = response.array();
         int bodyLength = 0;
         int lineStart = 0;
-        for (int i = 0; i < answer.position(); i++) {
+        for (int i = 0; i < response.position(); i++) {
             if (bytes[i] == '\n') {
                 if (i - lineStart <= 1) {
-                    return answer.position() - i - 1 >= bodyLength;
+                    return response.position() - i - 1 >= bodyLength;
                 }
                 lineStart = i + 1;
                 if (isLength(bytes, lineStart)) {
@@ -74,7 +74,7 @@ final class HttpLine extends Load.Line implements Poller.Reader {
                 }
             }
         }
-        if (!answer.hasRemaining()) {
+        if (!response.hasRemaining()) {
             throw new IOException("a response is longer than " + MAX_RESPONSE_LENGTH + " bytes");
         }
         return false;

@@ -17,7 +17,7 @@ final class HttpLoad implements AutoCloseable {
 
     HttpLoad(final int port, final int connections, final IntFunction<Supplier<ByteBuffer>> requests)
             throws IOException {
-        this(port, connections, requests, answer -> {});
+        this(port, connections, requests, response -> {});
     }
 
     /** Creates a load that passes each response to a consumer on the poller's thread. */
@@ -25,10 +25,10 @@ final class HttpLoad implements AutoCloseable {
             final int port,
             final int connections,
             final IntFunction<Supplier<ByteBuffer>> requests,
-            final Consumer<ByteBuffer> answers)
+            final Consumer<ByteBuffer> responses)
             throws IOException {
         for (int i = 0; i < connections; i++) {
-            lines.add(new HttpLine(poller, port, requests.apply(i), answers));
+            lines.add(new HttpLine(poller, port, requests.apply(i), responses));
         }
         poller.start();
     }

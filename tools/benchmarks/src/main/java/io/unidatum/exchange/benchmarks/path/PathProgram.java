@@ -129,10 +129,12 @@ public final class PathProgram {
                     comparisons.get(part).add(true, sample);
                 }
                 if (part.isBusy()) {
-                    final double all = after.printPerOrder(before, sample.answers());
+                    final double all = after.printPerOrder(before, sample.responses());
                     means.add(part.figure() + "_cpu_us", all, "us");
                     means.add(
-                            part.figure() + EXCHANGE_ALONE, all - after.perOrder(before, sample.answers(), LOAD), "us");
+                            part.figure() + EXCHANGE_ALONE,
+                            all - after.perOrder(before, sample.responses(), LOAD),
+                            "us");
                 } else {
                     means.add(part.figure() + "_processors", after.printShares(before), "processors");
                 }

@@ -32,15 +32,15 @@ class NodeClusterTest {
             session.open(cycle);
             final Commands commands = new Commands(session.client(), cycle);
             final Sample batches = new Sample();
-            while (batches.answers() <= cycle.size()) {
+            while (batches.responses() <= cycle.size()) {
                 batches.add(Load.start(MessageLine.of(commands, 10, 20), TimeUnit.MILLISECONDS.toNanos(100))
                         .await());
             }
             assertThat(batches.failures()).isZero();
-            assertThat(batches.rejects()).isLessThan(batches.answers() / 100);
+            assertThat(batches.rejects()).isLessThan(batches.responses() / 100);
 
             final Sample single = Load.open(MessageLine.of(commands, 100, 1), 1_000_000, 100_000_000);
-            assertThat(single.answers()).isEqualTo(100);
+            assertThat(single.responses()).isEqualTo(100);
             assertThat(single.failures()).isZero();
         }
     }

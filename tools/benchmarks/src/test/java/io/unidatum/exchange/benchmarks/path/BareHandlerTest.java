@@ -20,9 +20,9 @@ class BareHandlerTest {
         try (BareExchange exchange = new BareExchange(1, folder);
                 HttpLoad load = new HttpLoad(exchange.port(), 4, RestOrders::of)) {
             final Sample closed = load.closed(4, TimeUnit.MILLISECONDS.toNanos(100));
-            assertThat(closed.answers()).isGreaterThanOrEqualTo(4);
+            assertThat(closed.responses()).isGreaterThanOrEqualTo(4);
             final Sample open = load.open(TimeUnit.MILLISECONDS.toNanos(1), TimeUnit.MILLISECONDS.toNanos(100));
-            assertThat(open.answers()).isEqualTo(100);
+            assertThat(open.responses()).isEqualTo(100);
             assertThat(closed.rejects() + open.rejects()).isZero();
         }
     }

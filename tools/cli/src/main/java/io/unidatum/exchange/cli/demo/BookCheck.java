@@ -55,11 +55,12 @@ final class BookCheck {
             final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
             String problem = "no book arrived";
             while (!problem.isEmpty() && System.nanoTime() - deadlineNs < 0) {
-                final JsonNode answer =
+                final JsonNode response =
                         rest.get("/api/v1/market/" + RestRequest.pathOf(symbol) + "/orderbook?depth=" + DEPTH, 0);
-                problem = stream.problem().isEmpty() ? difference(symbol, answer) : stream.problem();
+                problem = stream.problem().isEmpty() ? difference(symbol, response) : stream.problem();
                 if (problem.isEmpty()) {
-                    levels += answer.path("bids").size() + answer.path("asks").size();
+                    levels +=
+                            response.path("bids").size() + response.path("asks").size();
                 } else {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
                 }
@@ -73,13 +74,13 @@ final class BookCheck {
                 : CheckResult.failed(NAME, String.join("; ", problems));
     }
 
-    private synchronized String difference(final String symbol, final JsonNode answer) {
+    private synchronized String difference(final String symbol, final JsonNode response) {
         final PublicBook book = books.get(symbol);
         if (book == null) {
             return "the WebSocket sent no book";
         }
         final PublicBook rest = new PublicBook();
-        rest.apply(answer);
+        rest.apply(response);
         if (book.sequence() != rest.sequence()) {
             return "the WebSocket is at sequence " + book.sequence() + ", REST at " + rest.sequence();
         }

@@ -123,11 +123,11 @@ public final class DemoCommand extends BaseCommand implements UsesRunningSetting
 
     /** Opens the connections in advance, so that connection set-up does not count as order latency. */
     private static void warmUp(final RestClient rest) {
-        final List<CompletableFuture<RestResponse>> answers = new ArrayList<>();
+        final List<CompletableFuture<RestResponse>> responses = new ArrayList<>();
         for (int i = 0; i < 4 * CONNECTIONS; i++) {
-            answers.add(rest.send(RestRequest.get("/api/v1/market/symbols", 0)));
+            responses.add(rest.send(RestRequest.get("/api/v1/market/symbols", 0)));
         }
-        CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)).join();
+        CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new)).join();
     }
 
     private static List<Instrument> instruments(final RestClient rest) {

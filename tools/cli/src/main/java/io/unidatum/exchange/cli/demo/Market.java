@@ -72,14 +72,14 @@ final class Market {
     }
 
     private void send(final RestRequest request, final long dueNs) {
-        rest.send(request).whenComplete((answer, failure) -> {
+        rest.send(request).whenComplete((response, failure) -> {
             if (failure != null) {
                 record.onFailure(request, failure);
                 return;
             }
-            record.onResponse(request, answer, System.nanoTime() - dueNs);
-            if (answer.isOk()) {
-                Record.ordersOf(answer).forEach(order -> keepResting(request.account(), order));
+            record.onResponse(request, response, System.nanoTime() - dueNs);
+            if (response.isOk()) {
+                Record.ordersOf(response).forEach(order -> keepResting(request.account(), order));
             }
         });
     }
@@ -104,9 +104,9 @@ final class Market {
         cancelsOpen.incrementAndGet();
         // The cancel fails harmlessly if the order has already been filled.
         rest.send(new RestRequest("DELETE", "/api/v1/orders/" + oldest.orderId(), oldest.account(), null, null))
-                .whenComplete((answer, failure) -> {
-                    if (failure == null && answer.isOk()) {
-                        record.onSequence(answer.body().path("sequence").asLong());
+                .whenComplete((response, failure) -> {
+                    if (failure == null && response.isOk()) {
+                        record.onSequence(response.body().path("sequence").asLong());
                     }
                     cancelsOpen.decrementAndGet();
                 });
@@ -118,9 +118,9 @@ final class Market {
             for (final String name : new String[] {"client_order_id", "stop_client_order_id"}) {
                 final String clientOrderId = request.body().path(name).asText();
                 if (!clientOrderId.isEmpty()) {
-                    final RestResponse answer = rest.call(RestRequest.get(
+                    final RestResponse response = rest.call(RestRequest.get(
                             "/api/v1/orders?status=all&client_order_id=" + clientOrderId, request.account()));
-                    answer.body().path("orders").forEach(order -> record.onOrder(request.account(), order));
+                    response.body().path("orders").forEach(order -> record.onOrder(request.account(), order));
                 }
             }
         }

@@ -27,21 +27,22 @@ final class Record {
     private int duplicates;
 
     /** Returns the orders in a response: a single order, or both legs of a pair. */
-    static List<JsonNode> ordersOf(final RestResponse answer) {
+    static List<JsonNode> ordersOf(final RestResponse response) {
         final List<JsonNode> orders = new ArrayList<>();
-        answer.body().path("orders").forEach(orders::add);
-        return orders.isEmpty() ? List.of(answer.body()) : orders;
+        response.body().path("orders").forEach(orders::add);
+        return orders.isEmpty() ? List.of(response.body()) : orders;
     }
 
-    synchronized void onResponse(final RestRequest request, final RestResponse answer, final long latencyNs) {
+    synchronized void onResponse(final RestRequest request, final RestResponse response, final long latencyNs) {
         answered++;
         latencyUs.recordValue(Math.min(MAX_LATENCY_US, Math.max(0, latencyNs / 1_000)));
-        if (answer.isOk()) {
-            ordersOf(answer).forEach(order -> onOrder(request.account(), order));
-        } else if (answer.status() == RestResponse.IN_DOUBT) {
+        if (response.isOk()) {
+            ordersOf(response).forEach(order -> onOrder(request.account(), order));
+        } else if (response.status() == RestResponse.IN_DOUBT) {
             inDoubt.add(request);
         } else {
-            refusals.merge(answer.body().path("error").path("code").asText("HTTP " + answer.status()), 1, Integer::sum);
+            refusals.merge(
+                    response.body().path("error").path("code").asText("HTTP " + response.status()), 1, Integer::sum);
         }
     }
 

@@ -80,9 +80,9 @@ public final class RedisServer {
             }
             request.append("*1\r\n$4\r\nPING\r\n");
             socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.UTF_8));
-            final BufferedReader answers =
+            final BufferedReader responses =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
-            return (password.isEmpty() || "+OK".equals(answers.readLine())) && "+PONG".equals(answers.readLine());
+            return (password.isEmpty() || "+OK".equals(responses.readLine())) && "+PONG".equals(responses.readLine());
         } catch (final IOException ex) {
             return false;
         }

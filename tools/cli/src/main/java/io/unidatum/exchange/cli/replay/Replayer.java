@@ -44,7 +44,7 @@ final class Replayer {
     private long progressDueNs;
     private long sendDueNs;
 
-    private record Sent(long row, ReplayStep step, CompletableFuture<RestResponse> answer) {}
+    private record Sent(long row, ReplayStep step, CompletableFuture<RestResponse> response) {}
 
     Replayer(
             final ReplayOptions options,
@@ -171,7 +171,7 @@ final class Replayer {
     private void completeOldest() {
         final Sent sent = inFlight.remove();
         if (sent.step().kind() != ReplayStep.Kind.NONE) {
-            apply(sent, answer(sent));
+            apply(sent, awaitResponse(sent));
         }
         if (sent.row() > 0 && bookFile != null) {
             compare(sent.row());
@@ -184,58 +184,58 @@ final class Replayer {
         }
     }
 
-    private RestResponse answer(final Sent sent) {
+    private RestResponse awaitResponse(final Sent sent) {
         try {
-            RestResponse answer = sent.answer().join();
+            RestResponse response = sent.response().join();
             final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-            while (answer.isTransient() && System.nanoTime() - deadlineNs < 0) {
+            while (response.isTransient() && System.nanoTime() - deadlineNs < 0) {
                 // The retry reuses the idempotency key, so the request takes effect at most once.
-                LockSupport.parkNanos(Math.max(RETRY_NS, TimeUnit.SECONDS.toNanos(answer.retryAfterSeconds())));
-                answer = client.send(request(sent.step())).join();
+                LockSupport.parkNanos(Math.max(RETRY_NS, TimeUnit.SECONDS.toNanos(response.retryAfterSeconds())));
+                response = client.send(request(sent.step())).join();
             }
-            return answer;
+            return response;
         } catch (final CompletionException ex) {
             throw new UserError("the exchange stopped answering at message " + sent.row() + ": "
                     + ex.getCause().getMessage());
         }
     }
 
-    private void apply(final Sent sent, final RestResponse answer) {
+    private void apply(final Sent sent, final RestResponse response) {
         final ReplayStep step = sent.step();
-        if (!answer.isOk()) {
+        if (!response.isOk()) {
             refused++;
             if (refused <= PRINTED) {
                 out.printf(
                         "message %d was refused: %s %s: %s%n",
-                        sent.row(), step.request().method(), step.request().path(), answer.error());
+                        sent.row(), step.request().method(), step.request().path(), response.error());
             }
             if (step.order() != null) {
                 step.order().end();
             }
             return;
         }
-        final long sequence = answer.body().path("sequence").asLong();
+        final long sequence = response.body().path("sequence").asLong();
         if (sequence <= lastSequence) {
             outOfOrder++;
         }
         lastSequence = Math.max(lastSequence, sequence);
         switch (step.kind()) {
             case PLACE -> {
-                step.order().orderId(answer.body().path("order_id").asText());
+                step.order().orderId(response.body().path("order_id").asText());
                 book.onPlaced(
                         step.order().isBuy(),
                         step.order().price(),
                         ReplayedBook.amount(step.request().body(), "quantity"),
-                        answer.body());
+                        response.body());
             }
             case TAKE ->
                 book.onPlaced(
                         "buy".equals(step.request().body().path("side").asText()),
                         ReplayedBook.amount(step.request().body(), "price"),
                         ReplayedBook.amount(step.request().body(), "quantity"),
-                        answer.body());
+                        response.body());
             case REDUCE -> book.onReduced(step);
-            case CANCEL -> book.onCancelled(step, answer.body());
+            case CANCEL -> book.onCancelled(step, response.body());
             default -> throw new IllegalStateException("no request: " + step.kind());
         }
         stream.expect(book.sequence(), book.top());

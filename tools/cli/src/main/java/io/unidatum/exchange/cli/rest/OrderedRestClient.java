@@ -61,15 +61,15 @@ public final class OrderedRestClient implements AutoCloseable {
 
     /** Sends a request after all previously submitted ones. */
     public CompletableFuture<RestResponse> send(final RestRequest request) {
-        final Promise<RestResponse> answer = Promise.promise();
+        final Promise<RestResponse> response = Promise.promise();
         vertx.runOnContext(
                 ignored -> lastSent = lastSent.transform(before -> connection.request(RestClient.options(request)))
                         .<Void>map(open -> {
-                            RestClient.exchange(open, request).onComplete(answer);
+                            RestClient.exchange(open, request).onComplete(response);
                             return null;
                         })
-                        .onFailure(answer::fail));
-        return answer.future().toCompletionStage().toCompletableFuture();
+                        .onFailure(response::fail));
+        return response.future().toCompletionStage().toCompletableFuture();
     }
 
     @Override

@@ -80,11 +80,11 @@ public final class RestClient implements AutoCloseable {
      * @throws UserError if the exchange is unreachable or returns an error.
      */
     public JsonNode get(final String path, final long account) {
-        final RestResponse answer = call(RestRequest.get(path, account));
-        if (!answer.isOk()) {
-            throw new UserError("GET " + path + " was answered " + answer.error());
+        final RestResponse response = call(RestRequest.get(path, account));
+        if (!response.isOk()) {
+            throw new UserError("GET " + path + " was answered " + response.error());
         }
-        return answer.body();
+        return response.body();
     }
 
     @Override
@@ -126,10 +126,10 @@ public final class RestClient implements AutoCloseable {
     static Future<RestResponse> exchange(final HttpClientRequest open, final RestRequest request) {
         final Future<HttpClientResponse> sent =
                 request.body() == null ? open.send() : open.send(request.body().toString());
-        return sent.compose(response -> response.body().map(body -> answer(response, body)));
+        return sent.compose(response -> response.body().map(body -> toResponse(response, body)));
     }
 
-    private static RestResponse answer(final HttpClientResponse response, final Buffer body) {
+    private static RestResponse toResponse(final HttpClientResponse response, final Buffer body) {
         final String retryAfter = response.getHeader("Retry-After");
         try {
             final JsonNode json =

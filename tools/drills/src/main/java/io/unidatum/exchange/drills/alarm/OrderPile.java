@@ -28,17 +28,17 @@ final class OrderPile {
     void place() throws Exception {
         final ObjectNode batch = OrderFlood.batch(Trader.limit("DEC/USD", "buy", "0.1", "50"));
         final String name = "pile-" + System.nanoTime() + "-";
-        final List<Callable<Trader.Answer>> requests = new ArrayList<>();
+        final List<Callable<Trader.Response>> requests = new ArrayList<>();
         for (int i = 0; i < orders / OrderFlood.BATCH; i++) {
             final String key = name + i;
             requests.add(() -> trader.post("/api/v1/orders/batch", batch, key));
         }
         final ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
         try {
-            for (final Future<Trader.Answer> request : clients.invokeAll(requests)) {
-                final Trader.Answer answer = request.get();
-                if (answer.status() != OK) {
-                    throw new IllegalStateException("orders are refused: " + answer);
+            for (final Future<Trader.Response> request : clients.invokeAll(requests)) {
+                final Trader.Response response = request.get();
+                if (response.status() != OK) {
+                    throw new IllegalStateException("orders are refused: " + response);
                 }
             }
         } finally {

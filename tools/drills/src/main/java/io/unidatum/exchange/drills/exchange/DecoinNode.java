@@ -64,9 +64,9 @@ public final class DecoinNode {
                 "the payer has DEC",
                 TIMEOUT,
                 () -> get("/balance/" + wallet.address()).path("balance").asDouble() > 0);
-        final JsonNode answer = post("/transaction", wallet.transfer(address, amount));
-        if (!answer.path("data").has("transaction_id")) {
-            throw new IllegalStateException("the DeCoin node refused a signed transfer: " + answer);
+        final JsonNode response = post("/transaction", wallet.transfer(address, amount));
+        if (!response.path("data").has("transaction_id")) {
+            throw new IllegalStateException("the DeCoin node refused a signed transfer: " + response);
         }
     }
 

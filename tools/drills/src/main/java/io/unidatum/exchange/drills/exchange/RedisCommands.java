@@ -15,16 +15,16 @@ public final class RedisCommands {
     private RedisCommands() {}
 
     /** Executes a command that returns a single string, such as {@code GET}. A nil reply becomes an empty string. */
-    public static String ask(final RunningExchange exchange, final String... words) throws IOException {
+    public static String execute(final RunningExchange exchange, final String... words) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(
                     new InetSocketAddress(exchange.host(), exchange.ports().redis()), TIMEOUT_MS);
             socket.setSoTimeout(TIMEOUT_MS);
             final InputStream in = new BufferedInputStream(socket.getInputStream());
             send(socket.getOutputStream(), "AUTH", exchange.secret("redis.password"));
-            answer(in);
+            readReply(in);
             send(socket.getOutputStream(), words);
-            return answer(in);
+            return readReply(in);
         }
     }
 
@@ -37,7 +37,7 @@ public final class RedisCommands {
         out.flush();
     }
 
-    private static String answer(final InputStream in) throws IOException {
+    private static String readReply(final InputStream in) throws IOException {
         final String first = line(in);
         if (first.startsWith("-")) {
             throw new IOException("Redis: " + first.substring(1));

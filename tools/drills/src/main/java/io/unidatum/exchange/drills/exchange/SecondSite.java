@@ -120,13 +120,13 @@ public final class SecondSite implements AutoCloseable {
     }
 
     /** Runs {@code exchange promote} and returns what it printed. */
-    public String promote(final int expectedExit, final boolean asksWitness, final String... options)
+    public String promote(final int expectedExit, final boolean usesWitness, final String... options)
             throws IOException {
         final List<String> words = new ArrayList<>(List.of(
                 "promote",
                 "--gateway-key",
                 Ed25519Key.load(secrets.resolve(GATEWAY_KEY)).publicKeyHex()));
-        if (asksWitness) {
+        if (usesWitness) {
             words.addAll(List.of("--ask-witness", witnessAddress));
         }
         words.addAll(List.of(options));

@@ -19,7 +19,7 @@ public final class Trader {
      *
      * @param body the JSON body, or a {@code NullNode} if it is empty.
      */
-    public record Answer(int status, JsonNode body) {
+    public record Response(int status, JsonNode body) {
         /** Returns a field's text, or an empty string if it is absent. */
         public String text(final String field) {
             return body.path(field).asText();
@@ -59,12 +59,12 @@ public final class Trader {
     }
 
     /** Places an order and waits for the response. */
-    public Answer place(final ObjectNode order) {
+    public Response place(final ObjectNode order) {
         return send(request("/api/v1/orders").POST(body(order)).build());
     }
 
     /** Places an order on a logical connection and waits for the response. */
-    public Answer place(final ObjectNode order, final long connectionId) {
+    public Response place(final ObjectNode order, final long connectionId) {
         return send(request("/api/v1/orders")
                 .header("X-Connection-Id", Long.toString(connectionId))
                 .POST(body(order))
@@ -72,21 +72,21 @@ public final class Trader {
     }
 
     /** Cancels an order and waits for the response. */
-    public Answer cancel(final String orderId) {
+    public Response cancel(final String orderId) {
         return send(request("/api/v1/orders/" + orderId).DELETE().build());
     }
 
     /** Cancels all of the account's orders without waiting for the response. */
-    public CompletableFuture<Answer> cancelAllAsync() {
+    public CompletableFuture<Response> cancelAllAsync() {
         return sendAsync(request("/api/v1/orders?all=true").DELETE().build());
     }
 
-    public Answer get(final String path) {
+    public Response get(final String path) {
         return send(request(path).GET().build());
     }
 
     /** Posts JSON with an idempotency key, so that the request can be retried safely. */
-    public Answer post(final String path, final ObjectNode json, final String idempotencyKey) {
+    public Response post(final String path, final ObjectNode json, final String idempotencyKey) {
         return send(request(path)
                 .header("Idempotency-Key", idempotencyKey)
                 .POST(body(json))
@@ -104,9 +104,9 @@ public final class Trader {
         return HttpRequest.BodyPublishers.ofString(json.toString());
     }
 
-    private Answer send(final HttpRequest request) {
+    private Response send(final HttpRequest request) {
         try {
-            return answer(http.send(request, HttpResponse.BodyHandlers.ofString()));
+            return toResponse(http.send(request, HttpResponse.BodyHandlers.ofString()));
         } catch (final IOException ex) {
             throw new UncheckedIOException(request + ": " + ex, ex);
         } catch (final InterruptedException ex) {
@@ -115,14 +115,14 @@ public final class Trader {
         }
     }
 
-    private CompletableFuture<Answer> sendAsync(final HttpRequest request) {
-        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).thenApply(Trader::answer);
+    private CompletableFuture<Response> sendAsync(final HttpRequest request) {
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).thenApply(Trader::toResponse);
     }
 
-    private static Answer answer(final HttpResponse<String> response) {
+    private static Response toResponse(final HttpResponse<String> response) {
         try {
             final String body = response.body();
-            return new Answer(response.statusCode(), body.isEmpty() ? MAPPER.nullNode() : MAPPER.readTree(body));
+            return new Response(response.statusCode(), body.isEmpty() ? MAPPER.nullNode() : MAPPER.readTree(body));
         } catch (final IOException ex) {
             throw new UncheckedIOException("not JSON: " + response.body(), ex);
         }

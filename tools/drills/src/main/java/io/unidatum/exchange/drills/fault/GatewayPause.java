@@ -73,7 +73,7 @@ public final class GatewayPause implements Fault {
     }
 
     private boolean hasMarketData() {
-        final Trader.Answer book = exchange.trader(ACCOUNT, copy).get("/api/v1/market/DEC-USD/orderbook");
+        final Trader.Response book = exchange.trader(ACCOUNT, copy).get("/api/v1/market/DEC-USD/orderbook");
         return book.status() == OK && !book.body().path("stale").asBoolean();
     }
 }

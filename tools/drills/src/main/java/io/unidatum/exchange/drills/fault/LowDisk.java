@@ -112,16 +112,17 @@ public final class LowDisk implements Fault {
     }
 
     private boolean isTaken() {
-        final Trader.Answer answer = place();
-        return isAccepted(answer) && trader().cancel(answer.text("order_id")).status() == OK;
+        final Trader.Response response = place();
+        return isAccepted(response)
+                && trader().cancel(response.text("order_id")).status() == OK;
     }
 
-    private Trader.Answer place() {
+    private Trader.Response place() {
         return trader().place(Trader.limit("DEC/USD", "buy", "1", "90"));
     }
 
-    private static boolean isAccepted(final Trader.Answer answer) {
-        return answer.status() == OK || answer.status() == CREATED;
+    private static boolean isAccepted(final Trader.Response response) {
+        return response.status() == OK || response.status() == CREATED;
     }
 
     private Trader trader() {

@@ -29,9 +29,10 @@ public final class NoMajority extends Kill {
         String wrong = null;
         try {
             Await.until("an order is refused", DETECTION_TIMEOUT, () -> {
-                final Trader.Answer answer = exchange.trader(ACCOUNT).place(Trader.limit("DEC/USD", "buy", "1", "90"));
-                last[0] = answer.status() + " " + answer.errorCode();
-                return answer.status() == REFUSED && !answer.errorCode().isEmpty();
+                final Trader.Response response =
+                        exchange.trader(ACCOUNT).place(Trader.limit("DEC/USD", "buy", "1", "90"));
+                last[0] = response.status() + " " + response.errorCode();
+                return response.status() == REFUSED && !response.errorCode().isEmpty();
             });
         } catch (final RuntimeException ex) {
             wrong = "the last answer was " + last[0];

@@ -25,7 +25,7 @@ public final class SilentPort implements AutoCloseable {
     public SilentPort() {
         try {
             server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            while (isAnswering()) {
+            while (tryConnect()) {
                 if (waiting.size() > ENOUGH) {
                     throw new IllegalStateException("the port " + port() + " still answers");
                 }
@@ -41,7 +41,7 @@ public final class SilentPort implements AutoCloseable {
     }
 
     /** Opens a connection that occupies a backlog slot; returns false if the backlog is full. */
-    private boolean isAnswering() throws IOException {
+    private boolean tryConnect() throws IOException {
         final Socket socket = new Socket();
         waiting.add(socket);
         try {

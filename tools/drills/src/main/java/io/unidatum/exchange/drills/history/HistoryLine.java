@@ -14,4 +14,4 @@ record HistoryLine(
         long sentAtMs,
         Outcome outcome,
         String code,
-        Answer answer) {}
+        Response answer) {}

@@ -54,8 +54,8 @@ public final class HistoryRecorder implements AutoCloseable {
         }
 
         @Override
-        public void ok(final Answer answer) {
-            end(Outcome.OK, "", answer);
+        public void ok(final Response response) {
+            end(Outcome.OK, "", response);
         }
 
         @Override
@@ -68,11 +68,11 @@ public final class HistoryRecorder implements AutoCloseable {
             end(Outcome.UNKNOWN, reason, null);
         }
 
-        private void end(final Outcome outcome, final String code, final Answer answer) {
+        private void end(final Outcome outcome, final String code, final Response response) {
             final long nowNs = System.nanoTime();
             if (ended.compareAndSet(false, true)) {
                 open.decrementAndGet();
-                writer.write(new HistoryLine(id, null, null, 0, null, nowNs, 0, outcome, code, answer));
+                writer.write(new HistoryLine(id, null, null, 0, null, nowNs, 0, outcome, code, response));
             }
         }
     }

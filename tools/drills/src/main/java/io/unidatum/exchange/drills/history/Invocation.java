@@ -6,7 +6,7 @@ package io.unidatum.exchange.drills.history;
  */
 public interface Invocation {
     /** Records that the request was acknowledged. */
-    void ok(Answer answer);
+    void ok(Response response);
 
     /**
      * Records that the request was rejected and definitely had no effect.

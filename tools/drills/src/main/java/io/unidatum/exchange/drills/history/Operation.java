@@ -11,7 +11,7 @@ package io.unidatum.exchange.drills.history;
  * @param completedNs the response time, or {@link Long#MAX_VALUE} if the outcome is unknown.
  * @param sentAtMs the send time in epoch milliseconds.
  * @param code the reason for a rejection or an unknown outcome; empty if acknowledged.
- * @param answer the response; null unless acknowledged.
+ * @param response the response; null unless acknowledged.
  */
 public record Operation(
         long id,
@@ -24,7 +24,7 @@ public record Operation(
         long sentAtMs,
         Outcome outcome,
         String code,
-        Answer answer) {
+        Response response) {
 
     public Kind kind() {
         return request.kind();
@@ -57,7 +57,7 @@ public record Operation(
             text.append(", client order id ").append(request.clientOrderId());
         }
         if (isOk()) {
-            text.append(", acknowledged with sequence ").append(answer.sequence());
+            text.append(", acknowledged with sequence ").append(response.sequence());
         } else {
             text.append(", ").append(outcome).append(' ').append(code);
         }

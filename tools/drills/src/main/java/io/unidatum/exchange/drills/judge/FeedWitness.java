@@ -60,7 +60,7 @@ public final class FeedWitness implements AutoCloseable {
      */
     public void judge(final Verdict verdict) throws IOException {
         final long last = new ObjectMapper()
-                .readTree(RedisCommands.ask(exchange, "GET", "md:book:" + SYMBOL))
+                .readTree(RedisCommands.execute(exchange, "GET", "md:book:" + SYMBOL))
                 .path("sequence")
                 .asLong();
         judge.judge(last, verdict);

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
-import io.unidatum.exchange.drills.history.Answer;
 import io.unidatum.exchange.drills.history.Kind;
+import io.unidatum.exchange.drills.history.Response;
 import io.unidatum.exchange.drills.history.RestResponses;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.journal.Balance;
@@ -43,8 +43,8 @@ record GatewayJudge(RunningExchange exchange, Duration timeout) {
 
     private void compareBalances(
             final Trader trader, final long sequence, final Replay replay, final List<String> wrong) {
-        final Answer answer = fetch(trader, Kind.READ_BALANCE, "/api/v1/account/balance?min_sequence=" + sequence);
-        final Map<String, Balance> seen = ReadCheck.balances(answer);
+        final Response response = fetch(trader, Kind.READ_BALANCE, "/api/v1/account/balance?min_sequence=" + sequence);
+        final Map<String, Balance> seen = ReadCheck.balances(response);
         final Map<String, Balance> journal = replay.balances(trader.account());
         if (!seen.equals(journal)) {
             wrong.add("account " + trader.account() + ": REST " + seen + ", journal " + journal);
@@ -53,24 +53,24 @@ record GatewayJudge(RunningExchange exchange, Duration timeout) {
 
     private void compareOrders(
             final Trader trader, final long sequence, final Replay replay, final List<String> wrong) {
-        final Answer answer =
+        final Response response =
                 fetch(trader, Kind.READ_OPEN_ORDERS, "/api/v1/orders?status=open&limit=500&min_sequence=" + sequence);
         final Map<Long, SeenOrder> seen = new TreeMap<>();
-        answer.orders().forEach(order -> seen.put(order.orderId(), order));
+        response.orders().forEach(order -> seen.put(order.orderId(), order));
         final Map<Long, SeenOrder> journal = new TreeMap<>();
         replay.open(trader.account()).forEach((id, order) -> journal.put(id, ReadCheck.seen(order)));
-        if (!answer.truncated() && !seen.equals(journal)) {
+        if (!response.truncated() && !seen.equals(journal)) {
             wrong.add("account " + trader.account() + ": REST " + seen + ", journal " + journal);
         }
     }
 
-    private Answer fetch(final Trader trader, final Kind kind, final String path) {
+    private Response fetch(final Trader trader, final Kind kind, final String path) {
         final JsonNode[] body = new JsonNode[1];
         Await.until("REST answers " + path, timeout, () -> {
-            final Trader.Answer answer = trader.get(path);
-            body[0] = answer.body();
-            return answer.status() == OK;
+            final Trader.Response response = trader.get(path);
+            body[0] = response.body();
+            return response.status() == OK;
         });
-        return RestResponses.answer(kind, body[0]);
+        return RestResponses.parse(kind, body[0]);
     }
 }

@@ -71,8 +71,8 @@ final class GuardedOrder implements WebSocket.Listener {
         if (id.isEmpty()) {
             return Optional.empty();
         }
-        final Trader.Answer answer = trader.get("/api/v1/orders/" + id);
-        if (answer.status() == OK && !"disconnect".equals(answer.text("cancel_reason")) && !mayBeGone) {
+        final Trader.Response response = trader.get("/api/v1/orders/" + id);
+        if (response.status() == OK && !"disconnect".equals(response.text("cancel_reason")) && !mayBeGone) {
             proofs++;
             return Optional.empty();
         }
@@ -84,7 +84,7 @@ final class GuardedOrder implements WebSocket.Listener {
         return mayBeGone
                 ? Optional.empty()
                 : Optional.of("order " + id + " of account " + trader.account() + ", with " + grace.toSeconds()
-                        + " s of grace: " + answer.status() + " " + answer.body());
+                        + " s of grace: " + response.status() + " " + response.body());
     }
 
     /** Describes why the client has not reconnected, or returns empty if it is authenticated. */
@@ -139,9 +139,9 @@ final class GuardedOrder implements WebSocket.Listener {
             }
             wasCutOff = false;
         }
-        final Trader.Answer answer = trader.place(Trader.limit("DEC/USD", "buy", "1", "80"), trader.account());
+        final Trader.Response response = trader.place(Trader.limit("DEC/USD", "buy", "1", "80"), trader.account());
         synchronized (this) {
-            orderId = answer.text("order_id");
+            orderId = response.text("order_id");
         }
     }
 

@@ -58,7 +58,7 @@ public final class LostTimeJudge {
             if (!operation.isAcknowledgedWrite()) {
                 continue;
             }
-            final long sequence = operation.answer().sequence();
+            final long sequence = operation.response().sequence();
             if (sequence <= restored.lastSequence()) {
                 kept++;
                 if (effects.getOrDefault(operation.request().requestId(), 0) != 1) {
@@ -84,10 +84,10 @@ public final class LostTimeJudge {
 
     /** Returns whether the loss report lists the order and each of its trades that is not in the restored journal. */
     private static boolean isNamed(final Operation operation, final Set<Long> kept, final String list) {
-        if (!list.contains(" order_id=" + operation.answer().order().orderId() + " ")) {
+        if (!list.contains(" order_id=" + operation.response().order().orderId() + " ")) {
             return false;
         }
-        for (final SeenTrade trade : operation.answer().trades()) {
+        for (final SeenTrade trade : operation.response().trades()) {
             if (!kept.contains(trade.tradeId()) && !list.contains(" trade_id=" + trade.tradeId() + " ")) {
                 return false;
             }

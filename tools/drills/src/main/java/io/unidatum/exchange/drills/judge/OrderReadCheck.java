@@ -36,13 +36,13 @@ final class OrderReadCheck {
                 .toList();
         bySequence = byPromise.stream()
                 .filter(read -> !isMissing(read))
-                .sorted(Comparator.comparingLong(read -> read.answer().sequence()))
+                .sorted(Comparator.comparingLong(read -> read.response().sequence()))
                 .toList();
     }
 
     /** Checks the reads that are due before the command with this sequence range is replayed. */
     void before(final long firstSequence, final long lastSequence) {
-        while (nextAt < bySequence.size() && bySequence.get(nextAt).answer().sequence() < firstSequence) {
+        while (nextAt < bySequence.size() && bySequence.get(nextAt).response().sequence() < firstSequence) {
             compare(bySequence.get(nextAt++));
         }
         while (nextPromised < byPromise.size() && promises.floor(byPromise.get(nextPromised)) < lastSequence) {
@@ -54,7 +54,7 @@ final class OrderReadCheck {
     void checkTimes(final SequenceBounds bounds) {
         for (final Operation read : bySequence) {
             final long first = bounds.firstAfter(read.completedNs());
-            if (read.answer().sequence() >= first) {
+            if (read.response().sequence() >= first) {
                 add(Violation.Kind.FUTURE_READ, read, "a write sent after its response has sequence " + first);
             }
         }
@@ -62,7 +62,7 @@ final class OrderReadCheck {
 
     private void compare(final Operation read) {
         final OrderState order = replay.order(read.request().orderId());
-        final SeenOrder seen = read.answer().order();
+        final SeenOrder seen = read.response().order();
         if (order == null || !seen.equals(ReadCheck.seen(order))) {
             add(
                     Violation.Kind.WRONG_READ,
@@ -83,7 +83,7 @@ final class OrderReadCheck {
                     read,
                     "it did not find the order, which is there since sequence "
                             + order.accepted().sequence() + "; it was promised to see " + promises.floor(read));
-        } else if (order.lastSequence() > read.answer().sequence()) {
+        } else if (order.lastSequence() > read.response().sequence()) {
             add(
                     Violation.Kind.STALE_READ,
                     read,
@@ -93,7 +93,7 @@ final class OrderReadCheck {
     }
 
     private static boolean isMissing(final Operation read) {
-        return read.answer().orders().isEmpty();
+        return read.response().orders().isEmpty();
     }
 
     private void add(final Violation.Kind kind, final Operation read, final String text) {

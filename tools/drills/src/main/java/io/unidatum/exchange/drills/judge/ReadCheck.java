@@ -1,8 +1,8 @@
 package io.unidatum.exchange.drills.judge;
 
-import io.unidatum.exchange.drills.history.Answer;
 import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.Operation;
+import io.unidatum.exchange.drills.history.Response;
 import io.unidatum.exchange.drills.history.SeenBalance;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.journal.Balance;
@@ -36,15 +36,15 @@ final class ReadCheck {
         atSequence = operations.stream()
                 .filter(operation -> operation.isOk()
                         && (operation.kind() == Kind.READ_OPEN_ORDERS || operation.kind() == Kind.READ_BALANCE))
-                .sorted(Comparator.comparingLong(read -> read.answer().sequence()))
+                .sorted(Comparator.comparingLong(read -> read.response().sequence()))
                 .toList();
     }
 
     /** Checks the reads that are due before the command with this sequence range is replayed. */
     void before(final long firstSequence, final long lastSequence) {
-        while (nextAt < atSequence.size() && atSequence.get(nextAt).answer().sequence() < lastSequence) {
+        while (nextAt < atSequence.size() && atSequence.get(nextAt).response().sequence() < lastSequence) {
             final Operation read = atSequence.get(nextAt++);
-            if (read.answer().sequence() >= firstSequence) {
+            if (read.response().sequence() >= firstSequence) {
                 add(
                         Violation.Kind.WRONG_READ,
                         read,
@@ -58,7 +58,7 @@ final class ReadCheck {
     /** Checks that no read is stale or reflects a write that was sent after the read completed. */
     void checkTimes(final SequenceBounds bounds) {
         for (final Operation read : atSequence) {
-            final long sequence = read.answer().sequence();
+            final long sequence = read.response().sequence();
             if (sequence >= bounds.firstAfter(read.completedNs())) {
                 add(
                         Violation.Kind.FUTURE_READ,
@@ -81,7 +81,7 @@ final class ReadCheck {
 
     private void compareOpenOrders(final Operation read) {
         final Map<Long, OrderState> open = replay.open(read.account());
-        for (final SeenOrder seen : read.answer().orders()) {
+        for (final SeenOrder seen : read.response().orders()) {
             final OrderState order = open.get(seen.orderId());
             if (order == null || !seen.equals(seen(order))) {
                 add(
@@ -91,16 +91,16 @@ final class ReadCheck {
                 return;
             }
         }
-        if (!read.answer().truncated() && read.answer().orders().size() != open.size()) {
+        if (!read.response().truncated() && read.response().orders().size() != open.size()) {
             seenNow.clear();
             seenNow.putAll(open);
-            read.answer().orders().forEach(seen -> seenNow.remove(seen.orderId()));
+            read.response().orders().forEach(seen -> seenNow.remove(seen.orderId()));
             add(Violation.Kind.WRONG_READ, read, "it does not show the open orders " + seenNow.keySet());
         }
     }
 
     private void compareBalances(final Operation read) {
-        final Map<String, Balance> seen = balances(read.answer());
+        final Map<String, Balance> seen = balances(read.response());
         final Map<String, Balance> journal = replay.balances(read.account());
         if (!seen.equals(journal)) {
             add(Violation.Kind.WRONG_READ, read, "it shows " + seen + ", in the journal they are " + journal);
@@ -108,9 +108,9 @@ final class ReadCheck {
     }
 
     /** Returns the non-zero balances by asset. */
-    static Map<String, Balance> balances(final Answer answer) {
+    static Map<String, Balance> balances(final Response response) {
         final Map<String, Balance> seen = new TreeMap<>();
-        for (final SeenBalance balance : answer.balances()) {
+        for (final SeenBalance balance : response.balances()) {
             if (balance.available() != 0 || balance.held() != 0) {
                 seen.put(balance.asset(), new Balance(balance.available(), balance.held()));
             }

@@ -39,7 +39,7 @@ final class ReadGuarantees {
         long reached = 0;
         for (final Operation operation : group) {
             while (!pending.isEmpty() && pending.peek().completedNs() < operation.invokedNs()) {
-                reached = Math.max(reached, pending.poll().answer().sequence());
+                reached = Math.max(reached, pending.poll().response().sequence());
             }
             if (operation.kind().isRead()) {
                 floors.put(operation.id(), Math.max(reached, operation.request().minSequence()));

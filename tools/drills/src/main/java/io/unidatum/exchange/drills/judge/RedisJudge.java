@@ -38,7 +38,7 @@ record RedisJudge(RunningExchange exchange, Duration timeout) {
             }
         }
         for (final Map.Entry<String, Map<Boolean, TreeMap<Long, long[]>>> book : books.entrySet()) {
-            final JsonNode stored = MAPPER.readTree(RedisCommands.ask(exchange, "GET", "md:book:" + book.getKey()));
+            final JsonNode stored = MAPPER.readTree(RedisCommands.execute(exchange, "GET", "md:book:" + book.getKey()));
             compare(book.getKey() + " bids", book.getValue().get(true), stored.path("bids"), wrong);
             compare(book.getKey() + " asks", book.getValue().get(false), stored.path("asks"), wrong);
         }
@@ -47,7 +47,7 @@ record RedisJudge(RunningExchange exchange, Duration timeout) {
     }
 
     private long reached() throws IOException {
-        final String text = RedisCommands.ask(exchange, "HGET", "md:status", "sequence");
+        final String text = RedisCommands.execute(exchange, "HGET", "md:status", "sequence");
         return text.isEmpty() ? 0 : Long.parseLong(text);
     }
 

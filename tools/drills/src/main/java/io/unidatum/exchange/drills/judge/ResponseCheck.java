@@ -66,16 +66,16 @@ final class ResponseCheck {
             return;
         }
         final List<String> wrong = new ArrayList<>();
-        compare(wrong, "sequence", operation.answer().sequence(), effect.lastSequence());
-        if (operation.answer().firstSequence() != 0) {
-            compare(wrong, "first sequence", operation.answer().firstSequence(), effect.firstSequence());
+        compare(wrong, "sequence", operation.response().sequence(), effect.lastSequence());
+        if (operation.response().firstSequence() != 0) {
+            compare(wrong, "first sequence", operation.response().firstSequence(), effect.firstSequence());
         }
-        compare(wrong, "order", operation.answer().order(), effect.order());
+        compare(wrong, "order", operation.response().order(), effect.order());
         checkRequest(operation, effect, wrong);
         if (!wrong.isEmpty()) {
             add(Violation.Kind.WRONG_ANSWER, operation, String.join("; ", wrong));
         }
-        operation.answer().trades().forEach(trade -> checkTrade(operation, trade));
+        operation.response().trades().forEach(trade -> checkTrade(operation, trade));
     }
 
     private void checkRequest(final Operation operation, final Effect effect, final List<String> wrong) {
@@ -106,7 +106,7 @@ final class ResponseCheck {
 
     private void checkTrade(final Operation operation, final SeenTrade seen) {
         final JournalEvent.Traded trade = trades.get(seen.tradeId());
-        final long orderId = operation.answer().order().orderId();
+        final long orderId = operation.response().order().orderId();
         if (trade == null || trade.maker().orderId() != orderId && trade.taker().orderId() != orderId) {
             add(Violation.Kind.LOST, operation, "trade " + seen.tradeId() + " of its order is not in the journal");
         } else if (trade.price() != seen.price() || trade.quantity() != seen.quantity()) {

@@ -80,10 +80,10 @@ public final class Witness {
         final SequenceBounds bounds = new SequenceBounds(List.copyOf(effects.values()));
         reads.checkTimes(bounds);
         orderReads.checkTimes(bounds);
-        final ResponseCheck answers = new ResponseCheck(journal, replay, bounds, violations);
+        final ResponseCheck responses = new ResponseCheck(journal, replay, bounds, violations);
         for (final Operation operation : operations) {
             if (!operation.kind().isRead()) {
-                answers.check(operation, effects.get(operation.id()));
+                responses.check(operation, effects.get(operation.id()));
             }
         }
     }

@@ -100,7 +100,7 @@ final class AccountEntries {
                 visible.written(
                         entries.size(),
                         operation,
-                        operation.isOk() ? operation.answer().sequence() : effect.lastSequence());
+                        operation.isOk() ? operation.response().sequence() : effect.lastSequence());
             }
             entries.add(Entry.answered(step, operation.invokedNs(), operation.completedNs()));
             names.add(operation.describe());
@@ -121,7 +121,7 @@ final class AccountEntries {
 
     private static SeenOrder seen(final Operation operation, final Effect effect) {
         if (operation.isAcknowledgedWrite()) {
-            return operation.answer().order();
+            return operation.response().order();
         }
         return operation.outcome() == Outcome.UNKNOWN && effect != null ? effect.order() : null;
     }
@@ -151,14 +151,14 @@ final class AccountEntries {
     }
 
     private AccountStep look(final Operation read) {
-        final List<SeenOrder> seen = read.answer().orders();
+        final List<SeenOrder> seen = read.response().orders();
         if (read.kind() == Kind.READ_ORDER) {
             return new AccountStep.SawOrder(number(read.request().orderId()), seen.isEmpty() ? null : seen.get(0));
         }
         return new AccountStep.SawOpenOrders(
                 seen.stream().mapToInt(order -> number(order.orderId())).toArray(),
                 seen,
-                read.answer().truncated());
+                read.response().truncated());
     }
 
     private int[] targets(final Request request) {

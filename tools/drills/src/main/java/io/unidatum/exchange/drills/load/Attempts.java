@@ -1,9 +1,9 @@
 package io.unidatum.exchange.drills.load;
 
-import io.unidatum.exchange.drills.history.Answer;
 import io.unidatum.exchange.drills.history.HistoryRecorder;
 import io.unidatum.exchange.drills.history.Invocation;
 import io.unidatum.exchange.drills.history.Kind;
+import io.unidatum.exchange.drills.history.Response;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -129,9 +129,9 @@ final class Attempts {
                         && reply.result() != Reply.Result.ACCEPTED
                         && reply.result() != Reply.Result.REJECTED);
         if (reply.result() == Reply.Result.ACCEPTED) {
-            attempt.invocation().ok(reply.answer());
+            attempt.invocation().ok(reply.response());
             if (call.isCommand()) {
-                remember(call, attempt.orders(), reply.answer());
+                remember(call, attempt.orders(), reply.response());
             }
         } else if (unknown) {
             attempt.invocation().unknown(reply.code());
@@ -146,9 +146,9 @@ final class Attempts {
         attempt.done().run();
     }
 
-    private static void remember(final Call call, final AccountOrders orders, final Answer answer) {
-        orders.seen(answer.sequence());
-        final SeenOrder order = answer.order();
+    private static void remember(final Call call, final AccountOrders orders, final Response response) {
+        orders.seen(response.sequence());
+        final SeenOrder order = response.order();
         if (!order.isOpen()) {
             orders.closed(call.target().clientOrderId());
         } else if (call.request().kind() == Kind.NEW) {

@@ -6,8 +6,8 @@ import io.unidatum.exchange.client.binary.BinaryFailure;
 import io.unidatum.exchange.client.binary.BinaryOutcomeListener;
 import io.unidatum.exchange.client.binary.GatewayAddress;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.history.Answer;
 import io.unidatum.exchange.drills.history.Kind;
+import io.unidatum.exchange.drills.history.Response;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -109,8 +109,8 @@ final class BinaryLine implements Line {
                     outcome.orderStatus().name().toLowerCase(Locale.ROOT),
                     outcome.filledQuantity(),
                     outcome.leavesQuantity());
-            reply.complete(
-                    Reply.accepted(Answer.written(outcome.firstSequence(), outcome.lastSequence(), order, List.of())));
+            reply.complete(Reply.accepted(
+                    Response.written(outcome.firstSequence(), outcome.lastSequence(), order, List.of())));
         }
 
         @Override

@@ -150,19 +150,19 @@ public final class ChainLoad implements Callable<Void> {
                 exchange.trader(transfer.account()).post("/api/v1/account/withdrawals", body, transfer.outside()));
     }
 
-    private static Trader.Answer retryUntilAccepted(final Supplier<Trader.Answer> query) {
-        final AtomicReference<Trader.Answer> answer = new AtomicReference<>();
+    private static Trader.Response retryUntilAccepted(final Supplier<Trader.Response> query) {
+        final AtomicReference<Trader.Response> response = new AtomicReference<>();
         final List<String> problems = Await.problems("a request is answered", TIMEOUT, () -> {
             try {
-                answer.set(query.get());
+                response.set(query.get());
             } catch (final UncheckedIOException ex) {
                 return false;
             }
-            return answer.get().status() / 100 == 2;
+            return response.get().status() / 100 == 2;
         });
         if (!problems.isEmpty()) {
-            throw new IllegalStateException(problems + ": " + answer.get());
+            throw new IllegalStateException(problems + ": " + response.get());
         }
-        return answer.get();
+        return response.get();
     }
 }

@@ -58,11 +58,11 @@ public final class FixLine implements AutoCloseable {
         socket.setSoTimeout(TIMEOUT_MS);
         in = new BufferedInputStream(socket.getInputStream());
         send("A", "98=0|108=300|" + fields + "553=" + account + "|");
-        final String answer = read();
-        if (!field(answer, 35).equals("A")) {
-            throw new IOException("no session over FIX: " + answer.replace(END, '|'));
+        final String response = read();
+        if (!field(response, 35).equals("A")) {
+            throw new IOException("no session over FIX: " + response.replace(END, '|'));
         }
-        return answer;
+        return response;
     }
 
     /** Places an order and waits for its report; returns false if the order was refused. */

@@ -137,10 +137,10 @@ public final class FundsLoad implements AutoCloseable {
     private void deposit(final long account) {
         String address = addresses.get(account);
         if (address == null) {
-            final Trader.Answer answer = exchange.trader(account).get("/api/v1/account/deposit-address?asset=DEC");
-            address = answer.text("address");
+            final Trader.Response response = exchange.trader(account).get("/api/v1/account/deposit-address?asset=DEC");
+            address = response.text("address");
             if (address.isEmpty()) {
-                refusals.merge("address: " + answer.errorCode(), 1, Integer::sum);
+                refusals.merge("address: " + response.errorCode(), 1, Integer::sum);
                 return;
             }
             addresses.put(account, address);
@@ -172,15 +172,15 @@ public final class FundsLoad implements AutoCloseable {
 
     private void sendPendingWithdrawal() {
         if (System.nanoTime() - unansweredSinceNs > REMEMBERED_NS) {
-            lookFor();
+            findWithdrawalInDoubt();
             return;
         }
-        final Trader.Answer answer =
+        final Trader.Response response =
                 exchange.trader(unansweredAccount).post("/api/v1/account/withdrawals", unanswered, unansweredKey);
-        if (answer.status() == CREATED) {
-            acknowledged(answer.text("withdrawal_id"));
-        } else if (answer.status() < 500) {
-            refusals.merge(answer.errorCode(), 1, Integer::sum);
+        if (response.status() == CREATED) {
+            acknowledged(response.text("withdrawal_id"));
+        } else if (response.status() < 500) {
+            refusals.merge(response.errorCode(), 1, Integer::sum);
             unanswered = null;
         }
     }
@@ -198,12 +198,12 @@ public final class FundsLoad implements AutoCloseable {
     }
 
     /** Looks up the in-doubt withdrawal by its unique address. */
-    private void lookFor() {
-        final Trader.Answer answer = exchange.trader(unansweredAccount).get("/api/v1/account/withdrawals");
-        if (answer.status() != OK) {
+    private void findWithdrawalInDoubt() {
+        final Trader.Response response = exchange.trader(unansweredAccount).get("/api/v1/account/withdrawals");
+        if (response.status() != OK) {
             return;
         }
-        for (final JsonNode found : answer.body().path("withdrawals")) {
+        for (final JsonNode found : response.body().path("withdrawals")) {
             if (found.path("address").equals(unanswered.path("address"))) {
                 acknowledged(found.path("withdrawal_id").asText());
                 return;

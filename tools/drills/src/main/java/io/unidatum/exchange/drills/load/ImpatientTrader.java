@@ -87,9 +87,9 @@ public final class ImpatientTrader implements Callable<Map<String, String>> {
         Duration timeout = Duration.ofMillis(1 + random.nextInt(MAX_FIRST_TIMEOUT_MS));
         for (int attempt = 1; System.nanoTime() - startNs < TIMEOUT_NS; attempt++) {
             requests++;
-            final Optional<JsonNode> answer = send(order, timeout);
-            if (answer.isPresent()) {
-                return answer.get().path("orderId").asText();
+            final Optional<JsonNode> json = send(order, timeout);
+            if (json.isPresent()) {
+                return json.get().path("orderId").asText();
             }
             timeout = attempt == 1 ? Duration.ofMillis(1 + random.nextInt(MAX_SECOND_TIMEOUT_MS)) : LATER_TIMEOUT;
         }
@@ -109,14 +109,14 @@ public final class ImpatientTrader implements Callable<Map<String, String>> {
             if (response.statusCode() == TOO_MANY || response.statusCode() >= SERVER_ERROR) {
                 return Optional.empty();
             }
-            final JsonNode answer = MAPPER.readTree(response.body());
-            if (answer.path("code").asInt() == TOO_LATE) {
+            final JsonNode json = MAPPER.readTree(response.body());
+            if (json.path("code").asInt() == TOO_LATE) {
                 return Optional.empty();
             }
-            if (!answer.has("orderId")) {
+            if (!json.has("orderId")) {
                 throw new IllegalStateException(parameters + " was refused: " + response.body());
             }
-            return Optional.of(answer);
+            return Optional.of(json);
         } catch (final IOException ex) {
             return Optional.empty();
         } catch (final InterruptedException ex) {

@@ -1,14 +1,14 @@
 package io.unidatum.exchange.drills.load;
 
-import io.unidatum.exchange.drills.history.Answer;
+import io.unidatum.exchange.drills.history.Response;
 
 /**
  * The result of one attempt.
  *
  * @param code the status and error code, or the transport error; empty if accepted.
- * @param answer the response; null unless accepted.
+ * @param response the response; null unless accepted.
  */
-record Reply(Result result, String code, Answer answer) {
+record Reply(Result result, String code, Response response) {
     /** The possible outcomes of an attempt. */
     enum Result {
         /** The write or read succeeded. */
@@ -24,8 +24,8 @@ record Reply(Result result, String code, Answer answer) {
     }
 
     /** Creates the reply for a successful attempt. */
-    static Reply accepted(final Answer answer) {
-        return new Reply(Result.ACCEPTED, "", answer);
+    static Reply accepted(final Response response) {
+        return new Reply(Result.ACCEPTED, "", response);
     }
 
     /** Creates the reply for a failed or in-doubt attempt. */

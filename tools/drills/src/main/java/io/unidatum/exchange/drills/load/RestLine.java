@@ -3,9 +3,9 @@ package io.unidatum.exchange.drills.load;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.drills.history.Answer;
 import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.Request;
+import io.unidatum.exchange.drills.history.Response;
 import io.unidatum.exchange.drills.history.RestResponses;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
@@ -144,10 +144,10 @@ final class RestLine implements Line {
             return Reply.without(Reply.Result.IN_DOUBT, status + " not JSON");
         }
         if (status == OK || status == CREATED) {
-            return Reply.accepted(RestResponses.answer(kind, body));
+            return Reply.accepted(RestResponses.parse(kind, body));
         }
         if (kind == Kind.READ_ORDER && status == NOT_FOUND) {
-            return Reply.accepted(Answer.orders(0, List.of()));
+            return Reply.accepted(Response.orders(0, List.of()));
         }
         final String code = status + " " + body.path("error").path("code").asText();
         if (status == NOT_AVAILABLE || status == TOO_MANY) {

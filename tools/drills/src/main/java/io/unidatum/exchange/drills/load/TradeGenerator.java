@@ -72,17 +72,17 @@ public final class TradeGenerator implements Runnable {
     /** Retries until the order is accepted. The idempotency key prevents duplicates. */
     private static void place(final Trader trader, final ObjectNode order, final String key) {
         Await.until("order " + key + " is taken", TIMEOUT, () -> {
-            final Trader.Answer answer;
+            final Trader.Response response;
             try {
-                answer = trader.post("/api/v1/orders", order, key);
+                response = trader.post("/api/v1/orders", order, key);
             } catch (final UncheckedIOException ex) {
                 // The gateway is down; retry until it has restarted.
                 return false;
             }
-            if (answer.status() >= BAD_REQUEST && answer.status() < SERVER_ERROR && answer.status() != TOO_MANY) {
-                throw new IllegalStateException("order " + key + " was refused: " + answer.body());
+            if (response.status() >= BAD_REQUEST && response.status() < SERVER_ERROR && response.status() != TOO_MANY) {
+                throw new IllegalStateException("order " + key + " was refused: " + response.body());
             }
-            return answer.status() < BAD_REQUEST;
+            return response.status() < BAD_REQUEST;
         });
     }
 }

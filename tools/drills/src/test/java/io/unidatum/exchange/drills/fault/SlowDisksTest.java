@@ -51,9 +51,9 @@ class SlowDisksTest {
             process.destroyForcibly();
             throw new AssertionError("the write to the " + where + " did not finish");
         }
-        final String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        final String response = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         assertThat(process.waitFor()).isZero();
-        return Long.parseLong(answer);
+        return Long.parseLong(response);
     }
 
     /** Writes like the archive or like a log file, and prints the elapsed milliseconds. */

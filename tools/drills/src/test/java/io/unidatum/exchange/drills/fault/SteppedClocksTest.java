@@ -33,7 +33,8 @@ class SteppedClocksTest {
     private static long aheadSeconds(final SteppedClocks clocks) throws IOException {
         final ProcessBuilder date = new ProcessBuilder("date", "+%s");
         date.environment().putAll(clocks.settings(NODE));
-        final byte[] answer = date.start().getInputStream().readAllBytes();
-        return Long.parseLong(new String(answer, StandardCharsets.UTF_8).strip()) - System.currentTimeMillis() / 1_000;
+        final byte[] response = date.start().getInputStream().readAllBytes();
+        return Long.parseLong(new String(response, StandardCharsets.UTF_8).strip())
+                - System.currentTimeMillis() / 1_000;
     }
 }

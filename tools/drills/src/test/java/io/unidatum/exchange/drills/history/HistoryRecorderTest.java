@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HistoryRecorderTest {
     private static final Request ORDER = Request.limit("ab", "c-1", "DEC/USD", "buy", "GTC", 100, 5);
-    private static final Answer ACCEPTED =
-            Answer.written(7, 9, new SeenOrder(17, "partially_filled", 2, 3), List.of(new SeenTrade(4, 100, 2)));
+    private static final Response ACCEPTED =
+            Response.written(7, 9, new SeenOrder(17, "partially_filled", 2, 3), List.of(new SeenTrade(4, 100, 2)));
 
     @TempDir
     private Path folder;
@@ -34,7 +34,7 @@ class HistoryRecorderTest {
             recorder.invoke("c", "sbe", 1002, Request.amend("ef", 17, 0, 4));
             second.failed("409 ORDER_CLOSED");
             first.ok(ACCEPTED);
-            third.ok(Answer.balances(10, List.of(new SeenBalance("USD", 5, 1))));
+            third.ok(Response.balances(10, List.of(new SeenBalance("USD", 5, 1))));
             assertThat(recorder.inFlight()).isEqualTo(1);
         }
         final List<Operation> operations = HistoryFile.read(file());
@@ -43,11 +43,11 @@ class HistoryRecorderTest {
                 .extracting(Operation::outcome)
                 .containsExactly(Outcome.OK, Outcome.FAILED, Outcome.OK, Outcome.UNKNOWN);
         assertThat(operations.get(0).request()).isEqualTo(ORDER);
-        assertThat(operations.get(0).answer()).isEqualTo(ACCEPTED);
+        assertThat(operations.get(0).response()).isEqualTo(ACCEPTED);
         assertThat(operations.get(0).completedNs())
                 .isGreaterThanOrEqualTo(operations.get(1).completedNs());
         assertThat(operations.get(1).code()).isEqualTo("409 ORDER_CLOSED");
-        assertThat(operations.get(2).answer().balances()).containsExactly(new SeenBalance("USD", 5, 1));
+        assertThat(operations.get(2).response().balances()).containsExactly(new SeenBalance("USD", 5, 1));
         assertThat(operations.get(3).completedNs()).isEqualTo(Long.MAX_VALUE);
     }
 

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.drills.judge;
 
-import io.unidatum.exchange.drills.history.Answer;
 import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.history.Outcome;
 import io.unidatum.exchange.drills.history.Request;
 import io.unidatum.exchange.drills.history.RequestIds;
+import io.unidatum.exchange.drills.history.Response;
 import io.unidatum.exchange.drills.history.SeenBalance;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.history.SeenTrade;
@@ -101,7 +101,7 @@ final class HandmadeRun {
                 toMs,
                 account,
                 Request.limit(id, "", "DEC/USD", side, "GTC", PRICE, quantity),
-                Answer.written(first, sequence, seen(orderId), fills));
+                Response.written(first, sequence, seen(orderId), fills));
     }
 
     void cancel(final long fromMs, final long toMs, final long account, final long orderId) {
@@ -122,7 +122,7 @@ final class HandmadeRun {
                 toMs,
                 account,
                 Request.cancel(id, orderId),
-                Answer.written(sequence, sequence, new SeenOrder(orderId, "cancelled", order[1], 0), List.of()));
+                Response.written(sequence, sequence, new SeenOrder(orderId, "cancelled", order[1], 0), List.of()));
     }
 
     void amend(final long fromMs, final long toMs, final long account, final long orderId, final long quantity) {
@@ -142,7 +142,7 @@ final class HandmadeRun {
                 toMs,
                 account,
                 Request.amend(id, orderId, 0, quantity),
-                Answer.written(sequence, sequence, seen(orderId), List.of()));
+                Response.written(sequence, sequence, seen(orderId), List.of()));
     }
 
     void refusedCancel(final long fromMs, final long toMs, final long account, final long orderId) {
@@ -152,7 +152,7 @@ final class HandmadeRun {
 
     /** Records a read of one order at the latest sequence. */
     void readOrder(final long fromMs, final long toMs, final long account, final long orderId) {
-        add(fromMs, toMs, account, Request.readOrder(orderId, 0), Answer.orders(sequence, List.of(seen(orderId))));
+        add(fromMs, toMs, account, Request.readOrder(orderId, 0), Response.orders(sequence, List.of(seen(orderId))));
     }
 
     void readOpenOrders(final long fromMs, final long toMs, final long account) {
@@ -162,7 +162,7 @@ final class HandmadeRun {
                 seen.add(seen(i + 1L));
             }
         }
-        add(fromMs, toMs, account, Request.readOpenOrders(0), Answer.orders(sequence, seen));
+        add(fromMs, toMs, account, Request.readOpenOrders(0), Response.orders(sequence, seen));
     }
 
     void readBalance(final long fromMs, final long toMs, final long account) {
@@ -172,7 +172,7 @@ final class HandmadeRun {
                 toMs,
                 account,
                 Request.readBalance(0),
-                Answer.balances(
+                Response.balances(
                         sequence,
                         List.of(new SeenBalance("DEC", now[0], now[1]), new SeenBalance("USD", now[2], now[3]))));
     }
@@ -180,7 +180,7 @@ final class HandmadeRun {
     /** Repeats an earlier request at another time, with its old response. */
     void copyAnswer(final int id, final long fromMs, final long toMs) {
         final Operation old = operation(id);
-        add(fromMs, toMs, old.account(), old.request(), old.answer());
+        add(fromMs, toMs, old.account(), old.request(), old.response());
     }
 
     void byGateway(final int id, final String gateway, final long minSequence) {
@@ -188,7 +188,7 @@ final class HandmadeRun {
             final Request request = old.request();
             final Request demanding =
                     new Request(request.kind(), "", request.orderId(), "", "", "", "", "", 0, 0, minSequence);
-            return copy(old, gateway, demanding, old.invokedNs(), old.completedNs(), old.outcome(), "", old.answer());
+            return copy(old, gateway, demanding, old.invokedNs(), old.completedNs(), old.outcome(), "", old.response());
         });
     }
 
@@ -233,7 +233,7 @@ final class HandmadeRun {
                         b.completedNs(),
                         old.outcome(),
                         "",
-                        old.answer()));
+                        old.response()));
         change(
                 second,
                 old -> copy(
@@ -244,13 +244,13 @@ final class HandmadeRun {
                         a.completedNs(),
                         old.outcome(),
                         "",
-                        old.answer()));
+                        old.response()));
     }
 
     void spoilRemaining(final int id, final long remaining) {
-        answer(id, old -> {
+        changeResponse(id, old -> {
             final SeenOrder order = old.order();
-            return new Answer(
+            return new Response(
                     old.sequence(),
                     old.firstSequence(),
                     List.of(new SeenOrder(order.orderId(), order.status(), order.filled(), remaining)),
@@ -261,13 +261,13 @@ final class HandmadeRun {
     }
 
     void spoilBalance(final int id) {
-        answer(id, old -> Answer.balances(old.sequence(), List.of(new SeenBalance("DEC", 1, 1))));
+        changeResponse(id, old -> Response.balances(old.sequence(), List.of(new SeenBalance("DEC", 1, 1))));
     }
 
     void spoilTradeId(final int id, final long tradeId) {
-        answer(
+        changeResponse(
                 id,
-                old -> Answer.written(
+                old -> Response.written(
                         old.firstSequence(), old.sequence(), old.order(), List.of(new SeenTrade(tradeId, PRICE, 2))));
     }
 
@@ -323,7 +323,7 @@ final class HandmadeRun {
     }
 
     private void add(
-            final long fromMs, final long toMs, final long account, final Request request, final Answer answer) {
+            final long fromMs, final long toMs, final long account, final Request request, final Response response) {
         operations.add(new Operation(
                 operations.size() + 1L,
                 "client",
@@ -335,10 +335,10 @@ final class HandmadeRun {
                 0,
                 Outcome.OK,
                 "",
-                answer));
+                response));
     }
 
-    private void answer(final int id, final UnaryOperator<Answer> change) {
+    private void changeResponse(final int id, final UnaryOperator<Response> change) {
         change(
                 id,
                 old -> copy(
@@ -349,7 +349,7 @@ final class HandmadeRun {
                         old.completedNs(),
                         old.outcome(),
                         "",
-                        change.apply(old.answer())));
+                        change.apply(old.response())));
     }
 
     private void change(final int id, final UnaryOperator<Operation> change) {
@@ -364,9 +364,9 @@ final class HandmadeRun {
             final long toMs,
             final Outcome outcome,
             final String code,
-            final Answer answer) {
+            final Response response) {
         return new Operation(
-                old.id(), old.client(), gateway, old.account(), request, fromMs, toMs, 0, outcome, code, answer);
+                old.id(), old.client(), gateway, old.account(), request, fromMs, toMs, 0, outcome, code, response);
     }
 
     private Operation operation(final int id) {

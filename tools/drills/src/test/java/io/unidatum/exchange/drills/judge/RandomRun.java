@@ -1,10 +1,10 @@
 package io.unidatum.exchange.drills.judge;
 
-import io.unidatum.exchange.drills.history.Answer;
 import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.history.Outcome;
 import io.unidatum.exchange.drills.history.Request;
 import io.unidatum.exchange.drills.history.RequestIds;
+import io.unidatum.exchange.drills.history.Response;
 import io.unidatum.exchange.drills.journal.Journal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,9 +94,9 @@ public final class RandomRun {
         } else if (result.reject() != null) {
             add(id, account, gateway, request, invokedNs, completedNs, Outcome.FAILED, result.reject(), null);
         } else {
-            final Answer answer =
-                    Answer.written(result.firstSequence(), market.lastSequence(), result.order(), result.trades());
-            add(id, account, gateway, request, invokedNs, completedNs, Outcome.OK, "", answer);
+            final Response response =
+                    Response.written(result.firstSequence(), market.lastSequence(), result.order(), result.trades());
+            add(id, account, gateway, request, invokedNs, completedNs, Outcome.OK, "", response);
         }
     }
 
@@ -106,28 +106,37 @@ public final class RandomRun {
         final List<Long> told = new ArrayList<>();
         for (final Operation earlier : byAccount.getOrDefault(account, List.of())) {
             if (earlier.isOk() && earlier.completedNs() < invokedNs) {
-                told.add(earlier.answer().sequence());
+                told.add(earlier.response().sequence());
                 if (earlier.gateway().equals(gateway)) {
-                    floor = Math.max(floor, earlier.answer().sequence());
+                    floor = Math.max(floor, earlier.response().sequence());
                 }
             }
         }
         final long minSequence = told.isEmpty() || random.nextBoolean() ? 0 : told.get(random.nextInt(told.size()));
         final long view = market.boundary(Math.max(floor, minSequence), random);
         gatewayReached.put(gateway, view);
-        final Answer answer;
+        final Response response;
         final Request request;
         if (draw < 75) {
             request = Request.readOrder(orderId, minSequence);
-            answer = market.orderAt(orderId, view);
+            response = market.orderAt(orderId, view);
         } else if (draw < 90) {
             request = Request.readOpenOrders(minSequence);
-            answer = Answer.orders(view, market.openAt(account, view));
+            response = Response.orders(view, market.openAt(account, view));
         } else {
             request = Request.readBalance(minSequence);
-            answer = Answer.balances(view, market.balancesAt(account, view));
+            response = Response.balances(view, market.balancesAt(account, view));
         }
-        add(id, account, gateway, request, invokedNs, nowNs + random.nextInt((int) overlapNs), Outcome.OK, "", answer);
+        add(
+                id,
+                account,
+                gateway,
+                request,
+                invokedNs,
+                nowNs + random.nextInt((int) overlapNs),
+                Outcome.OK,
+                "",
+                response);
     }
 
     private void add(
@@ -139,7 +148,7 @@ public final class RandomRun {
             final long completedNs,
             final Outcome outcome,
             final String code,
-            final Answer answer) {
+            final Response response) {
         final Operation operation = new Operation(
                 id,
                 "client-" + random.nextInt(3),
@@ -151,7 +160,7 @@ public final class RandomRun {
                 0,
                 outcome,
                 code,
-                answer);
+                response);
         operations.add(operation);
         byAccount.computeIfAbsent(account, key -> new ArrayList<>()).add(operation);
     }

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.drills.judge;
 
-import io.unidatum.exchange.drills.history.Answer;
 import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.Request;
+import io.unidatum.exchange.drills.history.Response;
 import io.unidatum.exchange.drills.history.SeenBalance;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.history.SeenTrade;
@@ -80,9 +80,11 @@ final class SmallMarket {
         return ends.get(random.nextInt(ends.size()));
     }
 
-    Answer orderAt(final long orderId, final long view) {
+    Response orderAt(final long orderId, final long view) {
         final var entry = orders.get(orderId).history.floorEntry(view);
-        return entry == null ? Answer.orders(0, List.of()) : Answer.orders(entry.getKey(), List.of(entry.getValue()));
+        return entry == null
+                ? Response.orders(0, List.of())
+                : Response.orders(entry.getKey(), List.of(entry.getValue()));
     }
 
     List<SeenOrder> openAt(final long account, final long view) {

@@ -61,7 +61,7 @@ final class AdoptionRun {
             out.println("Settlement has resumed: the chain has nothing that the records lack.");
             return true;
         }
-        final String state = order.give(false, client.balances(0).sequence());
+        final String state = order.submit(false, client.balances(0).sequence());
         order.found().forEach(out::println);
         if (dryRun) {
             out.println("Settlement stays stopped: " + state);
@@ -70,7 +70,7 @@ final class AdoptionRun {
         final boolean areIdsRaised = raiseIds(old.lastIds().max(order.lastIds()));
         // Debit the accounts before settlement resumes, or it would detect a shortfall.
         final boolean isDebited = debitDecoinPayments();
-        final String stopReason = order.give(true, client.balances(0).sequence());
+        final String stopReason = order.submit(true, client.balances(0).sequence());
         if (stopReason != null) {
             throw new UserError("settlement stays stopped: " + stopReason);
         }

@@ -157,7 +157,7 @@ final class PeopleActions implements Runnable, UsesRunningSettings {
             beforeChange(
                     client,
                     effect + " " + customer.email() + " (account " + account + "), who is notified and can stop it");
-            final long id = requests.ask(account, kind, email, reason(reason), by(), second());
+            final long id = requests.submit(account, kind, email, reason(reason), by(), second());
             out().println("Request " + id
                     + (second() == null
                             ? " is waiting for another person: exchange admin people approve " + id

@@ -18,7 +18,7 @@ import javax.sql.DataSource;
  */
 public final class AdoptionRequest {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final String GIVE = """
+    private static final String SUBMIT = """
             UPDATE settlement_control SET resume = ?, resume_sequence = ?,
               stopped_at = coalesce(stopped_at, clock_timestamp()),
               stop_reason = coalesce(stop_reason, 'an operator has it compared with the chain')
@@ -70,15 +70,16 @@ public final class AdoptionRequest {
     /**
      * Submits the request, which stops settlement, and waits until the ledger adapter has executed it.
      *
-     * @param isToAdopt true to adopt the transfers, false to only list them.
+     * @param shouldAdopt true to adopt the transfers, false to only list them.
      * @param sequence the journal sequence that the ledger must reach first, so that it has all known withdrawals.
      * @return the reason why settlement remains stopped, or null if it has resumed.
      * @throws SQLException on a database error.
      * @throws UserError if settlement has never run, or no ledger adapter is active.
      */
-    public String give(final boolean isToAdopt, final long sequence) throws SQLException {
+    public String submit(final boolean shouldAdopt, final long sequence) throws SQLException {
         try (Connection connection = database.getConnection()) {
-            givenAt = Sql.find(connection, GIVE, row -> row.getTimestamp(1), isToAdopt ? "ADOPT" : "SHOW", sequence);
+            givenAt =
+                    Sql.find(connection, SUBMIT, row -> row.getTimestamp(1), shouldAdopt ? "ADOPT" : "SHOW", sequence);
         }
         if (givenAt == null) {
             throw new UserError("settlement has never run on this database: start the ledger adapter first");

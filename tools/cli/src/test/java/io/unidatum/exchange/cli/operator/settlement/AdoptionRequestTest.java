@@ -39,7 +39,7 @@ class AdoptionRequestTest {
         assertThat(order.isStopped()).isFalse();
         final CompletableFuture<String> given = CompletableFuture.supplyAsync(() -> {
             try {
-                return order.give(true, 41);
+                return order.submit(true, 41);
             } catch (final SQLException ex) {
                 throw new IllegalStateException(ex);
             }

@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.DirectBuffer;
 
 /** A decoded CommandOutcome. */
-record Answer(
+record Response(
         long requestIdHigh,
         long requestIdLow,
         long account,
@@ -29,10 +29,10 @@ record Answer(
 
     static final int LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + CommandOutcomeDecoder.BLOCK_LENGTH;
 
-    static Answer decode(final DirectBuffer buffer) {
+    static Response decode(final DirectBuffer buffer) {
         final CommandOutcomeDecoder decoder =
                 new CommandOutcomeDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
-        return new Answer(
+        return new Response(
                 decoder.requestIdHigh(),
                 decoder.requestIdLow(),
                 decoder.account(),
