@@ -127,7 +127,7 @@ final class EngineOrder extends TradingOrder implements Timed {
         return wouldTriggerAt(ticks, instrument.lastPrice / instrument.tickSize);
     }
 
-    /** As above, for another last price in ticks. */
+    /** Whether the order would trigger, given its trigger and a last price, both in ticks. */
     boolean wouldTriggerAt(final long ticks, final long last) {
         return has(OrderFlag.REJECT_IF_TRIGGERED)
                 && isConditional()

@@ -453,12 +453,12 @@ public final class ExchangeStateMachine {
         return state.capacity.limits();
     }
 
-    /** How much the exchange holds of each resource. */
+    /** Returns the current usage of each resource. */
     public Capacity usage() {
         return state.capacity.usage();
     }
 
-    /** How much the exchange holds of one resource. Takes constant time and does not allocate. */
+    /** Returns the current usage of one resource. Takes constant time and does not allocate. */
     public long usage(final Resource resource) {
         return state.capacity.usage(resource);
     }

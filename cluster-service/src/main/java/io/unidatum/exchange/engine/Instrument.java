@@ -167,7 +167,7 @@ final class Instrument implements Timed {
         return hasRoomFor(order.side(), moreLots);
     }
 
-    /** As above, for a given side. A decrease always fits. */
+    /** Whether more lots fit on a side without overflowing its total. A decrease always fits. */
     boolean hasRoomFor(final BookSide side, final long moreLots) {
         final long open = Money.add(book.openQuantity(side), triggers.lotsToRest(side));
         return moreLots <= 0 || Money.multiply(Money.add(open, moreLots), lotSize) != Money.OVERFLOW;

@@ -28,7 +28,7 @@ final class MarketAccess {
         return check(instrument, waits, mayRest, !postOnly && wouldTake(instrument, side, ticks));
     }
 
-    /** As above, given the best level that the order would meet, or null. */
+    /** Checks a new order against the best level that it would meet, which may be null. */
     static RejectReason checkNew(final EngineOrder order, final PriceLevel best) {
         final boolean takes =
                 !order.has(OrderFlag.POST_ONLY) && wouldTake(order.instrument, best, order.side(), order.price());
@@ -70,7 +70,7 @@ final class MarketAccess {
         return wouldTake(instrument, instrument.book.best(side.opposite()), side, ticks);
     }
 
-    /** As above, given the other side's best level, or null. */
+    /** Whether an order would take liquidity from the opposite side's best level, which may be null. */
     static boolean wouldTake(
             final Instrument instrument, final PriceLevel best, final BookSide side, final long ticks) {
         if (instrument.status == InstrumentStatus.AUCTION) {

@@ -53,7 +53,7 @@ final class OrderCapture implements SnapshotCapture.Scan {
         return true;
     }
 
-    /** Includes all that changes with an order: its account, and the at most two other orders of its pair or list. */
+    /** Preserves an order and everything that changes with it: its account, and up to two linked orders. */
     void preserve(final EngineOrder order) {
         if (order == null || !order.registered || order.id >= firstNewId || copied.get(order.number)) {
             return;

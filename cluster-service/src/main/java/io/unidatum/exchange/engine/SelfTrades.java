@@ -27,7 +27,9 @@ final class SelfTrades {
         };
     }
 
-    /** As above for a stop-loss, which by default cancels its firm's resting order instead of itself. */
+    /**
+     * Returns the prevention mode of a stop-loss, which by default cancels its firm's resting order instead of itself.
+     */
     static Prevention ofStopLoss(final SelfTradePrevention value) {
         return value == SelfTradePrevention.NULL_VAL ? Prevention.CANCEL_OLDEST : prevention(value);
     }

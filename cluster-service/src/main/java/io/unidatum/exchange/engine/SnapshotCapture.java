@@ -8,9 +8,10 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * Copies the state of one moment while commands go on changing it. What customers cannot grow is copied at once. Every
- * other item is copied exactly once: by a scan that runs in slices between commands, or through the
- * {@link SnapshotBarrier} just before it first changes. Sorted, the messages are those of {@link SnapshotWriter}.
+ * Copies a point-in-time state while commands continue to change it. State whose size does not depend on customers is
+ * copied immediately. Every other item is copied exactly once: by a scan that runs in slices between commands, or
+ * through the {@link SnapshotBarrier} just before it first changes. Sorted, the messages are those of
+ * {@link SnapshotWriter}.
  */
 final class SnapshotCapture {
     /** A resumable pass over one kind of item. */

@@ -75,7 +75,7 @@ final class TriggerCascade {
         run(ignoredOutcome);
     }
 
-    /** As above, and updates the outcome if the cascade affects the command's own order. */
+    /** Runs the cascade, and updates the outcome if the cascade affects the command's own order. */
     void run(final Outcome outcome) {
         exits.catchUp(outcome);
         while (first != null) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** What customers see of real trading while it is archived, and after it has been restored. */
+/** Tests customers' history queries while real trades are archived, and after they have been restored. */
 class ArchivedHistoryTest {
     private static final String FILLS = "/api/v1/account/fills";
     private static final String ORDERS = "/api/v1/orders";

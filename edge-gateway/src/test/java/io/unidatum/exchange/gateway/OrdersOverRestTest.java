@@ -88,7 +88,7 @@ class OrdersOverRestTest {
         assertThat(taking.text("remaining_quantity")).isEqualTo("0");
         // (2 x 100 + 2 x 101.25) / 4
         assertThat(taking.text("average_price")).isEqualTo("100.625");
-        // 0.2 % of 402.5
+        // The taker fee is 0.2 % of 402.5.
         assertThat(taking.text("fee")).isEqualTo("0.805");
         final JsonNode fills = taking.json().get("fills");
         assertThat(fills).hasSize(2);

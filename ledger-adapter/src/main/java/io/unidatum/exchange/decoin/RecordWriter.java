@@ -36,7 +36,7 @@ final class RecordWriter {
         this.counts = counts;
     }
 
-    /** {@return how many transfers failed since one was last accepted} */
+    /** Returns the number of transfers that have failed since the last accepted one. */
     int failuresInARow() {
         return failuresInARow;
     }

@@ -126,7 +126,7 @@ final class WalletBook {
         return 0;
     }
 
-    /** {@return how many transfers are unfinished} */
+    /** Returns the number of unfinished transfers. */
     int openCount() {
         return open.size();
     }

@@ -24,7 +24,7 @@ record WriterState(
         long batchesWritten,
         long reloads) {
     static final WriterState INITIAL =
-            new WriterState(Role.WAITING, JournalPoint.START, 0, "not asked yet", 0, 0, 0, 0, 0);
+            new WriterState(Role.WAITING, JournalPoint.START, 0, "not contacted yet", 0, 0, 0, 0, 0);
 
     /** The adapter's role in writing the ledger. */
     enum Role {

@@ -211,7 +211,7 @@ final class SupportWorker implements AutoCloseable {
                 throw ex;
             }
             result = ex.getMessage();
-            mails.notifyUser(person, "Your account", "What you asked for was not done: " + result + ".\n");
+            mails.notifyUser(person, "Your account", "Your request was not carried out: " + result + ".\n");
         }
         final String outcome = result;
         database.change(

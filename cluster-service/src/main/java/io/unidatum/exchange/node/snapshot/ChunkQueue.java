@@ -16,7 +16,7 @@ final class ChunkQueue implements KeyedSnapshotSink {
     /** The service's thread allocates only this much, because a large allocation can wait for the heap to grow. */
     private static final int FIRST_CHUNK_LENGTH = 192 * 1024;
 
-    /** The scan leaves these to commands, which cannot put off copying what they are about to change. */
+    /** Chunks that the scan leaves free for commands, which must copy an item before they change it. */
     private static final int RESERVED_CHUNKS = 2;
 
     private final BlockingQueue<ByteBuffer> filled = new ArrayBlockingQueue<>(CHUNKS);

@@ -54,6 +54,6 @@ record SnapshotWait(SnapshotContext ctx, Future<?> snapshot) implements IdleStra
 
     @Override
     public void reset() {
-        // Every wait has the same length.
+        // There is no back-off to reset.
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Writes snapshots while commands go on. The service's thread copies the state in slices, and a second thread sorts the
- * messages and records them in the archive.
+ * Writes snapshots while commands continue to execute. The service's thread copies the state in slices, and a second
+ * thread sorts the messages and records them in the archive.
  *
  * <p>May use {@code engine}. Start with {@link io.unidatum.exchange.node.snapshot.BackgroundSnapshot}.
  */

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 
 /** Limits on the gateway's connections and on their memory. Not thread safe; do not modify it after launch. */
 public final class ConnectionLimits {
-    /** Below this, a share would hinder a single customer's ordinary use. */
+    /** The minimum per-address limit. A lower one would hinder a single customer's ordinary use. */
     private static final int MIN_PER_ADDRESS = 16;
 
     @Setting(

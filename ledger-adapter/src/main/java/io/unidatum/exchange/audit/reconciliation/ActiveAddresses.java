@@ -29,7 +29,7 @@ final class ActiveAddresses {
 
     private ActiveAddresses() {}
 
-    /** Returns their accounts. */
+    /** Returns the accounts that own the selected addresses. */
     static Set<Integer> of(
             final Connection connection, final NetworkSettings network, final NetworkAsset asset, final long height)
             throws SQLException {

@@ -94,7 +94,7 @@ record ScanRecords(int chain, boolean acceptsMinted) {
     void advance(final Connection connection, final Position from, final Position to) throws SQLException {
         if (Sql.change(connection, ADVANCE, to.nextHeight(), to.lastHash(), chain, from.nextHeight()) != 1) {
             throw new SQLException(
-                    "chain_scan has changed: another process reads the chain as well, or somebody has reset it");
+                    "chain_scan has changed: another process is scanning the chain, or the table was reset");
         }
     }
 

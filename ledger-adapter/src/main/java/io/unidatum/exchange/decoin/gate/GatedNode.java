@@ -43,7 +43,7 @@ final class GatedNode {
     boolean knows(final String id) throws IOException {
         final int status = get("/transaction/" + id).status();
         if (status != 200 && status != 404) {
-            throw new IOException("the node answers " + status + " when it is asked for a transfer");
+            throw new IOException("the node returned " + status + " for a transfer lookup");
         }
         return status == 200;
     }

@@ -366,7 +366,7 @@ class WithdrawalTest {
                                         + " AND state = 'confirmed'")
                                 == 1);
         harness.crash();
-        // As if PostgreSQL had been restored from a backup that is older than the payout.
+        // Simulate a restore of PostgreSQL from a backup that is older than the payout.
         harness.execute("DELETE FROM withdrawal_payouts");
         harness.execute("UPDATE settlement_wallets w SET next_nonce = next_nonce - 1, confirmed = confirmed + amount"
                 + " FROM settlement_transfers t WHERE t.kind = 'payout' AND t.sender_wallet = w.wallet_id");

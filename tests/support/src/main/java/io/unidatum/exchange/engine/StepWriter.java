@@ -181,7 +181,8 @@ final class StepWriter {
                 step.d()));
         if (old != null && step.c() % 3 == 0) {
             final long lot = StepOrders.lotOf(instrument);
-            // Within one lot of all that the account can sell once the old order is gone.
+            // Choose a quantity within one lot of the maximum that the account can sell once the old order is
+            // cancelled.
             final long lots = (model.availableBase(old.account(), instrument) + old.leaves()) / lot + step.b() % 2;
             new NewOrderEncoder()
                     .wrap(new UnsafeBuffer(order), MessageHeaderEncoder.ENCODED_LENGTH)

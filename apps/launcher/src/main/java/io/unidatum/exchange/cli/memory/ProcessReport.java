@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A running process's report on its heap and, if it is a node, about the exchange's capacity.
+ * A running process's report on its heap and, if it is a node, on the exchange's capacity.
  *
  * @param health the health response, or a missing node if the process did not respond.
  */

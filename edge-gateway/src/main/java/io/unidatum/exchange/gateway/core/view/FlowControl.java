@@ -32,7 +32,10 @@ final class FlowControl {
         items.add(count);
     }
 
-    /** Counts a list of orders that is about to be copied. A long one fails with 503 while others use up the room. */
+    /**
+     * Counts a list of orders that is about to be copied. A long list fails with 503 if other long lists have exhausted
+     * the budget.
+     */
     void admitList(final int orders) {
         if (orders < Backlog.ITEMS_PER_MARKER) {
             items.add(orders);

@@ -13,7 +13,10 @@ import org.agrona.collections.Long2LongCounterMap;
 
 /** Limits the WebSockets of each account and firm, and all subscriptions, across the protocols. Thread safe. */
 public final class WebSocketQuota {
-    /** Every socket may have this many, so that a few large subscribers cannot shut out the trading page. */
+    /**
+     * Every socket is guaranteed this many subscriptions, so that a few large subscribers cannot shut out the trading
+     * page.
+     */
     private static final int FREE_SUBSCRIPTIONS = 8;
 
     private final ConnectionLimits limits;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code exchange admin capacity}: shows and sets the limits of what customers can grow. */
+/** {@code exchange admin capacity}: shows and sets the limits on the state that customers can create. */
 @Command(
         name = "capacity",
         description = {
