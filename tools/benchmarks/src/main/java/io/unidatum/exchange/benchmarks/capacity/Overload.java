@@ -2,6 +2,7 @@ package io.unidatum.exchange.benchmarks.capacity;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
 import io.unidatum.exchange.protocol.Capacity;
@@ -78,9 +79,11 @@ record Overload(
 
     /** Deposits are never refused, so they pass the limit. Orders that would add a balance must then be refused. */
     private void pushBalances() {
-        operator.apply(
-                room(Resource.BALANCES) + EXCESS,
-                (command, i) -> Population.deposit(command, population.customer(i), Population.SPARE));
+        // The ids are new, so the ledger has none of them. Stating that lets the cluster forget older ids.
+        final long checked = new Database(exchange).sequence();
+        operator.apply(room(Resource.BALANCES) + EXCESS, (command, i) -> Population.deposit(
+                        command, population.customer(i), Population.SPARE)
+                .checkedSequence(checked));
         results.expect(
                 "the limit on balances holds",
                 Map.of(RejectReason.BALANCE_CAPACITY, EXCESS),

@@ -159,12 +159,11 @@ final class Population {
                 .period(SpendingPeriod.DAY);
     }
 
-    static void deposit(final CommandEncoder command, final long account, final int asset) {
+    static DepositEncoder deposit(final CommandEncoder command, final long account, final int asset) {
         final DepositEncoder deposit =
                 command.account(account).deposit().assetId(asset).amount(FUNDS);
-        // No id is used twice, so there is no need to look for it in the ledger.
-        deposit.checkedSequence(Long.MAX_VALUE);
         Hash256.put(deposit.depositId(), Sha256.of((account + " " + asset).getBytes(StandardCharsets.US_ASCII)));
+        return deposit;
     }
 
     private static NewOrderEncoder order(final CommandEncoder command, final long account, final int market) {
