@@ -1157,7 +1157,7 @@ CREATE TABLE orders (
   awaits_book boolean NOT NULL DEFAULT false
 ) PARTITION BY RANGE (created_at);
 CREATE INDEX orders_account ON orders USING btree (account_id, order_id);
-CREATE INDEX orders_client_order_id ON orders USING btree (account_id, client_order_id) WHERE client_order_id IS NOT NULL;
+CREATE INDEX orders_client_id ON orders USING btree (account_id, client_order_id, order_id NULLS FIRST) WHERE client_order_id IS NOT NULL;
 CREATE INDEX orders_closed ON orders USING btree (account_id, status, instrument_id, order_id NULLS FIRST) WHERE status > 2;
 COMMENT ON TABLE orders IS 'Every accepted order, its latest state. order_amendments and trades have its history';
 COMMENT ON COLUMN orders.price IS 'Quote units per base unit, 10^-8: limit price; the protection price of what is or becomes a market order';
@@ -1228,9 +1228,11 @@ CREATE TABLE pending_indexes (
   name text NOT NULL,
   table_name text NOT NULL,
   definition text NOT NULL,
+  replaces text,
   PRIMARY KEY (name)
 );
 COMMENT ON TABLE pending_indexes IS 'Indexes that the active ledger adapter has yet to build in the background';
+COMMENT ON COLUMN pending_indexes.replaces IS 'An index to drop once this one is valid';
 
 CREATE TABLE people.address_book (
   person_id bigint NOT NULL,

@@ -18,19 +18,22 @@ record PendingIndexes(MaintenanceSession session, Consumer<String> progress) {
     private static final String IS_VALID =
             "SELECT EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass(?) AND indisvalid)";
 
-    private record Index(String name, String table, String definition) {}
+    private record Index(String name, String table, String definition, String replaces) {}
 
     void build() throws SQLException, IOException {
         final List<Index> indexes = Sql.list(
                 session.connection(),
-                "SELECT name, table_name, definition FROM pending_indexes ORDER BY name",
-                row -> new Index(row.getString(1), row.getString(2), row.getString(3)));
+                "SELECT name, table_name, definition, replaces FROM pending_indexes ORDER BY name",
+                row -> new Index(row.getString(1), row.getString(2), row.getString(3), row.getString(4)));
         for (final Index index : indexes) {
             if (Sql.is(
                     session.connection(), "SELECT relkind = 'p' FROM pg_class WHERE oid = ?::regclass", index.table)) {
                 buildPartitioned(index);
             } else {
                 buildConcurrently(index);
+            }
+            if (index.replaces != null) {
+                session.transactWithLocks(index.table, () -> session.execute("DROP INDEX IF EXISTS " + index.replaces));
             }
             session.execute("DELETE FROM pending_indexes WHERE name = ?", index.name);
         }
@@ -46,7 +49,7 @@ record PendingIndexes(MaintenanceSession session, Consumer<String> progress) {
                 Sql.list(session.connection(), UNINDEXED_PARTITIONS, row -> row.getString(1), index.table, index.name);
         for (final String partition : partitions) {
             final String name = index.name + partition.substring(index.table.length());
-            buildConcurrently(new Index(name, partition, index.definition));
+            buildConcurrently(new Index(name, partition, index.definition, null));
             session.transactWithLocks(
                     partition, () -> session.execute("ALTER INDEX " + index.name + " ATTACH PARTITION " + name));
         }

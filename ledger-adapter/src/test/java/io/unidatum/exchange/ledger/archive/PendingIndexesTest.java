@@ -21,6 +21,8 @@ class PendingIndexesTest {
     private static final String WAITING_BUILD = " FROM pg_stat_activity WHERE datname = current_database()"
             + " AND query LIKE 'CREATE INDEX CONCURRENTLY%' AND wait_event = 'virtualxid'";
     private static final String INVALID = "SELECT indexrelid::regclass FROM pg_index WHERE NOT indisvalid";
+    private static final String INDEXES_OF_ORDERS =
+            "SELECT indexname FROM pg_indexes WHERE tablename = 'orders' ORDER BY 1";
 
     private final TestPostgres postgres = TestPostgres.shared();
     private final String database = postgres.createEmptyDatabase();
@@ -57,6 +59,9 @@ class PendingIndexesTest {
 
         build(step -> {});
         assertThat(postgres.query(database, INVALID)).isEmpty();
+        assertThat(postgres.query(database, INDEXES_OF_ORDERS))
+                .isEqualTo(postgres.query(postgres.createDatabase(), INDEXES_OF_ORDERS))
+                .doesNotContain("orders_client_order_id");
         assertThat(postgres.query(database, "TABLE pending_indexes")).isEmpty();
         assertThat(postgres.query(database, "SELECT FROM pg_partition_tree('orders_closed') WHERE isleaf"))
                 .hasSize(5);

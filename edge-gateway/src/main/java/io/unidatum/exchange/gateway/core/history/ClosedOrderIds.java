@@ -57,14 +57,14 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
     /** Written in the form that forces use of an account's index; see {@link TradeRows}. */
     private List<Long> byAccount(final Span span) throws SQLException {
         final String direction = span.oldestFirst() ? "" : " DESC";
-        // No index provides the order of an expression, which leaves the planner free to search by client order id.
-        final String order = filter.clientOrderId() == null ? "account_id" + direction + ", order_id" : "order_id + 0";
+        final String order = "account_id" + direction + ", order_id"
+                + (filter.clientOrderId() == null ? direction : LedgerSchema.nullsFirst(span));
         final String sql = "SELECT order_id FROM orders WHERE account_id = ANY (?) AND order_id >= ? AND order_id < ?"
                 + " AND last_sequence <= ? AND status = ANY (?)"
                 + TimeBounds.condition("created_at", span)
                 + (filter.instrumentId() == 0 ? "" : " AND instrument_id = ?")
                 + (filter.clientOrderId() == null ? "" : " AND client_order_id = ?")
-                + " ORDER BY " + order + direction + " LIMIT ?";
+                + " ORDER BY " + order + " LIMIT ?";
         return new Query(connection, sql)
                 .with(TradeRows.only(connection, filter.account()), span.fromId(), span.beforeId(), asOf, statuses())
                 .withTimes(span)

@@ -13,6 +13,7 @@ import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.ledger.BusyLedger;
 import io.unidatum.exchange.ledger.GeneratedLedger;
 import io.unidatum.exchange.ledger.RowsRead;
+import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.runtime.postgres.PagePlans;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -29,6 +30,7 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -89,6 +91,31 @@ class HistoryCostTest {
                 same -> rows.closed(same, named, Long.MAX_VALUE),
                 OrderRecord::orderId,
                 "order_id, created_at FROM orders WHERE order_id = 6");
+    }
+
+    @Test
+    void shouldPageOrdersThatReuseOneClientOrderId() throws SQLException {
+        final TestPostgres postgres = TestPostgres.shared();
+        final String database = postgres.createDatabase();
+        new GeneratedLedger(postgres.connections(database), 2).addMonths(2, 2_000);
+        postgres.execute(
+                database,
+                "UPDATE orders SET account_id = 1000, client_order_id = 'bid' WHERE order_id <> 6; ANALYZE orders");
+        connection.close();
+        connection = postgres.connect(database);
+        Sql.execute(connection, PagePlans.SETTINGS);
+
+        final OrderRows rows = new OrderRows(new InstrumentDirectory());
+        for (final Span span : spans()) {
+            for (final String id : List.of("bid", "quote-6", "unused")) {
+                final OrderFilter filter = new OrderFilter(BUSY_ACCOUNT, 0, OrderFilter.CLOSED, id, span);
+                assertPage(
+                        span,
+                        same -> rows.closed(same, filter, Long.MAX_VALUE),
+                        OrderRecord::orderId,
+                        "order_id, created_at FROM orders WHERE client_order_id = '" + id + "'");
+            }
+        }
     }
 
     @ParameterizedTest
