@@ -2,10 +2,14 @@ package io.unidatum.exchange.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.ledger.archive.HistoryArchive;
+import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the migration of populated databases from older schema versions. */
 class MigrationTest {
@@ -104,6 +108,44 @@ class MigrationTest {
                 .isEmpty();
         assertThat(postgres.query(migrated, "SELECT name FROM partitions WHERE table_name = 'orders' ORDER BY 1"))
                 .containsExactly("orders_2024_02_01", "orders_2024_03_01", "orders_2024_04_01", "orders_before");
+    }
+
+    @Test
+    void shouldArchiveAndRestoreRowsThatPredatePartitionsBesideTheWriter(@TempDir final Path folder) throws Exception {
+        final ScriptedMarket market = new ScriptedMarket();
+        market.open();
+        market.trade(50);
+        final String upToDate = postgres.createDatabase();
+        catchUp(market, upToDate);
+        final String old = postgres.createEmptyDatabase();
+        postgres.migrate(old, "3");
+        copyAll(upToDate, old);
+        market.script().later(TimeUnit.DAYS.toNanos(100));
+        market.trade(5);
+
+        try (StepwiseLedger ledger = new StepwiseLedger(
+                        LedgerContexts.of(postgres, old), market.journal(), WriteStep.Listener.NONE);
+                HistoryArchive archive = HistoryArchive.open(postgres.connections(old), folder, step -> {})) {
+            ledger.catchUp(market.journal());
+            postgres.execute(old, """
+                    INSERT INTO reconciliation_runs
+                      (started_at, finished_at, complete_history, sequence, balances, differences, report)
+                    SELECT now(), now(), true, sequence, 0, 0, '' FROM journal_position""");
+            assertThat(archive.archive(Instant.now())).isPositive();
+            assertThat(rows(old, "ledger_entries_before")).isEmpty();
+            assertThat(rows(old, "orders_before"))
+                    .as("orders that were still open")
+                    .hasSize(25);
+
+            market.trade(5);
+            market.cancelAll();
+            ledger.catchUp(market.journal());
+            assertThat(rows(old, "balance_differences")).isEmpty();
+            assertThat(archive.restore(Instant.EPOCH, Instant.now())).isPositive();
+        }
+        assertThat(ExpectedTables.differences(
+                        market.journal(), market.journal().end().sequence(), postgres, old))
+                .isEmpty();
     }
 
     @Test

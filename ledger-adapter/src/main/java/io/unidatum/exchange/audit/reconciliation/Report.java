@@ -162,7 +162,7 @@ public final class Report {
         }
     }
 
-    /** The findings.assets whose solvency the run could assess. */
+    /** The assets whose solvency the run could assess. */
     List<Coverage> coverage() {
         return coverage;
     }

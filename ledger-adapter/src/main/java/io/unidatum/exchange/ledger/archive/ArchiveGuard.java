@@ -6,9 +6,11 @@ import java.sql.SQLException;
 
 /** Refuses to archive a period whose rows another part of the exchange still needs. Stateless. */
 final class ArchiveGuard {
+    /** An unfinished run cannot show that the ledger is correct, but its differences count. */
     private static final String IS_RECONCILED = """
             SELECT coalesce((SELECT differences = 0 AND sequence >= ? FROM reconciliation_runs
-              WHERE problem IS NULL ORDER BY run_id DESC LIMIT 1), false)""";
+              WHERE problem IS NULL OR differences > 0 ORDER BY run_id DESC LIMIT 1), false)""";
+
     private static final String IS_UNSETTLED = """
             SELECT EXISTS (
                 SELECT FROM settlement_control c, instruments i JOIN assets a ON a.asset_id IN (base_asset, quote_asset)

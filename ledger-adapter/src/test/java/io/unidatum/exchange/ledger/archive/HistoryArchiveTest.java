@@ -186,6 +186,18 @@ class HistoryArchiveTest {
     }
 
     @Test
+    void shouldRefuseAfterAnUnfinishedRunOnlyIfItFoundDifferences() throws Exception {
+        execute("""
+                INSERT INTO reconciliation_runs
+                  (started_at, finished_at, complete_history, sequence, balances, differences, problem, report)
+                VALUES (now(), now(), false, 0, 0, 1, 'bitcoin was not compared', '')""");
+        assertThatThrownBy(() -> archive(1)).hasMessageContaining("reconciliation");
+
+        execute("UPDATE reconciliation_runs SET differences = 0");
+        assertThat(archive(1)).isOne();
+    }
+
+    @Test
     void shouldWaitForReadersOfTheOldOpeningBalances() throws Exception {
         final FutureTask<Integer> archiving = new FutureTask<>(() -> archive(1));
         try (Connection reader = source.getConnection()) {
