@@ -18,6 +18,11 @@ public final class PreviousLedger {
             + " coalesce((SELECT max(trade_id) FROM trades), 0),"
             + " coalesce((SELECT max(withdrawal_id) FROM withdrawals), 0)";
 
+    private static final String HAS_ARCHIVE = "SELECT to_regclass('archive_periods') IS NOT NULL";
+    private static final String LAST_IDS_WITH_ARCHIVE = "SELECT max(orders), max(trades), max(withdrawals) FROM ("
+            + LAST_IDS + " UNION ALL SELECT last_order_id, last_trade_id, 0 FROM archive_periods)"
+            + " ids (orders, trades, withdrawals)";
+
     private static final String SKIP =
             "SELECT setval('people.account_number', ?) FROM people.account_number WHERE last_value <= ?";
 
@@ -34,7 +39,10 @@ public final class PreviousLedger {
      * @throws SQLException on a database error.
      */
     public LastIds lastIds() throws SQLException {
-        return query(LAST_IDS, row -> new LastIds(row.getLong(1), row.getLong(2), row.getLong(3)))
+        final boolean hasArchive = query(HAS_ARCHIVE, row -> row.getBoolean(1)).orElse(false);
+        return query(
+                        hasArchive ? LAST_IDS_WITH_ARCHIVE : LAST_IDS,
+                        row -> new LastIds(row.getLong(1), row.getLong(2), row.getLong(3)))
                 .orElse(LastIds.NONE);
     }
 

@@ -1,0 +1,28 @@
+package io.unidatum.exchange.cli.operator.settlement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.ledger.GeneratedLedger;
+import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.ledger.archive.HistoryArchive;
+import java.nio.file.Path;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PreviousLedgerTest {
+    private final TestPostgres postgres = TestPostgres.shared();
+
+    @Test
+    void shouldCountTheIdsOfArchivedRows(@TempDir final Path folder) throws Exception {
+        final String database = postgres.createDatabase();
+        final DataSource source = postgres.connections(database);
+        new GeneratedLedger(source, 2).addMonths(1, 8).markReconciled();
+        postgres.execute(database, "UPDATE journal_position SET journal_time = journal_time + interval '1 month'");
+        try (HistoryArchive archive = HistoryArchive.open(source, folder, step -> {})) {
+            assertThat(archive.archive(GeneratedLedger.startOf(1))).isOne();
+        }
+
+        assertThat(new PreviousLedger(source).lastIds()).isEqualTo(new LastIds(10, 8, 0));
+    }
+}
