@@ -37,7 +37,7 @@ public final class AlarmCases {
                 CapacityCases.starvedGateway(),
                 EdgeCases.smallHeap(),
                 DiskCases.slowJournals(),
-                DiskCases.waitingSnapshot(),
+                WorkerCases.stalledStateMachine(),
                 DiskCases.lateWrites());
     }
 }

@@ -12,8 +12,6 @@ final class DiskCases {
     private static final int LEFT_MEGABYTES = 20;
 
     private static final Duration LATE = Duration.ofMillis(400);
-    /** Starting a snapshot takes several archive requests, and the archive responds only between writes. */
-    private static final Duration VERY_LATE = Duration.ofMillis(800);
 
     private static final int KILOBYTES_PER_SECOND = 400;
     /** Cancelling this many orders produces about 6 MB of events. */
@@ -47,20 +45,8 @@ final class DiskCases {
                         "each write to the disks of the leader and a follower takes " + LATE.toMillis() + " ms longer",
                         target -> target.begin(
                                 SlowDisk.late(target.slowDisks(), List.of(target.leader(), target.follower()), LATE)),
-                        "SlowOrders",
-                        "SnapshotPause")
+                        "SlowOrders")
                 .follow("check the nodes (disk, CPU)", AlarmTestExchange::heal)
-                .needs(AlarmTestExchange.Need.SLOW_DISKS);
-    }
-
-    static AlarmCase waitingSnapshot() {
-        return AlarmCase.when(
-                        "a follower takes snapshots while each write to its disk takes " + VERY_LATE.toMillis()
-                                + " ms longer",
-                        target ->
-                                target.begin(SlowDisk.late(target.slowDisks(), List.of(target.follower()), VERY_LATE)),
-                        "ServiceStandsStill")
-                .follow("check the disk", AlarmTestExchange::heal)
                 .needs(AlarmTestExchange.Need.SLOW_DISKS);
     }
 

@@ -1,22 +1,24 @@
 package io.unidatum.exchange.drills.alarm;
 
-import com.sun.jdi.Bootstrap;
-import com.sun.jdi.VirtualMachine;
-import com.sun.jdi.connect.AttachingConnector;
-import com.sun.jdi.connect.Connector;
 import com.sun.jdi.connect.IllegalConnectorArgumentsException;
+import io.unidatum.exchange.drills.fault.Stutter;
 import java.io.IOException;
-import java.util.Map;
+import java.time.Duration;
 
-/** The alert case for a stuck worker thread. Every call has a deadline, so a debugger is used to suspend the thread. */
+/** Alert cases for stuck threads. Every call has a deadline, so a debugger is used to suspend the thread. */
 final class WorkerCases {
     private static final String LEDGER = "ledger";
     private static final String WORKER = "withdrawal-checks";
-    private static final String JVM = "EXCHANGE_JAVA_OPTS";
-    private static final String DEBUGGABLE =
-            "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0";
+    private static final String STATE_MACHINE = "exchange";
 
-    private VirtualMachine ledger;
+    /** This exceeds the alert's threshold, its {@code for} duration and a scrape interval together. */
+    private static final Duration STALL = Duration.ofSeconds(12);
+
+    private static final Duration BETWEEN_STALLS = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private String process;
+    private DebuggedThread thread;
 
     private WorkerCases() {}
 
@@ -29,27 +31,36 @@ final class WorkerCases {
                 .follow("restart the process", debugger::restart);
     }
 
+    /** The thread runs now and then, because a snapshot's pause is reported only when it has ended. */
+    static AlarmCase stalledStateMachine() {
+        final WorkerCases debugger = new WorkerCases();
+        return AlarmCase.when(
+                        "a follower's state machine stalls for " + STALL.toSeconds() + " s at a time",
+                        debugger::stall,
+                        "ServiceStandsStill",
+                        "SnapshotPause")
+                .follow("restart the node", debugger::restart);
+    }
+
     private void suspend(final AlarmTestExchange target) throws IOException, IllegalConnectorArgumentsException {
-        target.restart(LEDGER, Map.of(JVM, DEBUGGABLE));
+        process = LEDGER;
+        target.restart(process, DebuggedThread.DEBUGGABLE);
         target.awaitHealthField(target.exchange()::ledgerHealth, "/networks/pausedAssets", "0");
-        final AttachingConnector connector = Bootstrap.virtualMachineManager().attachingConnectors().stream()
-                .filter(each -> each.name().equals("com.sun.jdi.ProcessAttach"))
-                .findFirst()
-                .orElseThrow();
-        final Map<String, Connector.Argument> arguments = connector.defaultArguments();
-        arguments
-                .get("pid")
-                .setValue(Long.toString(target.exchange().processes().pid(LEDGER)));
-        ledger = connector.attach(arguments);
-        ledger.allThreads().stream()
-                .filter(thread -> thread.name().equals(WORKER))
-                .findFirst()
-                .orElseThrow()
-                .suspend();
+        thread = DebuggedThread.attach(target.exchange().processes().pid(process), WORKER);
+        thread.freeze(true);
+    }
+
+    private void stall(final AlarmTestExchange target) throws IOException, IllegalConnectorArgumentsException {
+        process = target.follower();
+        target.restart(process, DebuggedThread.DEBUGGABLE);
+        target.exchange().cluster().awaitWhole(TIMEOUT);
+        thread = DebuggedThread.attach(target.exchange().processes().pid(process), STATE_MACHINE);
+        target.begin(new Stutter("the state machine of " + process, () -> thread::freeze, STALL, BETWEEN_STALLS));
     }
 
     private void restart(final AlarmTestExchange target) {
-        ledger.dispose();
-        target.restart(LEDGER, Map.of(JVM, ""));
+        target.heal();
+        thread.detach();
+        target.restart(process, DebuggedThread.NOT_DEBUGGABLE);
     }
 }

@@ -7,14 +7,15 @@ import io.unidatum.exchange.runtime.Unchecked;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** Simulates CPU steal by repeatedly suspending and resuming a process. */
+/** Simulates CPU steal by repeatedly suspending and resuming a process or a thread. */
 public final class Stutter implements Fault {
-    private final String role;
     private final String victim;
     private final Duration pause;
     private final Duration runs;
-    private final Processes processes;
+    private final Supplier<Consumer<Boolean>> findFreezer;
     private final CountDownLatch end = new CountDownLatch(1);
     private Thread thread;
 
@@ -25,33 +26,46 @@ public final class Stutter implements Fault {
             final String victim,
             final Duration pause,
             final Duration runs) {
-        this.role = role;
+        this(victim + " (" + role + ")", () -> freezer(exchange.processes(), victim), pause, runs);
+    }
+
+    /** Creates the fault for any victim. {@code findFreezer} supplies the switch that suspends and resumes it. */
+    public Stutter(
+            final String victim,
+            final Supplier<Consumer<Boolean>> findFreezer,
+            final Duration pause,
+            final Duration runs) {
         this.victim = victim;
         this.pause = pause;
         this.runs = runs;
-        this.processes = exchange.processes();
+        this.findFreezer = findFreezer;
     }
 
     @Override
     public String description() {
-        return victim + " (" + role + ") is frozen for " + pause.toMillis() + " ms every "
+        return victim + " is frozen for " + pause.toMillis() + " ms every "
                 + pause.plus(runs).toMillis() + " ms";
     }
 
     @Override
     public void begin() {
-        final long pid = processes.pid(victim);
-        thread = Daemons.start("stutter", () -> steal(pid));
+        final Consumer<Boolean> freezer = findFreezer.get();
+        thread = Daemons.start("stutter", () -> steal(freezer));
     }
 
-    private void steal(final long pid) {
+    private static Consumer<Boolean> freezer(final Processes processes, final String process) {
+        final long pid = processes.pid(process);
+        return isFrozen -> processes.freeze(pid, isFrozen);
+    }
+
+    private void steal(final Consumer<Boolean> freezer) {
         try {
             do {
-                processes.freeze(pid, true);
+                freezer.accept(true);
                 try {
                     end.await(pause.toMillis(), TimeUnit.MILLISECONDS);
                 } finally {
-                    processes.freeze(pid, false);
+                    freezer.accept(false);
                 }
             } while (!end.await(runs.toMillis(), TimeUnit.MILLISECONDS));
         } catch (final InterruptedException ex) {

@@ -1,0 +1,45 @@
+package io.unidatum.exchange.drills.alarm;
+
+import com.sun.jdi.Bootstrap;
+import com.sun.jdi.ThreadReference;
+import com.sun.jdi.connect.AttachingConnector;
+import com.sun.jdi.connect.Connector;
+import com.sun.jdi.connect.IllegalConnectorArgumentsException;
+import java.io.IOException;
+import java.util.Map;
+
+/** A thread of another JVM, controlled through the debugger interface. */
+record DebuggedThread(ThreadReference thread) {
+    /** The settings that a process must be started with. */
+    static final Map<String, String> DEBUGGABLE =
+            Map.of("EXCHANGE_JAVA_OPTS", "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0");
+
+    static final Map<String, String> NOT_DEBUGGABLE = Map.of("EXCHANGE_JAVA_OPTS", "");
+
+    static DebuggedThread attach(final long pid, final String name)
+            throws IOException, IllegalConnectorArgumentsException {
+        final AttachingConnector connector = Bootstrap.virtualMachineManager().attachingConnectors().stream()
+                .filter(each -> each.name().equals("com.sun.jdi.ProcessAttach"))
+                .findFirst()
+                .orElseThrow();
+        final Map<String, Connector.Argument> arguments = connector.defaultArguments();
+        arguments.get("pid").setValue(Long.toString(pid));
+        return new DebuggedThread(connector.attach(arguments).allThreads().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("process " + pid + " has no thread " + name)));
+    }
+
+    void freeze(final boolean isFrozen) {
+        if (isFrozen) {
+            thread.suspend();
+        } else {
+            thread.resume();
+        }
+    }
+
+    /** Disconnects the debugger, which resumes the thread. */
+    void detach() {
+        thread.virtualMachine().dispose();
+    }
+}
