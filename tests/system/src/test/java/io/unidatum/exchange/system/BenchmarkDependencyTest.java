@@ -1,5 +1,7 @@
 package io.unidatum.exchange.system;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -17,9 +19,20 @@ class BenchmarkDependencyTest {
 
     @ArchTest
     static final ArchRule BENCHMARKS_KNOW_NO_LAUNCHER = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + "benchmarks.retention")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(ROOT + "cli..", ROOT + "gateway..", ROOT + "marketdata..");
+
+    /** It counts the rows that the gateway's queries read, which is possible only on their own connection. */
+    @ArchTest
+    static final ArchRule RETENTION_KNOWS_ONLY_THE_GATEWAYS_QUERIES = noClasses()
+            .that()
+            .resideInAPackage(ROOT + "benchmarks.retention")
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(ROOT + "cli..", ROOT + "gateway..", ROOT + "marketdata..")
+                    .and(resideOutsideOfPackages(ROOT + "gateway.core.history", ROOT + "gateway.core.view")));
 
     @ArchTest
     static final ArchRule ONLY_PATH_AND_CAPACITY_KNOW_A_RUNNING_EXCHANGE = noClasses()
