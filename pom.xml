@@ -56,6 +56,63 @@
         <module>deploy/packages</module>
       </modules>
     </profile>
+    <profile>
+      <!-- The manual of 0.2.0 tells users to install a library from source and then depend on version 0.2.0. For their
+           builds to keep working, 'install' also redirects that version to this one in the local repository. -->
+      <id>relocation</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/relocation</exists>
+        </file>
+        <property>
+          <name>!maven.install.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>relocation</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/relocation</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>src/relocation</directory>
+                      <filtering>true</filtering>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-install-plugin</artifactId>
+            <version>3.1.2</version>
+            <executions>
+              <execution>
+                <id>relocation</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>${project.build.directory}/relocation/0.2.0.pom</file>
+                  <pomFile>${project.build.directory}/relocation/0.2.0.pom</pomFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 
   <properties>
