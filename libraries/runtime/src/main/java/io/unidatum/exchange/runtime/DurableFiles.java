@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /** File operations that survive a power failure. */
 public final class DurableFiles {
@@ -27,6 +28,32 @@ public final class DurableFiles {
         Files.write(next, content);
         flush(next);
         move(next, file);
+    }
+
+    /** Like {@link #replace}, for a file that only its owner may read, even while it is being written. */
+    public static void replaceSecret(final Path file, final String text) throws IOException {
+        final Path directory = file.toAbsolutePath().getParent();
+        createDirectories(directory);
+        final Path next = Files.createTempFile(
+                directory,
+                "secret",
+                ".tmp",
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try {
+            Files.writeString(next, text);
+            flush(next);
+            move(next, file);
+        } finally {
+            Files.deleteIfExists(next);
+        }
+    }
+
+    private static void createDirectories(final Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            createDirectories(directory.getParent());
+            Files.createDirectories(directory);
+            flush(directory.getParent());
+        }
     }
 
     /** Atomically renames a synced file within its directory, replacing any existing file, and syncs the directory. */

@@ -3,9 +3,6 @@ package io.unidatum.exchange.runtime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -18,7 +15,6 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Properties;
-import java.util.Set;
 
 /**
  * An Ed25519 key pair that identifies a gateway, an adapter or an operator to the cluster, kept in a file that only its
@@ -28,7 +24,6 @@ public final class Ed25519Key {
     private static final String ALGORITHM = "Ed25519";
     private static final byte[] X509_PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
     private static final int PUBLIC_LENGTH = 32;
-    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
 
     private final PrivateKey privateKey;
     private final byte[] publicKey;
@@ -88,22 +83,17 @@ public final class Ed25519Key {
     }
 
     /**
-     * Saves the key pair so that only the owner can read it. The file is written atomically.
+     * Saves the key pair so that only the owner can read it. The file is written atomically and durably.
      *
      * @param file to write; its folder is created.
      * @throws IOException if it cannot be written.
      */
     public void save(final Path file) throws IOException {
-        final Path folder = file.toAbsolutePath().getParent();
-        Files.createDirectories(folder);
-        final Path temporary =
-                Files.createTempFile(folder, "key", ".tmp", PosixFilePermissions.asFileAttribute(OWNER_ONLY));
         final HexFormat hex = HexFormat.of();
-        Files.writeString(
-                temporary,
+        DurableFiles.replaceSecret(
+                file,
                 "# Ed25519 key of the exchange. Keep it secret.\nprivate=" + hex.formatHex(privateKey.getEncoded())
                         + "\npublic=" + hex.formatHex(publicKey) + "\n");
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Returns a copy of the raw 32-byte public key. */

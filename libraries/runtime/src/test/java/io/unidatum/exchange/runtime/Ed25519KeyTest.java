@@ -11,13 +11,37 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class Ed25519KeyTest {
     @TempDir
     private Path folder;
+
+    @Test
+    void shouldSyncTheKeyAndItsNewDirectory() throws IOException {
+        final Path events = folder.resolve("syncs.jfr");
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            Ed25519Key.generate().save(folder.resolve("keys/operator.key"));
+            recording.dump(events);
+        }
+
+        final List<String> synced = RecordingFile.readAllEvents(events).stream()
+                .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+                .map(event -> Path.of(event.getString("path")))
+                .filter(path -> path.startsWith(folder))
+                .map(path -> folder.relativize(path).toString().replaceAll("[0-9]", ""))
+                .toList();
+        assertEquals(List.of("", "keys/secret.tmp", "keys"), synced);
+    }
 
     @Test
     void shouldVerifyAVectorOfRfc8032() {

@@ -1,19 +1,16 @@
 package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.Set;
 
 /** Secrets in files that only their owner can read (mode 600). */
 public final class SecretFile {
-    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private SecretFile() {}
@@ -62,13 +59,8 @@ public final class SecretFile {
      * @throws UserError if it cannot be written.
      */
     public static void write(final Path file, final String setting, final String text) {
-        final Path folder = file.toAbsolutePath().getParent();
         try {
-            Files.createDirectories(folder);
-            final Path temporary =
-                    Files.createTempFile(folder, "secret", ".tmp", PosixFilePermissions.asFileAttribute(OWNER_ONLY));
-            Files.writeString(temporary, text);
-            Files.move(temporary, file, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replaceSecret(file, text);
         } catch (final IOException ex) {
             throw new UserError(setting + ": the file " + file + " cannot be written");
         }

@@ -1,16 +1,14 @@
 package io.unidatum.exchange.network.keys;
 
+import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The seed from which all wallet keys are derived: hex digits in a file that only its owner can read. Never printed,
@@ -20,7 +18,6 @@ public final class MasterSeed {
     private static final int MIN_LENGTH = 16;
     private static final int MAX_LENGTH = 64;
     private static final int NEW_LENGTH = 32;
-    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
 
     private final byte[] bytes;
 
@@ -99,15 +96,10 @@ public final class MasterSeed {
         }
         final byte[] random = new byte[NEW_LENGTH];
         new SecureRandom().nextBytes(random);
-        final Path folder = file.toAbsolutePath().getParent();
-        Files.createDirectories(folder);
-        final Path temporary =
-                Files.createTempFile(folder, "seed", ".tmp", PosixFilePermissions.asFileAttribute(OWNER_ONLY));
-        Files.writeString(
-                temporary,
+        DurableFiles.replaceSecret(
+                file,
                 "# Master seed of the exchange's DeCoin wallets. Keep it secret, and keep a copy: it is the money.\n"
                         + HexFormat.of().formatHex(random) + "\n");
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         return of(random);
     }
 
