@@ -219,11 +219,11 @@ final class Passkeys {
         try {
             return parser.get();
         } catch (final RuntimeException ex) {
-            throw invalid(ex);
+            throw new Refusal(401, "WRONG_PASSKEY", "the passkey's response is incomplete or malformed: try again");
         }
     }
 
-    private static Refusal invalid(final RuntimeException reason) {
+    private static Refusal invalid(final WebAuthnException reason) {
         return new Refusal(
                 401,
                 "WRONG_PASSKEY",

@@ -71,11 +71,7 @@ public final class HealthCommand extends DataCommand implements UsesRunningSetti
         final String endpoint =
                 switch (part) {
                     case ProcessNames.GATEWAY -> host + ":" + (tls.healthPort(gateway) + copy);
-                    case "node" ->
-                        host + ":"
-                                + cluster.members()
-                                        .get(copied.matches() ? copy : node.get().memberId)
-                                        .statusPort();
+                    case "node" -> host + ":" + nodeStatusPort(copied.matches() ? copy : node.get().memberId);
                     case ProcessNames.MARKET_DATA -> host + ":" + (marketData.get().statusPort + copy);
                     case ProcessNames.LEDGER -> host + ":" + (ledger.adapter.statusPort + copy);
                     case ProcessNames.ACCOUNTS -> host + ":" + accounts.get().port;
@@ -87,5 +83,13 @@ public final class HealthCommand extends DataCommand implements UsesRunningSetti
         }
         out().println(response.body().toPrettyString());
         return response.ok() ? 0 : 1;
+    }
+
+    private int nodeStatusPort(final int memberId) {
+        final int last = cluster.members().size() - 1;
+        if (memberId > last) {
+            throw new UserError("there is no node-" + memberId + ": the cluster's last member is node-" + last);
+        }
+        return cluster.members().get(memberId).statusPort();
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -76,7 +77,7 @@ public final class LogsCommand extends DataCommand {
         final List<Path> chosen = new ArrayList<>();
         for (final String name : names) {
             final List<Path> matching = all.stream()
-                    .filter(file -> file.getFileName().toString().matches(name + "(-[0-9]+)?\\.log"))
+                    .filter(file -> file.getFileName().toString().matches(Pattern.quote(name) + "(-[0-9]+)?\\.log"))
                     .toList();
             if (matching.isEmpty()) {
                 throw new UserError("there is no log of " + name + " in " + folder.logs());

@@ -24,7 +24,12 @@ final class Durations {
         if (!matcher.matches()) {
             throw new UserError(text + " is not a duration: write 500ms, 30s, 5m, 1h or 1d");
         }
-        return Long.parseLong(matcher.group(1)) * unit(matcher.group(2));
+        final long count = Long.parseLong(matcher.group(1));
+        final long unit = unit(matcher.group(2));
+        if (count > Long.MAX_VALUE / unit) {
+            throw new UserError(text + " is too long a duration");
+        }
+        return count * unit;
     }
 
     /** Formats a duration in the largest unit of which it is a whole number, such as 30s. */

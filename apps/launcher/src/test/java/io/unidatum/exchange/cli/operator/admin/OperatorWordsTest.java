@@ -17,7 +17,7 @@ class OperatorWordsTest {
         }
         assertThat(Durations.format(0)).isEqualTo("0");
         assertThat(Durations.format(1)).isEqualTo("1ns");
-        for (final String text : new String[] {"", "5", "-1s", "1.5s", "1w", "10000000000s"}) {
+        for (final String text : new String[] {"", "5", "-1s", "1.5s", "1w", "10000000000s", "106752d", "213504d"}) {
             assertThatThrownBy(() -> Durations.parse(text)).isInstanceOf(UserError.class);
         }
     }

@@ -1,0 +1,39 @@
+package io.unidatum.exchange.cli.running;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.cli.CommandLines;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProcessArgumentsTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldExplainThatANodeIsNotInTheCluster() {
+        assertThat(errorOf("health", "node-7")).contains("there is no node-7: the cluster's last member is node-2");
+    }
+
+    @Test
+    void shouldExplainThatNoLogHasAMalformedName() throws IOException {
+        Files.createFile(Files.createDirectory(folder.resolve("logs")).resolve("gateway.log"));
+
+        assertThat(errorOf("logs", "(")).contains("there is no log of (");
+    }
+
+    private String errorOf(final String... arguments) {
+        final StringWriter err = new StringWriter();
+        final int exitCode = CommandLines.of(Map.of("DATA_DIR", folder.toString()), arguments)
+                .setErr(new PrintWriter(err, true))
+                .execute(arguments);
+        assertThat(exitCode).isEqualTo(1);
+        return err.toString();
+    }
+}
