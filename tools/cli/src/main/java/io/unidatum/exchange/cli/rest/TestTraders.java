@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.UserError;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,7 @@ import java.util.stream.LongStream;
 public final class TestTraders {
     private static final long FIRST_ACCOUNT = 1001;
     private static final long LAST_ACCOUNT = 1100;
+    private static final Duration CANCEL_TIMEOUT = Duration.ofMinutes(2);
     private static final int PAGE = 100;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -43,13 +45,22 @@ public final class TestTraders {
      *
      * @param symbol of the instrument, null for all.
      * @return how many were cancelled.
-     * @throws UserError if an order cannot be cancelled.
+     * @throws UserError if an order cannot be cancelled, or an account still has open orders after two minutes.
      */
     public static int cancelAll(final RestClient rest, final long[] accounts, final String symbol) {
+        return cancelAll(rest, accounts, symbol, CANCEL_TIMEOUT);
+    }
+
+    static int cancelAll(final RestClient rest, final long[] accounts, final String symbol, final Duration timeout) {
         int cancelled = 0;
         for (final long account : accounts) {
+            final long deadlineNs = System.nanoTime() + timeout.toNanos();
             int found = cancelPage(rest, account, symbol);
             while (found > 0) {
+                if (System.nanoTime() - deadlineNs >= 0) {
+                    throw new UserError("test account " + account + " still has open orders after "
+                            + timeout.toSeconds() + " s: check /health, and stop any program that trades for it");
+                }
                 cancelled += found;
                 found = cancelPage(rest, account, symbol);
             }
