@@ -254,6 +254,7 @@ components:
             connection_id: {type: string, description: "What the signature of auth covers"}
             heartbeat_seconds: {type: number}
             development_mode: {type: boolean}
+            simulated_traders: {type: boolean, description: Present only on a development exchange with simulated traders}
             version: {type: string}
             time: {type: string, format: date-time}
     Heartbeat:

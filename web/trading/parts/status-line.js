@@ -24,9 +24,10 @@ export class StatusLine extends Part {
     this.state = h('span', { class: 'state', role: 'status' });
     this.blocked = h('p', { id: 'blocked', role: 'alert', hidden: true },
       t`Your account is blocked, so you cannot trade or withdraw. Contact the exchange’s operator.`);
-    this.append(this.price, this.facts, this.phase, this.state, this.blocked);
+    this.simulated = h('span', { id: 'simulated', hidden: true }, t`Simulated traders`);
+    this.append(this.price, this.facts, this.simulated, this.phase, this.state, this.blocked);
     this.watch(this.market, 'symbol ticker book trades');
-    this.watch(this.stream, 'state');
+    this.watch(this.stream, 'state welcome');
     this.watch(this.account, 'warning change');
   }
 
@@ -47,6 +48,7 @@ export class StatusLine extends Part {
     this.askPhase(ticker, phase);
     document.title = `${ticker?.last_price ? `${show(ticker.last_price, decimals)} ` : ''}${terms ? `${terms.symbol} · ` : ''}${NAME}`;
     this.classList.toggle('old', !isLive);
+    this.simulated.hidden = !this.stream.welcome?.simulated_traders;
     this.blocked.hidden = !this.account.isBlocked;
     const [kind, words] = this.condition();
     this.state.dataset.state = kind;

@@ -42,6 +42,12 @@ public final class GatewayContext extends ComponentContext {
     public boolean testAccounts;
 
     @Setting(
+            name = "SIMULATED_TRADERS",
+            text = "Development only: `run` fills every market with simulated traders, and the trading page says so. "
+                    + "Needs test accounts")
+    public boolean simulatedTraders;
+
+    @Setting(
             name = "MAX_ORDERS_PER_SECOND",
             text = "Maximum orders per second through one gateway, all accounts together; any more get 429")
     public int maxOrdersPerSecond = 10_000;
@@ -158,6 +164,7 @@ public final class GatewayContext extends ComponentContext {
         Checks.check(
                 !testAccounts || !corsOrigins().contains(Origins.ALL),
                 "CORS_ORIGINS=* with ENABLE_TEST_ACCOUNTS=true would let any web page trade: name the origins");
+        Checks.check(testAccounts || !simulatedTraders, "SIMULATED_TRADERS=true needs ENABLE_TEST_ACCOUNTS=true");
         tls.conclude(bindHost, testAccounts, tlsByProxy);
         limits.conclude();
         connections.conclude();
@@ -173,7 +180,7 @@ public final class GatewayContext extends ComponentContext {
     }
 
     HttpSettings http(final int port) {
-        return new HttpSettings(bindHost, port, limits, corsOrigins(), tls, version);
+        return new HttpSettings(bindHost, port, limits, corsOrigins(), tls, version, simulatedTraders);
     }
 
     private List<String> corsOrigins() {

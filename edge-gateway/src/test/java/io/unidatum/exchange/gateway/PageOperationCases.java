@@ -13,6 +13,15 @@ import org.openqa.selenium.Keys;
 /** Tests the page during gateway restarts and operator actions. */
 abstract class PageOperationCases extends PageCases {
     @Test
+    void shouldLabelSimulatedTraders() {
+        try (EdgeGateway simulated = exchange.gateway(ctx -> ctx.simulatedTraders = true)) {
+            browser.open(url(simulated.restPort(), "?market=DEC-USD"));
+            browser.awaitText("#simulated:not([hidden])", "Simulated traders");
+            browser.reset();
+        }
+    }
+
+    @Test
     void shouldNotCallAnOldBookLiveAndComeBackByItself() {
         new RestClient(PORT).as(1006).order("sell", "1", "120");
         final int port = FreePorts.basePort(1);
@@ -63,6 +72,8 @@ abstract class PageOperationCases extends PageCases {
             browser.awaitText("sign-in", "Log in to trade");
             browser.awaitText(".state", "Live");
             assertThat(browser.text("account-menu")).doesNotContain("Second trader", "Test account");
+            assertThat(browser.run("return document.querySelector('#simulated').offsetWidth"))
+                    .isEqualTo(0L);
             browser.click("#header-log-in");
             browser.type("#key-id", Long.toString(key));
             browser.type(

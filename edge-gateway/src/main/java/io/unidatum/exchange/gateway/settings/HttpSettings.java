@@ -8,9 +8,16 @@ import java.util.List;
  *
  * @param port to bind, 0 for any.
  * @param origins the allowed CORS origins.
+ * @param simulatedTraders whether clients are told that the markets are simulated.
  */
 public record HttpSettings(
-        String host, int port, GatewayLimits limits, List<String> origins, TlsFiles tls, String version) {
+        String host,
+        int port,
+        GatewayLimits limits,
+        List<String> origins,
+        TlsFiles tls,
+        String version,
+        boolean simulatedTraders) {
     /** Returns the options common to the REST and WebSocket servers. */
     public HttpServerOptions serverOptions() {
         return tls.applyTo(new HttpServerOptions()

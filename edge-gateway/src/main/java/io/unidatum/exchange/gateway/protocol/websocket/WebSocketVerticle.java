@@ -293,6 +293,9 @@ public final class WebSocketVerticle extends VerticleBase {
         json.put("connection_id", connection.id());
         json.put("heartbeat_seconds", limits.heartbeatInterval.toMillis() / 1000.0);
         json.put("development_mode", core.authenticator().isDevelopmentMode());
+        if (settings.simulatedTraders()) {
+            json.put("simulated_traders", true);
+        }
         json.put("version", settings.version());
         json.put("time", Times.now());
         return Json.text(json);

@@ -5,5 +5,8 @@
  *
  * <p>{@link io.unidatum.exchange.cli.demo.Market} sends the orders, {@link io.unidatum.exchange.cli.demo.Record}
  * collects the responses, and the {@code Check} classes verify them.
+ *
+ * <p>{@link io.unidatum.exchange.cli.demo.SimulatedTraders} trades at the same prices for as long as {@code exchange
+ * run} does, at a low rate and without verifying anything.
  */
 package io.unidatum.exchange.cli.demo;

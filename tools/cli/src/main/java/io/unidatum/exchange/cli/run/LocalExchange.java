@@ -183,7 +183,7 @@ final class LocalExchange {
         return host + ":" + (options.tls.healthPort(options.gateway) + copy);
     }
 
-    private boolean isTls() {
+    boolean isTls() {
         return options.tls.files(options.data).isPresent();
     }
 

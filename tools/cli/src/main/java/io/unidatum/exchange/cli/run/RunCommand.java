@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.run;
 import io.unidatum.exchange.cli.ExchangeCommand;
 import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.demo.SimulatedTraders;
 import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,6 +33,11 @@ import picocli.CommandLine.Mixin;
             "State is kept in DATA_DIR. For development; see 'exchange manual install' for more than one machine."
         })
 public final class RunCommand extends BaseCommand implements ReportsSettings {
+    private static final Duration TRADING_INTERVAL = Duration.ofSeconds(1);
+
+    /** Kept short because the supervisor, which is stopped next, still restarts processes in the meantime. */
+    private static final Duration TRADING_STOP_TIMEOUT = Duration.ofSeconds(1);
+
     @Mixin
     private RunOptions options;
 
@@ -69,11 +76,15 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
                 options.run.restart,
                 Duration.ofSeconds(options.run.restartBackoffSeconds),
                 Duration.ofSeconds(options.run.restartMaxBackoffSeconds));
-        final Thread hook = new Thread(() -> stop(console, supervisor, pids), "stop");
+        final SimulatedTraders traders = simulatedTraders(exchange, console);
+        final Thread hook = new Thread(() -> stop(console, traders, supervisor, pids), "stop");
         Runtime.getRuntime().addShutdownHook(hook);
         final LogWatch logs = LogWatch.begin(folder.logs(), options.run.logBytes());
         try {
             new StartSequence(options, exchange, folder, supervisor, console).run(secrets);
+            if (options.gateway.ctx.simulatedTraders) {
+                traders.start();
+            }
             // Block indefinitely; on a signal, the shutdown hook stops the processes.
             new CountDownLatch(1).await();
         } catch (final RuntimeException ex) {
@@ -82,13 +93,21 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
                 hook.join();
                 return 1;
             }
-            stop(console, supervisor, pids);
+            stop(console, traders, supervisor, pids);
             throw ex;
         } finally {
             logs.close();
             release(lock);
         }
         return 1;
+    }
+
+    private SimulatedTraders simulatedTraders(final LocalExchange exchange, final Console console) {
+        final int firstPort = options.gateway.ctx.restPort;
+        final List<Integer> ports = IntStream.range(firstPort, firstPort + options.copies.gateways)
+                .boxed()
+                .toList();
+        return new SimulatedTraders(exchange.host(), ports, TRADING_INTERVAL, TRADING_STOP_TIMEOUT, console::event);
     }
 
     private static boolean unhook(final Thread hook) {
@@ -99,9 +118,11 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         }
     }
 
-    private void stop(final Console console, final Supervisor supervisor, final PidFile pids) {
+    private void stop(
+            final Console console, final SimulatedTraders traders, final Supervisor supervisor, final PidFile pids) {
         console.line("");
         console.line("Stopping the exchange");
+        traders.close();
         supervisor.stop(stopTimeout());
         RunningSettings.delete(new DataFolder(options.data.dataDir()));
         pids.delete();
@@ -114,6 +135,9 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
 
     /** Validates settings up front. Otherwise a process would restart in a loop, with the reason only in its log. */
     private void checkSettings(final LocalExchange exchange) {
+        if (options.gateway.ctx.simulatedTraders && (exchange.isTls() || options.firstSite.isSet())) {
+            throw new UserError("SIMULATED_TRADERS=true works neither with a TLS certificate nor at a second site");
+        }
         final List<String> processes = new ArrayList<>(List.of("node", "gateway", "ledger", "accounts"));
         if (exchange.ownVault()) {
             processes.add("vault");

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
+import io.unidatum.exchange.cli.demo.SimulatedTraders;
 import io.unidatum.exchange.cli.embedded.Distribution;
 import io.unidatum.exchange.cli.running.DataFolder;
 import java.nio.file.Path;
@@ -53,6 +54,8 @@ final class Welcome {
                     + "1001 to 1100");
             lines.add("  without credentials. ENABLE_TEST_ACCOUNTS=false switches this off.");
             lines.add("");
+            lines.add(simulatedTraders());
+            lines.add("");
             lines.add("Try it, in another terminal:");
             lines.add("");
             lines.addAll(trading());
@@ -74,6 +77,13 @@ final class Welcome {
         final Path script = Distribution.home().orElse(here).resolve("bin").resolve("exchange");
         final String dataDir = folder.root().equals(here.resolve("data")) ? "" : "DATA_DIR=" + folder.root() + " ";
         return dataDir + (script.startsWith(here) ? here.relativize(script) : script);
+    }
+
+    private String simulatedTraders() {
+        return options.gateway.ctx.simulatedTraders
+                ? "  SIMULATED TRADERS: test accounts " + SimulatedTraders.MAKER + " and " + SimulatedTraders.TAKER
+                        + " trade in every market, at made-up prices."
+                : "  For moving markets, start with SIMULATED_TRADERS=true.";
     }
 
     private List<String> trading() {

@@ -218,6 +218,16 @@ class SettingsTest {
     }
 
     @Test
+    void shouldRefuseSimulatedTradersWithoutTestAccounts() {
+        final Map<String, String> environment =
+                Map.of("DATA_DIR", folder.toString(), "SIMULATED_TRADERS", "true", "ENABLE_TEST_ACCOUNTS", "false");
+
+        assertThat(execute(environment, "run").err())
+                .contains("SIMULATED_TRADERS=true needs ENABLE_TEST_ACCOUNTS=true");
+        assertThat(folder.resolve("logs")).isEmptyDirectory();
+    }
+
+    @Test
     void shouldNotLetRunStartAnythingThatWouldRefuseItsSettings() {
         final Map<String, String> environment =
                 Map.of("DATA_DIR", folder.toString(), "CLUSTER_HEARTBEAT_TIMEOUT_MS", "5000", "MAIL_SERVER", "nowhere");

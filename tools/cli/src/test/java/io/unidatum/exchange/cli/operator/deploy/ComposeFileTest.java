@@ -98,7 +98,10 @@ class ComposeFileTest {
                 kept.removeAll(map(map(service).get("environment")).keySet()));
 
         kept.removeAll(OF_SITES);
-        assertThat(kept).containsExactly("INSTANCE", "POSTGRES_SSL_MODE", "REDIS_SENTINEL_MASTER", "REDIS_TLS");
+        // Only "run" starts simulated traders, so a gateway in a container must not announce them.
+        assertThat(kept)
+                .containsExactly(
+                        "INSTANCE", "POSTGRES_SSL_MODE", "REDIS_SENTINEL_MASTER", "REDIS_TLS", "SIMULATED_TRADERS");
     }
 
     @Test

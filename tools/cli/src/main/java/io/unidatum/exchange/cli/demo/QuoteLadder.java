@@ -1,0 +1,109 @@
+package io.unidatum.exchange.cli.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.protocol.Decimal8;
+import java.util.Random;
+import java.util.TreeMap;
+
+/**
+ * Generates the simulated orders of one market, around a mid price that takes a mean-reverting random walk.
+ *
+ * <p>A level keeps its quantity from one mass quote to the next, so the engine replaces only the few orders that
+ * changed. This matters because PostgreSQL keeps every order. Prices are counted in the instrument's steps. Not thread
+ * safe.
+ */
+final class QuoteLadder {
+    /** The number of price levels on each side. */
+    static final int LEVELS = 20;
+
+    /** The largest quote, as a multiple of the taker's largest order. */
+    private static final int QUOTE_SCALE = 10;
+
+    /** At this distance from the initial price, the walk always moves back towards it. */
+    private static final int MAX_DRIFT_STEPS = 200;
+
+    private static final int TAKER_REACH_STEPS = 3;
+
+    private final TreeMap<Long, Long> quantities = new TreeMap<>();
+    private final Instrument instrument;
+    private final long minQuantity;
+    private final long maxQuantity;
+    private final long initialMid;
+    private final Random random;
+    private long mid;
+
+    /** Starts at the market's last price, given the exchange's symbol and ticker responses. */
+    QuoteLadder(final JsonNode market, final JsonNode ticker, final Random random) {
+        this.random = random;
+        instrument = Instrument.of(market, ticker);
+        minQuantity = Decimal8.parse(market.path("min_quantity").asText());
+        maxQuantity = Decimal8.parse(market.path("max_quantity").asText());
+        initialMid = instrument.price() / instrument.step();
+        mid = initialMid;
+    }
+
+    /** Takes one step of the walk, and resizes one level. */
+    void move(final JsonNode ticker) {
+        // A user's order may have swept one side and now rest beyond it. Following it keeps the book two-sided.
+        if (ticker.path("bid").isTextual()) {
+            mid = Math.max(mid, Decimal8.parse(ticker.path("bid").asText()) / instrument.step());
+        }
+        if (ticker.path("ask").isTextual()) {
+            mid = Math.min(mid, Decimal8.parse(ticker.path("ask").asText()) / instrument.step());
+        }
+        if (random.nextInt(3) == 0) {
+            mid += mid - initialMid > random.nextInt(-MAX_DRIFT_STEPS, MAX_DRIFT_STEPS) ? -1 : 1;
+        }
+        mid = Math.max(initialMid / 2, Math.min(initialMid * 2, mid));
+        quantities.headMap(mid - LEVELS).clear();
+        quantities.tailMap(mid + LEVELS, false).clear();
+        quantities.remove(mid + (random.nextBoolean() ? 1 : -1) * (1 + random.nextInt(LEVELS / 2)));
+    }
+
+    /**
+     * Builds the maker's mass quote. The engine accepts all of its levels or none, so each side ends where its budget
+     * does. Budgets have 8 decimals.
+     */
+    ObjectNode massQuote(final long baseBudget, final long quoteBudget) {
+        final ObjectNode body = JsonNodeFactory.instance.objectNode();
+        addLevels(body.putArray("bids"), true, quoteBudget);
+        addLevels(body.putArray("asks"), false, baseBudget);
+        return body;
+    }
+
+    /** Builds a small order that crosses the spread and never rests. */
+    ObjectNode takerOrder(final boolean buy) {
+        final long price = (mid + (buy ? TAKER_REACH_STEPS : -TAKER_REACH_STEPS)) * instrument.step();
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("symbol", instrument.symbol())
+                .put("side", buy ? "buy" : "sell")
+                .put("type", "limit")
+                .put("time_in_force", "IOC")
+                .put("price", Decimal8.format(price))
+                .put("quantity", Decimal8.format(randomQuantity(instrument.maxLots())));
+    }
+
+    private void addLevels(final ArrayNode levels, final boolean buy, final long budget) {
+        double cost = 0;
+        for (int distance = 1; distance <= LEVELS; distance++) {
+            final long level = buy ? mid - distance : mid + distance;
+            final long price = level * instrument.step();
+            final long quantity =
+                    quantities.computeIfAbsent(level, key -> randomQuantity(QUOTE_SCALE * instrument.maxLots()));
+            cost += buy ? (double) quantity * price / Decimal8.ONE : quantity;
+            if (cost > budget) {
+                return;
+            }
+            levels.addArray().add(Decimal8.format(price)).add(Decimal8.format(quantity));
+        }
+    }
+
+    private long randomQuantity(final long maxLots) {
+        final long quantity = (1 + random.nextLong(maxLots)) * instrument.lot();
+        return Math.max(minQuantity, Math.min(maxQuantity, quantity));
+    }
+}

@@ -1,0 +1,110 @@
+package io.unidatum.exchange.cli.demo;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.rest.RestClient;
+import io.unidatum.exchange.cli.rest.RestRequest;
+import io.unidatum.exchange.runtime.Daemons;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Keeps the markets of a development exchange moving, from a background thread, until it is closed. Thread safe. */
+public final class SimulatedTraders implements AutoCloseable {
+    /** The test account that quotes both sides of every market. */
+    public static final long MAKER = 1052;
+
+    /**
+     * The test account that trades against the best prices. It shares one of the 8 default custody wallets with the
+     * maker, so their trades need no transfers, which would fill the development DeCoin node's memory within days.
+     */
+    public static final long TAKER = 1060;
+
+    private static final int MAX_BACKOFF_ROUNDS = 5;
+    private static final int CONNECTIONS = 2;
+
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Thread thread = Daemons.named("simulated-traders").newThread(this::run);
+    private final String host;
+    private final List<Integer> ports;
+    private final Duration interval;
+    private final Duration stopTimeout;
+    private final Consumer<String> events;
+
+    /**
+     * Creates the traders, which use no resources until they are started.
+     *
+     * @param ports the gateways' REST ports. After a failure, the traders move on to the next one.
+     * @param interval the pause between two rounds of trading.
+     * @param stopTimeout how long {@link #close} waits for the quotes to be cancelled.
+     * @param events receives messages for the console.
+     */
+    public SimulatedTraders(
+            final String host,
+            final List<Integer> ports,
+            final Duration interval,
+            final Duration stopTimeout,
+            final Consumer<String> events) {
+        this.host = host;
+        this.ports = List.copyOf(ports);
+        this.interval = interval;
+        this.stopTimeout = stopTimeout;
+        this.events = events;
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    /** Stops trading and cancels the quotes. If the exchange is unavailable, its dead-man timer cancels them later. */
+    @Override
+    public void close() {
+        closed.countDown();
+        try {
+            TimeUnit.MILLISECONDS.timedJoin(thread, stopTimeout.toMillis());
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        final List<RestClient> gateways = ports.stream()
+                .map(port -> new RestClient(host, port, CONNECTIONS))
+                .toList();
+        try {
+            tradeUntilClosed(gateways).call(new RestRequest("DELETE", "/api/v1/orders?all=true", MAKER, null, null));
+        } catch (final UserError ex) {
+            // The gateway has already stopped, which leaves the quotes to the dead-man timer.
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+        } finally {
+            gateways.forEach(RestClient::close);
+        }
+    }
+
+    /** Returns the gateway that is in use at the end. */
+    private RestClient tradeUntilClosed(final List<RestClient> gateways) throws InterruptedException {
+        final TradingRounds rounds = new TradingRounds(new Random(), events);
+        int gateway = 0;
+        int failures = 0;
+        do {
+            try {
+                rounds.play(gateways.get(gateway));
+                if (failures > 0) {
+                    events.accept("simulated traders have resumed");
+                }
+                failures = 0;
+            } catch (final RuntimeException ex) {
+                if (failures == 0 && closed.getCount() > 0) {
+                    events.accept("simulated traders are waiting for the exchange"
+                            + (ex instanceof UserError ? "" : ": " + ex));
+                }
+                failures = Math.min(MAX_BACKOFF_ROUNDS, failures + 1);
+                gateway = (gateway + 1) % gateways.size();
+            }
+        } while (!closed.await(interval.toMillis() * Math.max(1, failures), TimeUnit.MILLISECONDS));
+        return gateways.get(gateway);
+    }
+}
