@@ -43,17 +43,18 @@ public final class HeapModels {
 
     public static HeapModel node() {
         final Capacity bytesPerItem = Capacity.of(resource -> switch (resource) {
-            case ORDERS -> 560;
+            // An order that is alone at its price. One that shares a level takes 475 bytes.
+            case ORDERS -> 580;
             case ACCOUNTS -> 290;
             case BALANCES -> 48;
             case POSITIONS -> 180;
-            case API_KEYS -> 240;
+            case API_KEYS -> 300;
             case SPENDING_LIMITS -> 170;
             case CONNECTIONS -> 150;
             case WITHDRAWALS -> 400;
             // Cancels may exceed this limit by a quarter.
-            case REQUESTS -> 200;
-            case DEPOSIT_IDS -> 72;
+            case REQUESTS -> 185;
+            case DEPOSIT_IDS -> 64;
         });
         return new HeapModel(NODE_FIXED_BYTES, 32 * KIB, VOLUME_BYTES, bytesPerItem, NODE_HEADROOM_PERCENT);
     }
