@@ -9,11 +9,13 @@ import io.unidatum.exchange.audit.reconciliation.Reconciler;
 import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.client.BalancesPage;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
+import io.unidatum.exchange.testing.Repository;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -100,10 +102,12 @@ class ReconcilerTest {
     }
 
     @Test
-    void shouldFindNothingWhereEverythingAgrees() {
+    void shouldFindNothingWhereEverythingAgrees() throws IOException {
         final Report report = complete();
 
         assertThat(report.text()).contains("CLEAN").contains("4 balances of 2 accounts");
+        assertThat(Files.readString(Repository.file("docs/reconciliation.md")))
+                .contains(report.text().replaceFirst("\\d+ ms", "… ms"));
         assertThat(report.differences()).isEmpty();
         assertThat(report.exitCode()).isZero();
         assertThat(report.sequence()).isEqualTo(SEQUENCE);

@@ -81,7 +81,9 @@ class BinaryExampleTest {
             text.append(String.format("%02x", buffer.getByte(i)));
         }
         assertTrue(
-                Files.readString(Path.of("../docs/binary-api.md")).contains("```" + text + "\n```"),
+                Files.readString(Path.of("../docs/binary-api.md"))
+                        .replaceAll("(?m)^[> ] ", "")
+                        .contains(text + "\n"),
                 () -> "docs/binary-api.md must show:" + text);
     }
 

@@ -1,0 +1,89 @@
+package io.unidatum.exchange.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.protocol.SimpleOpenFraming;
+import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
+import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.order.CommandOutcomeEncoder;
+import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HexFormat;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Sends the manual's SBE commands for a test account, with a current {@code validUntil}. */
+final class TranscriptBinary implements Transcript.Peer, AutoCloseable {
+    private static final int BLOCK = SimpleOpenFraming.HEADER_LENGTH + MessageHeaderEncoder.ENCODED_LENGTH;
+
+    private final int port;
+    private RawBinaryClient client;
+
+    TranscriptBinary(final int port) {
+        this.port = port;
+    }
+
+    @Override
+    public void send(final String request) {
+        if (client == null) {
+            logOn();
+        }
+        final byte[] frame = parse(request);
+        new CommandHeaderEncoder()
+                .wrap(new UnsafeBuffer(frame), BLOCK)
+                .validUntil(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + 25_000));
+        client.write(frame);
+    }
+
+    @Override
+    public String receive(final String shown) {
+        final RawBinaryClient.Message message = client.next();
+        assertThat(message.templateId()).isEqualTo(CommandOutcomeEncoder.TEMPLATE_ID);
+        return format(RawBinaryClient.framed(message.buffer(), message.buffer().capacity()));
+    }
+
+    @Override
+    public String mask(final String response) {
+        final byte[] frame = parse(response);
+        if (frame.length >= BLOCK + CommandOutcomeEncoder.BLOCK_LENGTH) {
+            new CommandOutcomeEncoder()
+                    .wrap(new UnsafeBuffer(frame), BLOCK)
+                    .orderId(0)
+                    .firstSequence(0)
+                    .lastSequence(0)
+                    .time(0);
+        }
+        return format(frame);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.close(client);
+    }
+
+    private void logOn() {
+        try {
+            client = new RawBinaryClient(port);
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+        client.write(client.logon(0, null, ExchangeTestCluster.FIRST_ACCOUNT));
+        assertThat(client.next().templateId()).isEqualTo(LogonAcceptedDecoder.TEMPLATE_ID);
+    }
+
+    private static byte[] parse(final String hex) {
+        return HexFormat.of().parseHex(hex.replace(" ", ""));
+    }
+
+    private static String format(final byte[] frame) {
+        final StringBuilder text = new StringBuilder();
+        for (int i = 0; i < frame.length; i++) {
+            text.append(i % 32 == 0 ? "\n" : i % 8 == 0 ? "  " : " ")
+                    .append(HexFormat.of().toHexDigits(frame[i]));
+        }
+        return text.toString().strip();
+    }
+}
