@@ -1466,7 +1466,7 @@ components:
     Exit:
       type: object
       description: >-
-        An order of the other side that wakes up as the entry fills, for as much as has filled. A stop_loss needs
+        An order of the other side that is activated as the entry fills, for as much as has filled. A stop_loss needs
         stop_price; a take_profit with price alone is a limit order. With stop_price and no price it becomes a market
         order. Not in a batch. The entry's reject_if_triggered and keep_on_disconnect apply to it too. Its
         self_trade_prevention defaults to the one given for the entry, else to cancel_oldest for a stop_loss.
