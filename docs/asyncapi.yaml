@@ -3,7 +3,7 @@ info:
   title: Exchange streams
   version: "1"
   description: >-
-    Every message of the WebSocket API. docs/websocket-api.md explains how to use them. Ignore message types and fields
+    Every message of the WebSocket API. /docs/websocket-api explains how to use them. Ignore message types and fields
     that you do not know: more may be added. Schemas are in OpenAPI's dialect, since they share those of openapi.yaml.
 defaultContentType: application/json
 
@@ -348,7 +348,7 @@ components:
             channel: {type: string, enum: [level3]}
             snapshot: {type: boolean}
             previous_sequence: {type: integer, format: int64, description: "In updates. If it is not your sequence, subscribe again"}
-            checksum: {type: integer, format: int64, description: "Sum of the CRC-32 of all orders, as docs/market-data.md defines it"}
+            checksum: {type: integer, format: int64, description: "Sum of the CRC-32 of all orders, as /docs/market-data defines it"}
     Trades:
       summary: Trades, oldest first; a snapshot has the latest 50
       payload:

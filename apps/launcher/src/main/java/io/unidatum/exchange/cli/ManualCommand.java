@@ -26,7 +26,8 @@ public final class ManualCommand implements Runnable {
     @Override
     public void run() {
         // Accept addresses copied from an error message, a URL or a repository path.
-        final String[] parts = address.replaceFirst("^(.*/)?docs/", "").split("#", 2);
+        final String[] parts =
+                address.replaceFirst("^(.*/)?docs/([a-z]+/)?", "").split("#", 2);
         final String name = parts[0].replaceFirst("\\.md$", "").toLowerCase(Locale.ROOT);
         final List<String> page = DocsPages.markdown(name)
                 .orElseThrow(() -> new UserError("the manual has no page '" + name + "': 'exchange manual' lists them"))

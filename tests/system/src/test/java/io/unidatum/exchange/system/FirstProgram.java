@@ -22,7 +22,7 @@ record FirstProgram(String source, String command, String output) {
     private static final Pattern OUTPUT = Pattern.compile("(?s)It prints:\n\n```\n(.*?)```\n");
 
     static FirstProgram of(final String page) throws IOException {
-        final String text = Files.readString(Path.of("../../docs").resolve(page));
+        final String text = Files.readString(Path.of("../..").resolve(page));
         return new FirstProgram(first(SOURCE, text), first(COMMAND, text), first(OUTPUT, text));
     }
 

@@ -25,7 +25,7 @@ record ManualPage(Path file, String prose, List<String> code) {
     static List<ManualPage> all() throws IOException {
         final List<ManualPage> pages = new ArrayList<>();
         for (final String folder : List.of("", "docs", "deploy/observability")) {
-            try (Stream<Path> files = Files.list(ROOT.resolve(folder))) {
+            try (Stream<Path> files = Files.walk(ROOT.resolve(folder), folder.equals("docs") ? 2 : 1)) {
                 files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(file -> pages.add(read(file)));
             }
         }

@@ -113,6 +113,7 @@ class ManualTest {
     void shouldPrintAPageASectionOrARowAndSayWhatIsMissing() {
         assertThat(manual()).contains("## Operators", "(errors.md)");
         assertThat(manual("docs/errors.md")).startsWith("# Errors").contains("## FIX");
+        assertThat(manual("docs/developers/errors.md")).isEqualTo(manual("errors"));
         assertThat(manual("/docs/rest-api#authentication"))
                 .startsWith("## Authentication")
                 .contains("X-Signature")

@@ -15,15 +15,13 @@ import java.util.regex.Pattern;
  * @param endOfLife the end-of-life date, or null if none is planned.
  */
 record Schemas(String version, LocalDate deprecated, LocalDate endOfLife) {
-    private static final int NOTICE_MONTHS = 6;
     private static final Pattern SCHEMA = Pattern.compile("[^/]+\\.yaml|(sbe|fix)/.+");
     private static final Pattern SBE_VERSION =
             Pattern.compile("<sbe:messageSchema[^>]* id=\"(\\d+)\" version=\"(\\d+)\"");
 
     Schemas {
-        if (endOfLife != null && (deprecated == null || endOfLife.isBefore(deprecated.plusMonths(NOTICE_MONTHS)))) {
-            throw new IllegalArgumentException("schemas.md: deprecate " + version + " at least " + NOTICE_MONTHS
-                    + " months before its end of life");
+        if (endOfLife != null && (deprecated == null || endOfLife.isBefore(deprecated))) {
+            throw new IllegalArgumentException("schemas.md: deprecate " + version + " before its end of life");
         }
     }
 

@@ -40,9 +40,19 @@ final class Sources {
         try (Stream<Path> files = Files.walk(docs)) {
             files.map(file -> docs.relativize(file).toString())
                     .filter(name -> name.matches(SERVED))
-                    .forEach(name -> served.put("docs/" + name, name));
+                    .forEach(name -> add(served, name));
         }
         served.put("docs/README.md", Contents.INDEX + ".md");
         return served;
+    }
+
+    /** A page's address omits its folder, so that links to it survive a regrouping of the manual. */
+    private static void add(final Map<String, String> served, final String path) {
+        final String address =
+                path.endsWith(".md") ? Path.of(path).getFileName().toString() : path;
+        if (served.containsValue(address)) {
+            throw new IllegalArgumentException("two pages are named " + address + ": rename one of them");
+        }
+        served.put("docs/" + path, address);
     }
 }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the documentation that gateways serve. */
 class DocsBuilderTest {
@@ -124,17 +125,28 @@ class DocsBuilderTest {
     }
 
     @Test
-    void shouldRefuseAnEndOfLifeWithoutSixMonthsOfNotice() {
+    void shouldRefuseAnEndOfLifeBeforeTheDeprecation() {
         final String table = "# Versions\n|version|deprecated|end of life|\n|-|-|-|\n|`v1`|%s|2030-07-01|\n";
 
-        assertThat(Schemas.of(new Page("", table.formatted("2030-01-01")))
+        assertThat(Schemas.of(new Page("", table.formatted("2030-06-30")))
                         .index(Map.of())
                         .toString())
-                .contains("deprecated=2030-01-01", "end_of_life=2030-07-01");
-        for (final String deprecated : List.of("no", "2030-01-02")) {
+                .contains("deprecated=2030-06-30", "end_of_life=2030-07-01");
+        for (final String deprecated : List.of("no", "2030-07-02")) {
             assertThatThrownBy(() -> Schemas.of(new Page("", table.formatted(deprecated))))
-                    .hasMessageContaining("at least 6 months");
+                    .hasMessageContaining("deprecate v1 before its end of life");
         }
+    }
+
+    @Test
+    void shouldServeAPageByItsNameInAnyFolderAndRefuseTwoWithOneName(@TempDir final Path repository)
+            throws IOException {
+        final Path folder = Files.createDirectories(repository.resolve("docs/traders"));
+        Files.createFile(folder.resolve("page.md"));
+        assertThat(Sources.of(repository)).containsEntry("docs/traders/page.md", "page.md");
+
+        Files.createFile(folder.resolveSibling("page.md"));
+        assertThatThrownBy(() -> Sources.of(repository)).hasMessageContaining("two pages are named page.md");
     }
 
     @Test

@@ -46,8 +46,8 @@ class OrderEnumsTest {
                 .map(value -> Pattern.compile("\\b" + value.name() + "\\b", Pattern.CASE_INSENSITIVE))
                 .toList();
 
-        for (final String page : List.of("matching.md", "rest-api.md", "openapi.yaml")) {
-            final String text = Files.readString(Path.of("../docs", page));
+        for (final String page : List.of("docs/matching.md", "docs/rest-api.md", "docs/openapi.yaml")) {
+            final String text = Files.readString(Path.of("..", page));
             assertThat(words).as(page).allMatch(word -> word.matcher(text).find());
         }
     }
