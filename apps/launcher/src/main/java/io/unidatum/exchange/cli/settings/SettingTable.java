@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -28,9 +29,9 @@ public final class SettingTable {
     private static final String CONTAINERS_MARKDOWN = """
 
             ## Containers
-            The [Compose file](containers.md) and its make targets read these variables as well, from the environment or
-            `.env.exchange`. They pass the settings above on to the containers, except for those of `run` and those that
-            say where something is.
+            The [Compose file](containers.md) and its make targets read these variables as well, from the
+            environment or `.env.exchange`. They pass the settings above on to the containers, except for those of `run`
+            and those that say where something is.
 
             | variable | default | what it does |
             |---|---|---|
@@ -56,6 +57,11 @@ public final class SettingTable {
     public record Entry(SettingField setting, List<String> users, List<String> observers) {
         public String name() {
             return setting.name();
+        }
+
+        /** Observers accept most settings just to locate the exchange, so they count only if there are no users. */
+        List<String> commands() {
+            return users.isEmpty() ? observers : users;
         }
 
         /** The default as text; empty if there is none. */
@@ -109,22 +115,46 @@ public final class SettingTable {
     /** The documentation page in Markdown. */
     public String markdown() {
         final StringBuilder out = new StringBuilder(resource("configuration-head.md"));
-        for (final Entry entry : entries) {
-            out.append("| `").append(entry.name()).append("` | ");
-            out.append(entry.defaultText().map(text -> "`" + text + "`").orElse(""))
-                    .append(" | ");
-            out.append(entry.allowed()).append(" | ");
-            out.append(entry.description().replace("|", "\\|")).append(" | ");
-            // Observers accept most settings just to locate the exchange, so list them only if there are no users.
-            out.append(String.join(", ", entry.users().isEmpty() ? entry.observers() : entry.users()))
-                    .append(" |\n");
-        }
+        entries.stream()
+                .collect(Collectors.groupingBy(SettingTopic::of, LinkedHashMap::new, Collectors.toList()))
+                .forEach((heading, section) -> appendSection(out, heading, section));
         out.append(CONTAINERS_MARKDOWN);
         for (final ContainerSetting setting : ContainerSetting.ALL) {
             final String text = setting.defaultText().isEmpty() ? "" : "`" + setting.defaultText() + "`";
             out.append(String.format("| `%s` | %s | %s |%n", setting.name(), text, setting.description()));
         }
         return out.toString();
+    }
+
+    /** Names the commands that use the whole section once, and any others in a column. */
+    private static void appendSection(final StringBuilder out, final String heading, final List<Entry> section) {
+        final List<String> common = new ArrayList<>(section.get(0).commands());
+        section.forEach(entry -> common.retainAll(entry.commands()));
+        final boolean hasOthers = section.stream().anyMatch(entry -> !common.containsAll(entry.commands()));
+
+        out.append("\n### ").append(heading).append('\n');
+        if (!common.isEmpty()) {
+            out.append("Used by: ").append(String.join(", ", common)).append(".\n\n");
+        }
+        out.append("| setting | default | must be | what it does |");
+        if (hasOthers) {
+            out.append(common.isEmpty() ? " used by |" : " also used by |");
+        }
+        out.append("\n|").append("---|".repeat(hasOthers ? 5 : 4)).append('\n');
+        for (final Entry entry : section) {
+            out.append("| `%s` | %s | %s | %s |"
+                    .formatted(
+                            entry.name(),
+                            entry.defaultText().map(text -> "`" + text + "`").orElse(""),
+                            entry.allowed(),
+                            entry.description().replace("|", "\\|")));
+            if (hasOthers) {
+                out.append(entry.commands().stream()
+                        .filter(command -> !common.contains(command))
+                        .collect(Collectors.joining(", ", " ", " |")));
+            }
+            out.append('\n');
+        }
     }
 
     /** The text of an example settings file. */

@@ -280,9 +280,9 @@ class SettingsTest {
     void shouldNameACommandForEverySetting() {
         final SettingTable table = SettingTable.of(ExchangeCommand.commandLine(SettingSource.load(Map.of())));
 
-        assertThat(table.markdown())
-                .contains("| admin, desk, status, monitor |")
-                .doesNotContain("|  |\n");
+        assertThat(table.markdown()).contains("### Administration\nUsed by: admin.", "| desk, status, monitor |");
+        assertThat(table.entries())
+                .allSatisfy(entry -> assertThat(entry.commands()).isNotEmpty());
     }
 
     @Test
