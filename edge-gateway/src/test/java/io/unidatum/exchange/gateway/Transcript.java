@@ -29,9 +29,10 @@ final class Transcript {
     private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|\\b\\d{13}\\b");
 
     /** Matches neither quotes nor null, so a value that changes its type is still a difference. */
-    private static final Pattern GENERATED = Pattern.compile("(\"(?:\\w*sequence|secret|api_key|orderId|tradeId"
+    private static final Pattern GENERATED = Pattern.compile("(\"(?:\\w*sequence|next_before|secret|api_key"
+            + "|version|orderId"
             + "|(?:order|trade|request|connection|webhook|deposit|withdrawal|transfer|transaction)_id)\":\"?"
-            + "|#[a-z-]+=)(?!null\\b)[\\w+/=-]+");
+            + "|#[a-z-]+=)(?!null\\b)[\\w+/=.-]+");
 
     private final Map<String, Peer> peers;
     private int responses;

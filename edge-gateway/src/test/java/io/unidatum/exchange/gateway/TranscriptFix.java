@@ -29,10 +29,10 @@ final class TranscriptFix implements Transcript.Peer, AutoCloseable {
         return Objects.requireNonNull(client.read(), "the gateway closed the session");
     }
 
-    /** Hides times, BodyLength, CheckSum, ExecID, OrderID, TradeID and the session's UUID. */
+    /** Hides times, BodyLength, CheckSum, ExecID, OrderID and TradeID. */
     @Override
     public String mask(final String response) {
-        return response.replaceAll("\\|(9|10|17|37|1003|25037)=[^|]+", "|$1=*").replaceAll("=\\d{8}-[\\d:.]+", "=TIME");
+        return response.replaceAll("\\|(9|10|17|37|1003)=[^|]+", "|$1=*").replaceAll("=\\d{8}-[\\d:.]+", "=TIME");
     }
 
     @Override
