@@ -17,8 +17,8 @@ final class SettingTopic {
             Map.entry("WEBHOOKS_.*", "Webhooks"),
             Map.entry("POSTGRES_.*", "PostgreSQL"),
             Map.entry("REDIS_.*", "Redis"),
-            Map.entry("DECOIN_GATE_.*", "DeCoin gate"),
-            Map.entry("VAULT_.*|NETWORKS_FILE", "Vault and networks"),
+            Map.entry("DECOIN_GATE_(?!URL).*", "DeCoin gate"),
+            Map.entry("VAULT_(?!URL).*|NETWORKS_FILE", "Vault and networks"),
             Map.entry(".*_HEAP_MB", "Heaps"));
 
     private static final Map<String, String> BY_COMMAND = Map.of(
