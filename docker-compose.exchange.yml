@@ -1,5 +1,5 @@
 # The whole exchange in containers: a development deployment as it stands, a production one together with
-# deploy/production.yml ('make -f Makefile.exchange prod'). docs/containers.md explains both, .env.exchange.example has
+# deploy/production.yml ('make -f Makefile.exchange prod'). docs/operators/containers.md explains both, .env.exchange.example has
 # every variable. Works with 'docker compose' and with 'docker-compose' from 1.29 on.
 #
 # Each process has a fixed address in the inner network: Aeron resolves names when it connects, and the name of a
@@ -591,7 +591,7 @@ services:
       - postgres-secrets:/secrets:ro
       - ./deploy/postgres/replication.sh:/docker-entrypoint-initdb.d/replication.sh:ro
 
-  # Has every commit of the primary before that is answered. docs/operations.md: what to do when one of them is lost.
+  # Has every commit of the primary before that is answered. docs/operators/operations.md: what to do when one of them is lost.
   postgres-standby:
     <<: *postgres
     depends_on:

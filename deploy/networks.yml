@@ -1,5 +1,5 @@
 # What an exchange with networks such as Bitcoin and Ethereum has besides: deploy/exchange adds this file where
-# NETWORKS_FILE is set. docs/containers.md says what to prepare.
+# NETWORKS_FILE is set. docs/operators/containers.md says what to prepare.
 
 x-reader: &reader
   environment:

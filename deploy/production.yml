@@ -1,5 +1,5 @@
 # What a production deployment does otherwise; used together with docker-compose.exchange.yml, by
-# 'make -f Makefile.exchange prod'. docs/containers.md says what to prepare.
+# 'make -f Makefile.exchange prod'. docs/operators/containers.md says what to prepare.
 
 x-production: &production
   JVM_PROFILE: ${JVM_PROFILE:-server}
@@ -23,7 +23,7 @@ x-process: &process
     resources:
       limits: {memory: "${GATEWAY_MEMORY:-4g}"}
 
-# The settings of docs/database.md. Who connects and who changes tables is logged, as docs/security.md wants it.
+# The settings of docs/operators/database.md. Who connects and who changes tables is logged, as docs/operators/security.md wants it.
 x-postgres: &postgres
   command:
     - postgres

@@ -138,7 +138,7 @@
         <targetPath>io/unidatum/exchange/cli/console</targetPath>
       </resource>
       <resource>
-        <directory>../../docs</directory>
+        <directory>../../docs/operators</directory>
         <includes>
           <include>runbook.md</include>
         </includes>

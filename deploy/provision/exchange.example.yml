@@ -1,4 +1,4 @@
-# An exchange on three hosts. Run 'provision' again after each change; docs/provision.md has the other keys.
+# An exchange on three hosts. Run 'provision' again after each change; docs/operators/provision.md has the other keys.
 
 # Addresses in the internal network: the hosts, which must keep this order, and this machine.
 nodes: [10.77.0.1, 10.77.0.2, 10.77.0.3]

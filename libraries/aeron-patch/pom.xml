@@ -18,7 +18,7 @@
   </licenses>
 
   <properties>
-    <!-- The patches address lines by number, so they apply to exactly these sources. See docs/consensus.md. -->
+    <!-- The patches address lines by number, so they apply to exactly these sources. See docs/contributors/consensus.md. -->
     <cluster.sources.sha256>e07b5f1e2bd581c5a4d41f18e15160b6887773413dd6624628dafe70116a6de9</cluster.sources.sha256>
     <cluster.classes.sha256>4c5ca12031b9c151af24951ffe320ccc58e61581ea7968a61ef795370bdc01d7</cluster.classes.sha256>
     <archive.sources.sha256>656be863801fe00119b4a76e0efc71ab110fd076d20ff761108cc4ce098e4163</archive.sources.sha256>
@@ -102,7 +102,7 @@
                   <attribute name="jar"/>
                   <attribute name="sha256"/>
                   <sequential>
-                    <fail message="@{jar} does not have the pinned SHA-256 checksum: see docs/consensus.md">
+                    <fail message="@{jar} does not have the pinned SHA-256 checksum: see docs/contributors/consensus.md">
                       <condition>
                         <not><checksum file="@{jar}" algorithm="SHA-256" property="@{sha256}"/></not>
                       </condition>

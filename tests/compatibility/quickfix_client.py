@@ -23,8 +23,8 @@ TIMEOUT = 40
 
 
 def settings(folder):
-    """Those that docs/fix-api.md shows, for two sessions that begin anew."""
-    text = re.search(r"```ini\n(.*?)```", (ROOT / "docs" / "fix-api.md").read_text(), re.DOTALL).group(1)
+    """Those that docs/developers/fix-api.md shows, for two sessions that begin anew."""
+    text = re.search(r"```ini\n(.*?)```", (ROOT / "docs" / "developers" / "fix-api.md").read_text(), re.DOTALL).group(1)
     text = re.sub(r"SocketConnectHost=.*", f"SocketConnectHost={HOST}", text)
     text = re.sub(r"SocketConnectPort=.*", f"SocketConnectPort={PORT}", text)
     text = re.sub(r"DataDictionary=", f"DataDictionary={ROOT}/", text)

@@ -1,11 +1,11 @@
-"""The settings that docs/clients.md shows, with the addresses and keys that run-clients found."""
+"""The settings that docs/developers/clients.md shows, with the addresses and keys that run-clients found."""
 
 import json
 import os
 import pathlib
 import re
 
-MANUAL = pathlib.Path(__file__).resolve().parents[2] / "docs" / "clients.md"
+MANUAL = pathlib.Path(__file__).resolve().parents[2] / "docs" / "developers" / "clients.md"
 REST = os.environ["EXCHANGE_REST"]
 WEBSOCKET = os.environ["EXCHANGE_WS"]
 KEY, SECRET = os.environ["CLIENT_KEY"], os.environ["CLIENT_SECRET"]

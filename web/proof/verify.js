@@ -1,4 +1,4 @@
-// Checks statements and proofs as docs/proof-of-reserves.md describes them. Whatever is wrong throws, with the reason.
+// Checks statements and proofs as docs/traders/proof-of-reserves.md describes them. Whatever is wrong throws, with the reason.
 
 import { units } from '../decimal.js';
 import { t } from '../texts.js';

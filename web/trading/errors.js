@@ -1,4 +1,4 @@
-// Explains the error codes of docs/errors.md in the page's language.
+// Explains the error codes of docs/developers/errors.md in the page's language.
 
 import { language, t } from './texts.js';
 

@@ -1,4 +1,4 @@
-# docs/kubernetes.md explains the chart. Secrets are no values: 'install' makes them, and Helm never sees them.
+# docs/operators/kubernetes.md explains the chart. Secrets are no values: 'install' makes them, and Helm never sees them.
 
 # The exchange's image in your registry; the tag defaults to the chart's appVersion.
 image: {repository: "", tag: ""}
@@ -15,11 +15,11 @@ settings:
   # Your DeCoin node, or none.
   DECOIN_NODE_URL: ""
   JVM_PROFILE: server
-  # With a larger heap, raise the process's memory below by as much: docs/capacity.md.
+  # With a larger heap, raise the process's memory below by as much: docs/operators/capacity.md.
   # GATEWAY_HEAP_MB: 2304
   FILE_SYNC_LEVEL: 1
   LOG_FORMAT: json
-  # Publishes totals and addresses once a minute: docs/proof-of-reserves.md.
+  # Publishes totals and addresses once a minute: docs/traders/proof-of-reserves.md.
   # PROOF_INTERVAL_S: 60
 
 # Memory includes Aeron's shared memory. Each takes nodeSelector and tolerations. 'secrets' restarts a process when it

@@ -17,7 +17,8 @@ def check(event, arguments):
         return
     host = host.decode() if isinstance(host, bytes) else host
     if host not in ALLOWED:
-        print(f"clients: asked for {host}: its address is missing in docs/clients.md", file=sys.stderr, flush=True)
+        message = f"clients: asked for {host}: its address is missing in docs/developers/clients.md"
+        print(message, file=sys.stderr, flush=True)
         os._exit(3)
 
 

@@ -1,4 +1,4 @@
-# The alerts of docs/runbook.md, under its names; a test compares the two.
+# The alerts of docs/operators/runbook.md, under its names; a test compares the two.
 # severity: page wakes somebody, ticket can wait for the morning.
 groups:
   - name: nodes
@@ -10,14 +10,14 @@ groups:
         labels: {severity: page}
         annotations:
           summary: 'Node {{ $labels.instance }} is not part of the cluster'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
       - alert: NoLeader
         expr: (max(exchange_node_role{state="LEADER"}) or vector(0)) == 0
         for: 5s
         labels: {severity: page}
         annotations:
           summary: 'The cluster has no leader: orders are refused'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
       - alert: ElectionWithoutFault
         # every node up and running for 10 min
         expr: >-
@@ -27,14 +27,14 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: 'There was an election although no process has ended'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
       - alert: ServiceStandsStill
         expr: exchange_node_facts_age_ms > 3000
         for: 5s
         labels: {severity: page}
         annotations:
           summary: 'The state machine of {{ $labels.instance }} does not respond'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
       - alert: JournalBehind
         # it never gets beyond 8 MiB: then the state machine waits
         expr: exchange_node_journal_lag_bytes > 4 * 1024 * 1024
@@ -42,14 +42,14 @@ groups:
         labels: {severity: page}
         annotations:
           summary: 'The archive of {{ $labels.instance }} records the journal slowly'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
       - alert: ClockSkew
         expr: exchange_node_clock_skew_ms > 1000 or exchange_node_clock_skew_ms < -1000
         for: 10s
         labels: {severity: ticket}
         annotations:
           summary: 'The clock of {{ $labels.instance }}, or the leader''s, is wrong by {{ $value }} ms'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
       - alert: SnapshotTooOld
         # twice SNAPSHOT_INTERVAL_S: change it with the setting
         expr: exchange_node_snapshot_age_seconds > 2 * 3600
@@ -57,26 +57,26 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: 'The newest snapshot of {{ $labels.instance }} is {{ $value | humanizeDuration }} old'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
       - alert: SnapshotPause
         expr: exchange_node_snapshot_pause_ms > 500 and exchange_node_snapshot_age_seconds < 300
         labels: {severity: ticket}
         annotations:
           summary: 'Matching paused for {{ $value }} ms for a snapshot on {{ $labels.instance }}'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
       - alert: AnswersDropped
         expr: increase(exchange_node_egress_dropped_total[5m]) > 0
         labels: {severity: ticket}
         annotations:
           summary: 'A gateway or adapter does not read the responses of {{ $labels.instance }}'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
       - alert: TooManySessions
         expr: exchange_node_sessions > 180
         for: 1m
         labels: {severity: ticket}
         annotations:
           summary: '{{ $value }} sessions with the cluster, of 200'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
       - alert: FileDamaged
         # Beside two sound nodes it exits within seconds and copies their data: that needs nobody
         expr: exchange_node_file_damaged == 1
@@ -84,20 +84,20 @@ groups:
         labels: {severity: page}
         annotations:
           summary: '{{ $labels.instance }} has a damaged file, and cannot replace it while another node is down or damaged'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
       - alert: DiskScarce
         expr: exchange_node_disk_scarce == 1
         for: 1m
         labels: {severity: page}
         annotations:
           summary: 'The disk of {{ $labels.instance }} is nearly full'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
       - alert: OrderEntrySuspended
         expr: max(exchange_node_order_entry_suspended) == 1
         labels: {severity: page}
         annotations:
           summary: 'New orders are refused because the nodes'' disks are full'
-          runbook: docs/runbook.md#nodes
+          runbook: docs/operators/runbook.md#nodes
   - name: gateways-and-market-data
     rules:
       - alert: GatewayDown
@@ -106,7 +106,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: 'Gateway {{ $labels.instance }} does not answer'
-          runbook: docs/runbook.md#gateways-and-market-data
+          runbook: docs/operators/runbook.md#gateways-and-market-data
       - alert: OrdersRefused
         # not while markets are halted: then it serves; gateways of an older build do not say so
         expr: exchange_gateway_accepting_orders == 0 unless exchange_gateway_serving == 1
@@ -114,56 +114,56 @@ groups:
         labels: {severity: page}
         annotations:
           summary: 'Gateway {{ $labels.instance }} does not accept orders'
-          runbook: docs/runbook.md#gateways-and-market-data
+          runbook: docs/operators/runbook.md#gateways-and-market-data
       - alert: ServerErrors
         expr: exchange:errors:ratio_rate5m > 0.01 and sum(rate(exchange_gateway_requests_total{status=~"5.."}[5m])) > 0.1
         for: 2m
         labels: {severity: page}
         annotations:
           summary: '{{ $value | humanizePercentage }} of the REST requests fail with 5xx'
-          runbook: docs/runbook.md#gateways-and-market-data
+          runbook: docs/operators/runbook.md#gateways-and-market-data
       - alert: SlowOrders
         expr: exchange:order_entry_seconds:p99 > 0.25
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: 'One order in a hundred takes more than {{ $value | humanizeDuration }}'
-          runbook: docs/runbook.md#gateways-and-market-data
+          runbook: docs/operators/runbook.md#gateways-and-market-data
       - alert: GatewayBehind
         expr: exchange_gateway_lag_events > 10000
         for: 30s
         labels: {severity: ticket}
         annotations:
           summary: 'Reads at {{ $labels.instance }} are {{ $value }} events behind'
-          runbook: docs/runbook.md#gateways-and-market-data
+          runbook: docs/operators/runbook.md#gateways-and-market-data
       - alert: MarketDataDown
         expr: up{job="market-data"} == 0 or exchange_market_data_journal_up == 0
         for: 30s
         labels: {severity: page}
         annotations:
           summary: 'Market data publisher {{ $labels.instance }} does not publish'
-          runbook: docs/runbook.md#gateways-and-market-data
+          runbook: docs/operators/runbook.md#gateways-and-market-data
       - alert: AccountsDown
         expr: up{job="accounts"} == 0
         for: 30s
         labels: {severity: page}
         annotations:
           summary: 'Nobody can log in: accounts at {{ $labels.instance }} does not answer'
-          runbook: docs/runbook.md#gateways-and-market-data
+          runbook: docs/operators/runbook.md#gateways-and-market-data
       - alert: RedisDown
         expr: exchange_market_data_redis_up == 0
         for: 1m
         labels: {severity: ticket}
         annotations:
           summary: '{{ $labels.instance }} cannot write to Redis'
-          runbook: docs/runbook.md#gateways-and-market-data
+          runbook: docs/operators/runbook.md#gateways-and-market-data
       - alert: WebhooksStalled
         expr: exchange_webhooks_up == 0
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: 'The webhook sender at {{ $labels.instance }} gets no work from a gateway'
-          runbook: docs/runbook.md#gateways-and-market-data
+          runbook: docs/operators/runbook.md#gateways-and-market-data
   - name: ledger-settlement-reconciliation
     rules:
       - alert: NoActiveLedger
@@ -172,7 +172,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: 'No ledger adapter writes to PostgreSQL'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: AdapterDown
         # With the last ledger gone NoActiveLedger sounds, too
         expr: up{job=~"ledger|decoin-gate|vault|webhooks"} == 0
@@ -180,27 +180,27 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: 'The {{ $labels.job }} at {{ $labels.instance }} does not answer'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: LedgerBehind
         expr: exchange_ledger_lag_ms > 30000
         for: 1m
         labels: {severity: ticket}
         annotations:
           summary: 'PostgreSQL is {{ $value }} ms behind the exchange'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: PostgresDown
         expr: exchange_ledger_postgres_up == 0
         for: 1m
         labels: {severity: page}
         annotations:
           summary: '{{ $labels.instance }} cannot write to PostgreSQL'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: SettlementStopped
         expr: exchange_settlement_state{state="STOPPED"} == 1
         labels: {severity: page}
         annotations:
           summary: 'Settlement has stopped and needs a decision'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: SettlementWaits
         # A ledger adapter that stands by waits for its turn, not for the DeCoin node.
         expr: exchange_settlement_state{state="WAITING"} == 1 and on (instance) exchange_ledger_role{state="ACTIVE"} == 1
@@ -208,21 +208,21 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: 'Settlement has waited for the DeCoin node for 10 min'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: TransfersStuck
         expr: exchange_settlement_stuck_transfers > 0
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: '{{ $value }} transfers are not confirmed'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: CustodyShortage
         expr: exchange_settlement_shortage > 0
         for: 1m
         labels: {severity: page}
         annotations:
           summary: 'The wallets hold {{ $value }} base units of DEC less than customers own'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: NetworkDegraded
         # A ledger adapter that stands by leaves networks alone.
         expr: exchange_network_up == 0 and on (instance) exchange_ledger_role{state="ACTIVE"} == 1
@@ -230,46 +230,46 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: 'Something on {{ $labels.network }} has waited for 10 min, or its reserve for fees is low'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: NetworkAlarm
         expr: exchange_network_alarm > 0
         labels: {severity: page}
         annotations:
           summary: 'Money on {{ $labels.network }} is in danger'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: ItemsHeld
         expr: exchange_held_items > 0
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: 'A {{ $labels.kind }} has been held for 5 min'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: WithdrawalsPaused
         expr: exchange_withdrawals_paused > 0
         labels: {severity: page}
         annotations:
           summary: 'A shortfall has paused the withdrawals of an asset'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: ReconciliationDifference
         expr: exchange_reconciliation_differences > 0
         labels: {severity: page}
         annotations:
           summary: 'Reconciliation found {{ $value }} differences'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: ReconciliationUnfinished
         expr: exchange_reconciliation_clean == 0
         for: 15m
         labels: {severity: page}
         annotations:
           summary: 'No reconciliation has finished cleanly for 15 min'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: ReconciliationOld
         expr: min(exchange_reconciliation_age_seconds) > 3600
         for: 1m
         labels: {severity: ticket}
         annotations:
           summary: 'The last reconciliation finished {{ $value | humanizeDuration }} ago'
-          runbook: docs/runbook.md#ledger-settlement-reconciliation
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
   - name: every-process
     rules:
       - alert: BackupTooOld
@@ -279,7 +279,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: 'Backups at {{ $labels.instance }} have not succeeded for two hours, or do not run'
-          runbook: docs/runbook.md#every-process
+          runbook: docs/operators/runbook.md#every-process
       - alert: SecondSiteBehind
         # Only the standby beside the replica has a PostgreSQL to follow
         expr: >-
@@ -289,35 +289,35 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: 'The second site is more than a second behind, or a standby or the witness does not run'
-          runbook: docs/runbook.md#every-process
+          runbook: docs/operators/runbook.md#every-process
       - alert: LeaseAtRisk
         expr: exchange_lease_renewed == 0 or exchange_lease_standbys_missing > 0 or exchange_witness_enrolled == 0
         for: 1m
         labels: {severity: ticket}
         annotations:
           summary: '{{ $labels.job }} {{ $labels.instance }}: {{ or $labels.grantor "a grantor" }} does not renew the lease of the first site'
-          runbook: docs/runbook.md#every-process
+          runbook: docs/operators/runbook.md#every-process
       - alert: WorkerStuck
         expr: exchange_worker_stuck > 0
         for: 30s
         labels: {severity: page}
         annotations:
           summary: '{{ $labels.job }} {{ $labels.instance }}: the worker {{ $labels.worker }} is stuck'
-          runbook: docs/runbook.md#every-process
+          runbook: docs/operators/runbook.md#every-process
       - alert: LongCollections
         expr: sum by (instance, job) (rate(jvm_gc_pause_seconds_sum[1m])) > 0.1
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: '{{ $labels.job }} {{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time on garbage collection'
-          runbook: docs/runbook.md#every-process
+          runbook: docs/operators/runbook.md#every-process
       - alert: FilesRunOut
         expr: process_files_open_files / process_files_max_files > 0.8
         for: 1m
         labels: {severity: ticket}
         annotations:
           summary: '{{ $labels.job }} {{ $labels.instance }} has {{ $value | humanizePercentage }} of its files open'
-          runbook: docs/runbook.md#every-process
+          runbook: docs/operators/runbook.md#every-process
 
   - name: capacity
     rules:
@@ -328,7 +328,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: 'The exchange uses {{ $value | humanizePercentage }} of its limit of {{ $labels.resource }}'
-          runbook: docs/runbook.md#capacity
+          runbook: docs/operators/runbook.md#capacity
       - alert: ConnectionsNearlyFull
         expr: >-
           (exchange_gateway_sockets{kind!="overflow"} / exchange_gateway_sockets_limit
@@ -339,18 +339,18 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: 'Gateway {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its limit for {{ $labels.kind }}'
-          runbook: docs/runbook.md#capacity
+          runbook: docs/operators/runbook.md#capacity
       - alert: HeapTooSmall
         expr: exchange_heap_needed_bytes > exchange_heap_max_bytes
         for: 1m
         labels: {severity: ticket}
         annotations:
           summary: '{{ $labels.job }} {{ $labels.instance }} needs a heap of {{ $value | humanize1024 }}B'
-          runbook: docs/runbook.md#capacity
+          runbook: docs/operators/runbook.md#capacity
       - alert: HeapStarved
         expr: exchange_heap_starved == 1
         for: 1m
         labels: {severity: page}
         annotations:
           summary: '{{ $labels.job }} {{ $labels.instance }} is out of heap'
-          runbook: docs/runbook.md#capacity
+          runbook: docs/operators/runbook.md#capacity

@@ -14,7 +14,7 @@ tests:
         eval_time: 90s
         exp_alerts:
           - exp_labels: {job: node, instance: a, severity: page}
-            exp_annotations: {summary: Node a is not part of the cluster, runbook: 'docs/runbook.md#nodes'}
+            exp_annotations: {summary: Node a is not part of the cluster, runbook: 'docs/operators/runbook.md#nodes'}
 
   - name: a node that keeps running with a damaged file; one that replaces it is no alert
     interval: 5s
@@ -29,7 +29,7 @@ tests:
           - exp_labels: {job: node, instance: a, severity: page}
             exp_annotations:
               summary: a has a damaged file, and cannot replace it while another node is down or damaged
-              runbook: docs/runbook.md#nodes
+              runbook: docs/operators/runbook.md#nodes
 
   - name: no leader for more than 5 s
     interval: 5s
@@ -46,7 +46,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: 'The cluster has no leader: orders are refused'
-              runbook: docs/runbook.md#nodes
+              runbook: docs/operators/runbook.md#nodes
 
   - name: nobody is scraped, so nobody leads
     interval: 5s
@@ -58,7 +58,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: 'The cluster has no leader: orders are refused'
-              runbook: docs/runbook.md#nodes
+              runbook: docs/operators/runbook.md#nodes
 
   - name: an election while all nodes run
     interval: 5s
@@ -74,7 +74,7 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations:
               summary: There was an election although no process has ended
-              runbook: docs/runbook.md#nodes
+              runbook: docs/operators/runbook.md#nodes
 
   - name: an election because a node was stopped and started again
     interval: 5s
@@ -101,28 +101,28 @@ tests:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: The state machine of a does not respond
-              runbook: docs/runbook.md#nodes
+              runbook: docs/operators/runbook.md#nodes
       - alertname: JournalBehind
         eval_time: 20s
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: The archive of a records the journal slowly
-              runbook: docs/runbook.md#nodes
+              runbook: docs/operators/runbook.md#nodes
       - alertname: ClockSkew
         eval_time: 20s
         exp_alerts:
           - exp_labels: {instance: a, severity: ticket}
             exp_annotations:
               summary: The clock of a, or the leader's, is wrong by -1500 ms
-              runbook: docs/runbook.md#nodes
+              runbook: docs/operators/runbook.md#nodes
       - alertname: SnapshotPause
         eval_time: 20s
         exp_alerts:
           - exp_labels: {instance: a, severity: ticket}
             exp_annotations:
               summary: Matching paused for 600 ms for a snapshot on a
-              runbook: docs/runbook.md#nodes
+              runbook: docs/operators/runbook.md#nodes
       - {alertname: SnapshotPause, eval_time: 400s, exp_alerts: []}
       - {alertname: DiskScarce, eval_time: 90s, exp_alerts: []}
 
@@ -141,11 +141,11 @@ tests:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: Gateway a does not accept orders
-              runbook: docs/runbook.md#gateways-and-market-data
+              runbook: docs/operators/runbook.md#gateways-and-market-data
           - exp_labels: {instance: c, severity: page}
             exp_annotations:
               summary: Gateway c does not accept orders
-              runbook: docs/runbook.md#gateways-and-market-data
+              runbook: docs/operators/runbook.md#gateways-and-market-data
 
   - name: two ledger adapters, one active; then none
     interval: 5s
@@ -160,7 +160,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: No ledger adapter writes to PostgreSQL
-              runbook: docs/runbook.md#ledger-settlement-reconciliation
+              runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
 
   - name: settlement waits for the DeCoin node; a ledger adapter that stands by waits for its turn, which is no alert
     interval: 1m
@@ -177,7 +177,7 @@ tests:
           - exp_labels: {instance: a, severity: ticket, state: WAITING}
             exp_annotations:
               summary: Settlement has waited for the DeCoin node for 10 min
-              runbook: docs/runbook.md#ledger-settlement-reconciliation
+              runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
 
   - name: a deposit is held
     interval: 1m
@@ -191,7 +191,7 @@ tests:
           - exp_labels: {instance: a, kind: deposit, severity: ticket}
             exp_annotations:
               summary: 'A deposit has been held for 5 min'
-              runbook: docs/runbook.md#ledger-settlement-reconciliation
+              runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - {alertname: ItemsHeld, eval_time: 18m, exp_alerts: []}
 
   - name: a shortfall pauses withdrawals
@@ -206,7 +206,7 @@ tests:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: 'A shortfall has paused the withdrawals of an asset'
-              runbook: docs/runbook.md#ledger-settlement-reconciliation
+              runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - {alertname: WithdrawalsPaused, eval_time: 18m, exp_alerts: []}
 
   - name: a worker is stuck
@@ -221,7 +221,7 @@ tests:
           - exp_labels: {instance: a, job: ledger, worker: decoin, severity: page}
             exp_annotations:
               summary: 'ledger a: the worker decoin is stuck'
-              runbook: docs/runbook.md#every-process
+              runbook: docs/operators/runbook.md#every-process
       - {alertname: WorkerStuck, eval_time: 18m, exp_alerts: []}
 
   - name: a network waits, and has dropped a credited deposit
@@ -238,7 +238,7 @@ tests:
           - exp_labels: {instance: a, network: ethereum, severity: ticket}
             exp_annotations:
               summary: Something on ethereum has waited for 10 min, or its reserve for fees is low
-              runbook: docs/runbook.md#ledger-settlement-reconciliation
+              runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - {alertname: NetworkAlarm, eval_time: 4m, exp_alerts: []}
       - alertname: NetworkAlarm
         eval_time: 7m
@@ -246,7 +246,7 @@ tests:
           - exp_labels: {instance: a, network: ethereum, severity: page}
             exp_annotations:
               summary: Money on ethereum is in danger
-              runbook: docs/runbook.md#ledger-settlement-reconciliation
+              runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
 
   - name: reconciliation; not a number before the first run, which is no alert
     interval: 5s
@@ -261,7 +261,7 @@ tests:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: Reconciliation found 2 differences
-              runbook: docs/runbook.md#ledger-settlement-reconciliation
+              runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
 
   - name: the gate or a standby is gone; what is restarted is no alert
     interval: 5s
@@ -277,7 +277,7 @@ tests:
           - exp_labels: {job: decoin-gate, instance: c, severity: ticket}
             exp_annotations:
               summary: The decoin-gate at c does not answer
-              runbook: docs/runbook.md#ledger-settlement-reconciliation
+              runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
 
   - name: a webhook sender gets no work; a gateway's restart is no alert
     interval: 1m
@@ -292,7 +292,7 @@ tests:
           - exp_labels: {instance: a, severity: ticket}
             exp_annotations:
               summary: The webhook sender at a gets no work from a gateway
-              runbook: docs/runbook.md#gateways-and-market-data
+              runbook: docs/operators/runbook.md#gateways-and-market-data
 
   - name: rates and percentiles
     interval: 5s
@@ -325,7 +325,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: 10% of the REST requests fail with 5xx
-              runbook: docs/runbook.md#gateways-and-market-data
+              runbook: docs/operators/runbook.md#gateways-and-market-data
 
   # A process that is not there has no metrics, so each job needs an alert on 'up'.
   - name: every process is gone
@@ -363,7 +363,7 @@ tests:
           - exp_labels: {job: backups, instance: a, severity: ticket}
             exp_annotations:
               summary: Backups at a have not succeeded for two hours, or do not run
-              runbook: docs/runbook.md#every-process
+              runbook: docs/operators/runbook.md#every-process
 
   - name: each grantor that does not renew a lease is reported
     interval: 15s
@@ -380,12 +380,12 @@ tests:
           - exp_labels: {job: node, instance: a, grantor: 'w:9101', severity: ticket}
             exp_annotations:
               summary: 'node a: w:9101 does not renew the lease of the first site'
-              runbook: docs/runbook.md#every-process
+              runbook: docs/operators/runbook.md#every-process
           - exp_labels: {job: vault, instance: v, severity: ticket}
             exp_annotations:
               summary: 'vault v: a grantor does not renew the lease of the first site'
-              runbook: docs/runbook.md#every-process
+              runbook: docs/operators/runbook.md#every-process
           - exp_labels: {job: witness, instance: w, severity: ticket}
             exp_annotations:
               summary: 'witness w: a grantor does not renew the lease of the first site'
-              runbook: docs/runbook.md#every-process
+              runbook: docs/operators/runbook.md#every-process

@@ -15,7 +15,7 @@ tests:
           - exp_labels: {job: backups, instance: a, severity: ticket}
             exp_annotations:
               summary: Backups at a have not succeeded for two hours, or do not run
-              runbook: docs/runbook.md#every-process
+              runbook: docs/operators/runbook.md#every-process
 
   - name: reconciliation keeps failing
     interval: 1m
@@ -29,4 +29,4 @@ tests:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: No reconciliation has finished cleanly for 15 min
-              runbook: docs/runbook.md#ledger-settlement-reconciliation
+              runbook: docs/operators/runbook.md#ledger-settlement-reconciliation

@@ -18,7 +18,7 @@ tests:
           - exp_labels: {resource: orders, severity: page}
             exp_annotations:
               summary: The exchange uses 80% of its limit of orders
-              runbook: docs/runbook.md#capacity
+              runbook: docs/operators/runbook.md#capacity
 
   - name: a gateway reaches 80 % of its sockets, subscriptions and buffers
     interval: 1m
@@ -37,15 +37,15 @@ tests:
           - exp_labels: {instance: a, kind: websocket, severity: ticket}
             exp_annotations:
               summary: Gateway a uses 80% of its limit for websocket
-              runbook: docs/runbook.md#capacity
+              runbook: docs/operators/runbook.md#capacity
           - exp_labels: {instance: a, kind: subscriptions, severity: ticket}
             exp_annotations:
               summary: Gateway a uses 80% of its limit for subscriptions
-              runbook: docs/runbook.md#capacity
+              runbook: docs/operators/runbook.md#capacity
           - exp_labels: {instance: a, kind: buffers, severity: ticket}
             exp_annotations:
               summary: Gateway a uses 80% of its limit for buffers
-              runbook: docs/runbook.md#capacity
+              runbook: docs/operators/runbook.md#capacity
 
   - name: the limits are raised beyond a heap
     interval: 1m
@@ -60,7 +60,7 @@ tests:
           - exp_labels: {job: node, instance: a, severity: ticket}
             exp_annotations:
               summary: node a needs a heap of 2GiB
-              runbook: docs/runbook.md#capacity
+              runbook: docs/operators/runbook.md#capacity
 
   - name: a heap stays full
     interval: 1m
@@ -74,4 +74,4 @@ tests:
           - exp_labels: {job: node, instance: a, severity: page}
             exp_annotations:
               summary: node a is out of heap
-              runbook: docs/runbook.md#capacity
+              runbook: docs/operators/runbook.md#capacity

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  The messages of the port for market data, as a dictionary of QuickFIX. docs/fix-api.md explains them.
+  The messages of the port for market data, as a dictionary of QuickFIX. docs/developers/fix-api.md explains them.
 -->
 <fix type="FIX" major="4" minor="4" servicepack="0">
   <header>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  The messages of the ports for orders and for drop copies, as a dictionary of QuickFIX. docs/fix-api.md explains them.
+  The messages of the ports for orders and for drop copies, as a dictionary of QuickFIX. docs/developers/fix-api.md explains them.
   Fields from 25100 on are the exchange's own.
 -->
 <fix type="FIX" major="4" minor="4" servicepack="0">

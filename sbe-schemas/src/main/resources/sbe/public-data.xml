@@ -2,7 +2,7 @@
 <!--
   Public market data, over the binary port and over WebSocket. Schema id 6, little-endian.
 
-  Every message stands behind the Simple Open Framing Header, as in session.xml. docs/market-data.md is the whole protocol.
+  Every message stands behind the Simple Open Framing Header, as in session.xml. docs/developers/market-data.md is the whole protocol.
   Later versions may append fields to a block or to a group's entries, and add messages and enum values.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"

@@ -4,7 +4,7 @@
 
   On the wire every message stands behind the FIX Simple Open Framing Header: 4 bytes message length (big-endian, these 6
   bytes included) and 2 bytes encoding type (big-endian, 0xEB50: SBE 1.0, little-endian). Commands and their outcomes are
-  those of schema 1. docs/binary-api.md is the whole protocol.
+  those of schema 1. docs/developers/binary-api.md is the whole protocol.
 
   All messages are fixed blocks: no groups, no variable data. Fields are only ever added at the end of a block.
 -->

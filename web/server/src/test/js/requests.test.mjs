@@ -57,7 +57,7 @@ for (const [statuses, expected] of OUTCOMES) {
 test('every reject that the page can cause is explained by its code', () => {
   const onlyForPrograms =
     /MALFORMED|ENUM|CONNECTION|REQUEST_ID|INVALID_(QUOTE|ID|ON|ASSET|ACCOUNT|TRADE|WITHDRAW|RESET)$|NOT_WAITING|RESTRICTED/;
-  const catalogue = readFileSync(new URL('../../../../../docs/errors.md', import.meta.url), 'utf8');
+  const catalogue = readFileSync(new URL('../../../../../docs/developers/errors.md', import.meta.url), 'utf8');
   const sections = catalogue.split('\n## ').filter((section) => /^(Rejects|User accounts)/.test(section));
   const failures = [...sections.join('\n').matchAll(/^\| `(.*?)` \| (\d{3}) /gm)].flatMap(([, codes, status]) =>
     codes.split('` `').map((code) => ({ code, status: Number(status) })),

@@ -269,7 +269,7 @@ class FixFeedsTest {
 
     /** Runs the manual's example once for each API key. An empty key stands for the test account. */
     private void runFirstSession(final String... keys) throws Exception {
-        final String manual = Files.readString(Path.of("../docs/fix-api.md"));
+        final String manual = Files.readString(Path.of("../docs/developers/fix-api.md"));
         final String libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> new File(entry).getName().matches("(quickfixj|mina|slf4j-api)-.*"))
                 .collect(Collectors.joining(File.pathSeparator));

@@ -92,14 +92,14 @@ class ManualExamplesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "docs/rest-api.md",
-                "docs/websocket-api.md",
-                "docs/market-data.md",
-                "docs/fix-api.md",
-                "docs/binary-api.md",
-                "docs/clients.md",
-                "docs/people.md",
-                "docs/webhooks.md"
+                "docs/developers/rest-api.md",
+                "docs/developers/websocket-api.md",
+                "docs/developers/market-data.md",
+                "docs/developers/fix-api.md",
+                "docs/developers/binary-api.md",
+                "docs/developers/clients.md",
+                "docs/traders/people.md",
+                "docs/developers/webhooks.md"
             })
     void shouldRespondAsTheGuideShows(final String page) throws IOException {
         final TranscriptWebhook webhook = new TranscriptWebhook(

@@ -42,7 +42,7 @@ import org.knowm.xchange.exceptions.ExchangeException;
 import org.knowm.xchange.instrument.Instrument;
 import org.knowm.xchange.service.trade.TradeService;
 
-/** Tests unmodified third-party clients, configured as described in docs/clients.md. */
+/** Tests unmodified third-party clients, configured as described in docs/developers/clients.md. */
 class PublishedClientsTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(28);

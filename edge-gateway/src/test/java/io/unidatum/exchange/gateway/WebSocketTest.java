@@ -453,7 +453,7 @@ class WebSocketTest {
                 .contains(price));
     }
 
-    /** A client's local order book, implemented only from the rules in docs/websocket-api.md. */
+    /** A client's local order book, implemented only from the rules in docs/developers/websocket-api.md. */
     private static final class Book {
         private final Map<BigDecimal, String> bids = new TreeMap<BigDecimal, String>().descendingMap();
         private final Map<BigDecimal, String> asks = new TreeMap<>();

@@ -293,7 +293,7 @@ class WebhooksTest {
         customer.post(path(webhook) + "/test", null);
         receiver.awaitFields(1, "/type");
         final WebhookReceiver.Message message = receiver.messages.get(0);
-        final String check = Files.readString(Path.of("../docs/webhooks.md"))
+        final String check = Files.readString(Path.of("../docs/developers/webhooks.md"))
                 .split("```python")[1]
                 .split("```")[0];
         final String calls = """

@@ -3,7 +3,7 @@
  *
  * <p>Start with {@code SettlementAgent}, the duty cycle. The central invariant is that a transfer's nonce, id and
  * signed body are committed to PostgreSQL before it is posted, and that a transfer in doubt is looked up by id before
- * it is posted again. The operator's guide is {@code docs/settlement.md}; the tables are in
+ * it is posted again. The operator's guide is {@code docs/operators/settlement.md}; the tables are in
  * {@code db/migration/V2__settlement.sql}.
  *
  * <p>DeCoin is optional, so nothing that other networks need belongs here. It uses {@code ledger} and {@code custody}.

@@ -3,7 +3,7 @@
  *
  * <p>Start reading at {@link io.unidatum.exchange.ledger.LedgerAdapter}, which runs two threads. The follower reads the
  * journal and turns events into a batch of rows; the writer commits a batch together with its end position in the
- * journal. Tables and units: {@code db/migration/V1__ledger.sql} and {@code docs/database.md}.
+ * journal. Tables and units: {@code db/migration/V1__ledger.sql} and {@code docs/operators/database.md}.
  *
  * <p>The other packages of this process run as companions. Each may use only those before it: {@code ledger},
  * {@code custody}, {@code decoin}, {@code audit}.

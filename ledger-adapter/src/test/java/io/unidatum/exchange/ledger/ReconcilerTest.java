@@ -106,7 +106,7 @@ class ReconcilerTest {
         final Report report = complete();
 
         assertThat(report.text()).contains("CLEAN").contains("4 balances of 2 accounts");
-        assertThat(Files.readString(Repository.file("docs/reconciliation.md")))
+        assertThat(Files.readString(Repository.file("docs/operators/reconciliation.md")))
                 .contains(report.text().replaceFirst("\\d+ ms", "… ms"));
         assertThat(report.differences()).isEmpty();
         assertThat(report.exitCode()).isZero();

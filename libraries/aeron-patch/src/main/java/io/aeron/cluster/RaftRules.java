@@ -1,8 +1,8 @@
 package io.aeron.cluster;
 
 /**
- * The safety rules of Raft that the patch adds to Aeron Cluster. {@code docs/consensus.md} shows how each of them
- * prevents the loss of committed entries.
+ * The safety rules of Raft that the patch adds to Aeron Cluster. {@code docs/contributors/consensus.md} shows how each
+ * of them prevents the loss of committed entries.
  *
  * <p>Each rule is a separate method so that the simulator can remove it and prove that the tests notice.
  */

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Encodes and parses the JSON documents and hash values in Redis; see {@code docs/redis.md}. Amounts are decimal
- * strings, times are ISO 8601 in UTC with microseconds, and missing values are null. Thread safe.
+ * Encodes and parses the JSON documents and hash values in Redis; see {@code docs/operators/redis.md}. Amounts are
+ * decimal strings, times are ISO 8601 in UTC with microseconds, and missing values are null. Thread safe.
  */
 final class RedisDocuments {
     private static final ObjectMapper MAPPER = new ObjectMapper();

@@ -6,7 +6,7 @@ import io.unidatum.exchange.client.journal.JournalPoint;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Redis key and channel names, and the format of the status hash. See {@code docs/redis.md}. */
+/** Redis key and channel names, and the format of the status hash. See {@code docs/operators/redis.md}. */
 final class RedisKeys {
     /** The hash that records the journal point of the stored data. */
     static final String STATUS = "md:status";

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the example bytes in docs/binary-api.md match the encoders' output. */
+/** Checks that the example bytes in docs/developers/binary-api.md match the encoders' output. */
 class BinaryExampleTest {
     private static final int MESSAGE = SimpleOpenFraming.HEADER_LENGTH;
     private static final int BLOCK = MESSAGE + MessageHeaderEncoder.ENCODED_LENGTH;
@@ -81,10 +81,10 @@ class BinaryExampleTest {
             text.append(String.format("%02x", buffer.getByte(i)));
         }
         assertTrue(
-                Files.readString(Path.of("../docs/binary-api.md"))
+                Files.readString(Path.of("../docs/developers/binary-api.md"))
                         .replaceAll("(?m)^[> ] ", "")
                         .contains(text + "\n"),
-                () -> "docs/binary-api.md must show:" + text);
+                () -> "docs/developers/binary-api.md must show:" + text);
     }
 
     private static byte[] row(final int first) {

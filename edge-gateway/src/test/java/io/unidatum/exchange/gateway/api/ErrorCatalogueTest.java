@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the catalogue generated from docs/errors.md lists exactly the codes that the exchange sends. */
+/**
+ * Checks that the catalogue generated from docs/developers/errors.md lists exactly the codes that the exchange sends.
+ */
 class ErrorCatalogueTest {
     private static final Pattern WITH_STATUS = Pattern.compile(
             "(?:(?:ApiException|ApiError|Refusal)\\(\\s*(\\d{3}),|(badRequest|unavailable)\\()\\s*\"([A-Z_]+[A-Z])\"");
@@ -76,7 +78,7 @@ class ErrorCatalogueTest {
                             .filter(error -> error.get("code").asText().equals(sent.group(3)))
                             .map(error -> error.get("status").asText())
                             .toList())
-                    .as("docs/errors.md has " + sent.group(3) + " with status " + status)
+                    .as("docs/developers/errors.md has " + sent.group(3) + " with status " + status)
                     .containsAnyOf(status, "null");
         });
         assertThat(codes("")).containsAll(found(HANDED_ON, sources)).containsAll(ofFields());

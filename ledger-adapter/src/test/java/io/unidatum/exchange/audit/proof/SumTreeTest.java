@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks Merkle sum trees against the formulas in docs/proof-of-reserves.md. */
+/** Checks Merkle sum trees against the formulas in docs/traders/proof-of-reserves.md. */
 class SumTreeTest {
     private static final long SEQUENCE = 77;
     private static final long FIRST = 2_000_000_000L;

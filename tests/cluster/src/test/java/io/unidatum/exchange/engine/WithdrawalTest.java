@@ -35,7 +35,7 @@ class WithdrawalTest {
         exchange.journal.take();
     }
 
-    /** The example of docs/withdrawals.md. */
+    /** The example of docs/traders/withdrawals.md. */
     @Test
     void shouldHoldPayAndGiveWhatIsLeftOfTheFeeToTheHouse() {
         rules("0.1", "1", "50", true);
@@ -57,7 +57,7 @@ class WithdrawalTest {
                 .isEqualTo(RejectReason.UNKNOWN_WITHDRAWAL);
     }
 
-    /** The example of docs/withdrawals.md. */
+    /** The example of docs/traders/withdrawals.md. */
     @Test
     void shouldReleaseWhatFailedAndTakeItOutOfTheDay() {
         accept(request(1001, "50"));

@@ -136,8 +136,8 @@ class ManualTest {
                 "in the harness",
                 "recovery time",
                 "`leader-kill`");
-        final String measured = Files.readString(Path.of("../../docs/benchmarks.md"))
-                + Files.readString(Path.of("../../docs/drills.md"));
+        final String measured = Files.readString(Path.of("../../docs/contributors/benchmarks.md"))
+                + Files.readString(Path.of("../../docs/contributors/drills.md"));
         final String figures = Files.readString(Path.of("../../README.md"))
                 .split("## Figures")[1]
                 .split("\n## ")[0];

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the example in docs/order-book.md runs with only the library and its dependencies. */
+/** Checks that the example in docs/contributors/order-book.md runs with only the library and its dependencies. */
 class OrderBookLibraryTest {
     @Test
     void shouldRunTheFirstProgramAsTyped(@TempDir final Path folder) throws Exception {
-        FirstProgram.of("docs/order-book.md").shouldPrintWhatThePageSays(folder, "order-book");
+        FirstProgram.of("docs/contributors/order-book.md").shouldPrintWhatThePageSays(folder, "order-book");
     }
 }

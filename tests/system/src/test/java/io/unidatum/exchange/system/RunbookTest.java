@@ -15,7 +15,7 @@ class RunbookTest {
 
     @Test
     void shouldExplainEachAlarmAndNoOther() throws IOException {
-        final String runbook = Files.readString(Path.of("../../docs/runbook.md"));
+        final String runbook = Files.readString(Path.of("../../docs/operators/runbook.md"));
 
         final List<String> explained =
                 ROW.matcher(runbook).results().map(row -> row.group(1)).toList();

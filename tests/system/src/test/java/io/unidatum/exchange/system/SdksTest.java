@@ -200,7 +200,7 @@ class SdksTest {
     }
 
     private static String example(final String language) throws IOException {
-        return found("(?s)```" + language + "\n(.*?)```", Files.readString(ROOT.resolve("docs/sdks.md")));
+        return found("(?s)```" + language + "\n(.*?)```", Files.readString(ROOT.resolve("docs/developers/sdks.md")));
     }
 
     private static String found(final String pattern, final String text) {

@@ -214,7 +214,7 @@ class WholeSystemTest {
     @Test
     @Order(4)
     void shouldRunTheFirstProgramOfTheBinaryPortAsTyped(@TempDir final Path programs) throws Exception {
-        FirstProgram.of("docs/binary-api.md")
+        FirstProgram.of("docs/developers/binary-api.md")
                 .with(
                         "\"localhost\", 8100",
                         "\"localhost\", " + exchange.ports().binary(0))

@@ -22,8 +22,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Simulates the loss of all nodes and their data, and follows the recovery in docs/backup.md: the nodes are restored
- * from a backup, then PostgreSQL from an older one. Not thread safe.
+ * Simulates the loss of all nodes and their data, and follows the recovery in docs/operators/backup.md: the nodes are
+ * restored from a backup, then PostgreSQL from an older one. Not thread safe.
  */
 final class TotalLoss {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Performs the rolling upgrade of docs/upgrade.md, and kills leaders while the cluster runs mixed builds. */
+/** Performs the rolling upgrade of docs/operators/upgrade.md, and kills leaders while the cluster runs mixed builds. */
 final class Upgrade {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LEADER_DOWN = Duration.ofSeconds(2);

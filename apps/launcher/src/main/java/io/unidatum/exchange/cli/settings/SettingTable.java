@@ -29,7 +29,7 @@ public final class SettingTable {
     private static final String CONTAINERS_MARKDOWN = """
 
             ## Containers
-            The [Compose file](containers.md) and its make targets read these variables as well, from the
+            The [Compose file](operators/containers.md) and its make targets read these variables as well, from the
             environment or `.env.exchange`. They pass the settings above on to the containers, except for those of `run`
             and those that say where something is.
 

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The vectors were made with openssl, as docs/rest-api.md shows. */
+/** The vectors were made with openssl, as docs/developers/rest-api.md shows. */
 class AuthenticatorTest {
     private static final long NOW_MS = 1_700_000_000_000L;
     private static final byte[] MASTER = bytes("0123456789abcdef");

@@ -46,7 +46,8 @@ class OrderEnumsTest {
                 .map(value -> Pattern.compile("\\b" + value.name() + "\\b", Pattern.CASE_INSENSITIVE))
                 .toList();
 
-        for (final String page : List.of("docs/matching.md", "docs/rest-api.md", "docs/openapi.yaml")) {
+        for (final String page :
+                List.of("docs/traders/matching.md", "docs/developers/rest-api.md", "docs/openapi.yaml")) {
             final String text = Files.readString(Path.of("..", page));
             assertThat(words).as(page).allMatch(word -> word.matcher(text).find());
         }

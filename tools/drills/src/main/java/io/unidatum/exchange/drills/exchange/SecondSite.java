@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A second site and a witness, set up as described in docs/second-site.md. The blockchain nodes represent the outside
- * world and belong to neither site. Not thread safe.
+ * A second site and a witness, set up as described in docs/operators/second-site.md. The blockchain nodes represent the
+ * outside world and belong to neither site. Not thread safe.
  */
 public final class SecondSite implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);

@@ -11,8 +11,8 @@ public final class RequestIds {
     private RequestIds() {}
 
     /**
-     * Derives the request id from a REST {@code Idempotency-Key}, as specified in docs/rest-api.md. Loads set a key on
-     * every write, because a request without one cannot be found in the journal.
+     * Derives the request id from a REST {@code Idempotency-Key}, as specified in docs/developers/rest-api.md. Loads
+     * set a key on every write, because a request without one cannot be found in the journal.
      */
     public static String ofIdempotencyKey(final long account, final String idempotencyKey) {
         final String text = Long.toUnsignedString(account) + ":" + idempotencyKey;

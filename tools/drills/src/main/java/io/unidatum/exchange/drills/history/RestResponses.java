@@ -5,7 +5,7 @@ import io.unidatum.exchange.protocol.Decimal8;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parses the REST responses specified in docs/rest-api.md. */
+/** Parses the REST responses specified in docs/developers/rest-api.md. */
 public final class RestResponses {
     private RestResponses() {}
 

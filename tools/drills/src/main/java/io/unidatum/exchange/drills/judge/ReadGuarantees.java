@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Computes the minimum sequence that each read must reflect, as specified in docs/rest-api.md. It is the maximum of the
- * read's {@code min_sequence} and the sequences of all responses that the same gateway incarnation had returned to the
- * account before the read was sent.
+ * Computes the minimum sequence that each read must reflect, as specified in docs/developers/rest-api.md. It is the
+ * maximum of the read's {@code min_sequence} and the sequences of all responses that the same gateway incarnation had
+ * returned to the account before the read was sent.
  */
 final class ReadGuarantees {
     private final Map<Long, Long> floors = new HashMap<>();

@@ -27,7 +27,9 @@ public final class FundsLoad implements AutoCloseable {
     private static final int FIRST_SPARE_ACCOUNT = 1_081;
     private static final int SPARE_ACCOUNTS = 5;
     private static final long SLOW_PAUSE_MS = 500;
-    /** The idempotency window (docs/rest-api.md); after it, the same key would create a second withdrawal. */
+    /**
+     * The idempotency window (docs/developers/rest-api.md); after it, the same key would create a second withdrawal.
+     */
     private static final long REMEMBERED_NS = TimeUnit.SECONDS.toNanos(25);
 
     /**

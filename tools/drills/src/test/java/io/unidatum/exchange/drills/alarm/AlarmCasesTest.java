@@ -19,7 +19,8 @@ class AlarmCasesTest {
     void shouldFollowTheRunbookByTheLetter() throws IOException {
         final StringBuilder pages = new StringBuilder();
         for (final String page : List.of("runbook", "settlement", "networks")) {
-            pages.append(Files.readString(Path.of("../../docs/" + page + ".md")).replaceAll("\\s+", " "));
+            pages.append(Files.readString(Path.of("../../docs/operators/" + page + ".md"))
+                    .replaceAll("\\s+", " "));
         }
 
         assertThat(AlarmCases.all()).allSatisfy(one -> assertThat(one.words()).isNotEmpty());
