@@ -38,17 +38,20 @@ import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.Watchdog;
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import io.unidatum.exchange.runtime.site.LeaseGrantor;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -76,7 +79,7 @@ public final class ExchangeNode implements AutoCloseable {
     private final LeaderChange leaderChange = new LeaderChange(this::hurry);
     private final OperatorKeys operators = new OperatorKeys();
     private final StateQueries queries = new StateQueries();
-    private final NodeHealth health;
+    private final NodeHealthReporter health;
     private final ExchangeNodeContext ctx;
     private final ComponentContexts contexts;
     private DataFolder dataFolder;
@@ -98,7 +101,7 @@ public final class ExchangeNode implements AutoCloseable {
     private ExchangeNode(final ExchangeNodeContext ctx) {
         this.ctx = ctx;
         contexts = new ComponentContexts(ctx, errors);
-        health = new NodeHealth(ctx.memberId, ctx.version, electionTrace);
+        health = new NodeHealthReporter(ctx.memberId, ctx.version, electionTrace);
     }
 
     /**
@@ -125,12 +128,15 @@ public final class ExchangeNode implements AutoCloseable {
         return node;
     }
 
-    /** Returns the fields of the {@code /health} response. */
-    public Map<String, Object> health() {
+    /** Returns the node's health as a cluster member, which a stuck background worker does not affect. */
+    public NodeHealth health() {
+        return health(UnaryOperator.identity());
+    }
+
+    private NodeHealth health(final UnaryOperator<Diagnosis> watchdog) {
         watch();
-        final Map<String, Object> facts = health.response(failure.get());
-        restoreMark.sequence().ifPresent(sequence -> facts.put("restoredSequence", sequence));
-        return facts;
+        final OptionalLong restored = restoreMark.sequence();
+        return health.report(failure.get(), restored.isPresent() ? restored.getAsLong() : null, watchdog);
     }
 
     /**
@@ -231,7 +237,7 @@ public final class ExchangeNode implements AutoCloseable {
                     ctx.endpoints().host(),
                     ctx.endpoints().statusPort(),
                     "node",
-                    () -> housekeepingWatchdog.health(health()),
+                    () -> health(housekeepingWatchdog::check),
                     metrics);
         } catch (final IOException ex) {
             throw new NodeStartException(

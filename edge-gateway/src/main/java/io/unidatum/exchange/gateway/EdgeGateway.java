@@ -15,7 +15,7 @@ import io.unidatum.exchange.gateway.core.market.Markets;
 import io.unidatum.exchange.gateway.core.market.TradeShortcut;
 import io.unidatum.exchange.gateway.core.orders.RoundTrips;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
-import io.unidatum.exchange.gateway.ops.health.HealthMetrics;
+import io.unidatum.exchange.gateway.ops.health.GatewayHealthMetrics;
 import io.unidatum.exchange.gateway.ops.health.HealthMonitor;
 import io.unidatum.exchange.gateway.ops.health.HealthPolling;
 import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
@@ -166,7 +166,7 @@ public final class EdgeGateway implements AutoCloseable {
         if (views.history() != null) {
             views.history().refuseWhile(monitor::isLedgerHistoryLost);
         }
-        HealthMetrics.register(metrics, monitor);
+        GatewayHealthMetrics.register(metrics, monitor);
         final RestApi api = new RestApi(ctx, vertx, parts, monitor, metrics);
         api.openInternal();
         rest = api.open(

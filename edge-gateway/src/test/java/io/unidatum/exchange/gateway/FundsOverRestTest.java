@@ -11,6 +11,7 @@ import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -346,8 +347,7 @@ class FundsOverRestTest {
     }
 
     private static StatusServer launch(final int port) throws IOException {
-        final StatusServer server =
-                StatusServer.launch("127.0.0.1", port, "ledger-adapter", () -> Map.of("status", "UP"));
+        final StatusServer server = StatusServer.launch("127.0.0.1", port, "ledger-adapter", () -> Diagnosis.UP);
         server.serve(
                 "/internal/networks",
                 request -> JsonResponse.ok(Map.of("networks", List.of(Map.of("network", "decoin", "asset", "DEC")))));

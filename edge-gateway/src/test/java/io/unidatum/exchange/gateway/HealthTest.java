@@ -9,6 +9,8 @@ import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.runtime.RedisAddress;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.ComponentHealth;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.testing.Slow;
@@ -273,10 +275,9 @@ class HealthTest {
     }
 
     private StatusServer ledger(final int port) throws IOException {
+        record Ledger(HealthStatus status, long sequence, String postgres, Map<String, Object> decoin)
+                implements ComponentHealth {}
         return StatusServer.launch(
-                "127.0.0.1",
-                port,
-                "ledger-adapter",
-                () -> Map.of("status", "UP", "sequence", 1_000_000, "postgres", "UP", "decoin", decoin));
+                "127.0.0.1", port, "ledger-adapter", () -> new Ledger(HealthStatus.UP, 1_000_000, "UP", decoin));
     }
 }

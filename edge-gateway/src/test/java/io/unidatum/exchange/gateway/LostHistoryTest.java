@@ -30,9 +30,10 @@ class LostHistoryTest {
                         rest.order("buy", "1", "10").json().get("sequence").asLong();
                 books.awaitWritten(sequence);
                 exchange.awaitSeen(sequence);
-                await().untilAsserted(() -> assertThat(exchange.publisher().health())
-                        .containsEntry("state", "live")
-                        .containsEntry("sequence", sequence));
+                await().untilAsserted(
+                                () -> assertThat(exchange.publisher().health().toMap())
+                                        .containsEntry("state", "live")
+                                        .containsEntry("sequence", sequence));
 
                 rollback.run();
 

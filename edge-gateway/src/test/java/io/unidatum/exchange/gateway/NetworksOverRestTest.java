@@ -9,6 +9,7 @@ import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
@@ -245,7 +246,7 @@ class NetworksOverRestTest {
     }
 
     private static StatusServer ledger(final JsonEndpoint networks) throws IOException {
-        return StatusServer.launch("127.0.0.1", 0, "ledger-adapter", () -> Map.of("status", "UP"))
+        return StatusServer.launch("127.0.0.1", 0, "ledger-adapter", () -> Diagnosis.UP)
                 .serve("/internal/networks", networks)
                 .serve("/internal/withdrawals", request -> JsonResponse.ok(Map.of("withdrawals", List.of())))
                 .serve(

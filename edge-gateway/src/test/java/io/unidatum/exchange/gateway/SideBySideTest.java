@@ -131,6 +131,6 @@ class SideBySideTest {
     }
 
     private static void awaitFollowed(final MarketDataPublisher publisher) {
-        await().until(() -> (int) publisher.health().get("receivers") > 0);
+        await().until(() -> (int) publisher.health().toMap().get("receivers") > 0);
     }
 }

@@ -386,7 +386,7 @@ class WebhooksTest {
             assertThat(client.signed(key, "POST", PATH, body(receiver, ""), null)
                             .code())
                     .isEqualTo("INVALID_WEBHOOK_URL");
-            await().until(() -> sender.health().toString().contains("for development only"));
+            await().until(() -> sender.health().toMap().toString().contains("for development only"));
             assertThat(new RestClient(statusPort).get("/metrics").response().body())
                     .containsPattern("exchange_webhooks_up\\{.*} 0");
         }
@@ -402,7 +402,8 @@ class WebhooksTest {
 
     private static void startSenders() throws IOException {
         senders = List.of(sender(gateway.restPort(), 0), sender(gateway.restPort(), 0));
-        await().until(() -> senders.stream().allMatch(sender -> sender.health().containsValue("UP")));
+        await().until(() ->
+                senders.stream().allMatch(sender -> sender.health().toMap().containsValue("UP")));
     }
 
     private static WebhookSender sender(final int gatewayPort, final int statusPort) throws IOException {

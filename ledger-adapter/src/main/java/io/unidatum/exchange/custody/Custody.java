@@ -5,11 +5,14 @@ import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses.Pause;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.Watchdog;
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,7 +35,6 @@ import org.slf4j.LoggerFactory;
 /** Runs one thread per network alongside the ledger, and serves the deposit and withdrawal endpoints. Thread safe. */
 public final class Custody implements LedgerCompanion {
     private static final Logger LOGGER = LoggerFactory.getLogger(Custody.class);
-    private static final String UP = "UP";
 
     private final CustodyContext context;
     private final CommittedSequence committed = new CommittedSequence();
@@ -169,41 +171,56 @@ public final class Custody implements LedgerCompanion {
         pausePolling.measure(metrics);
         counting.measure(metrics);
         watchdogs.values().forEach(watchdog -> watchdog.measure(metrics));
-        final HealthMetrics facts = new HealthMetrics(metrics, this::health);
-        facts.gauge("exchange_withdrawals_paused", "Assets whose withdrawals a shortfall has paused", "pausedAssets");
+        final HealthMetrics<CustodyHealth> fields = HealthMetrics.of(metrics, this::health);
+        fields.gauge(
+                "exchange_withdrawals_paused",
+                "Assets whose withdrawals a shortfall has paused",
+                CustodyHealth::pausedAssets);
         for (final NetworkWatch watch : watches) {
-            final String name = watch.name();
-            final String[] label = {"network", name};
-            facts.gauge("exchange_network_up", "1 if nothing waits on a network", name + ".status", label)
-                    .gauge("exchange_network_height", "Height of a network's chain", name + ".height", label)
-                    .gauge("exchange_network_scanned_height", "Up to which it was read", name + ".scannedHeight", label)
-                    .gauge("exchange_network_deposits_due", "Deposits to be credited", name + ".due", label)
+            final String[] label = {"network", watch.name()};
+            final HealthMetrics<NetworkHealth> network =
+                    fields.part(all -> all.networks().get(watch.name()));
+            network.gauge("exchange_network_up", "1 if nothing waits on a network", NetworkHealth::status, label)
+                    .gauge(
+                            "exchange_network_alarm",
+                            "1 if money on a network is in danger",
+                            NetworkHealth::alarm,
+                            label);
+            network.part(NetworkHealth::scan)
+                    .gauge("exchange_network_height", "Height of a network's chain", NetworkHealth.Scan::height, label)
+                    .gauge(
+                            "exchange_network_scanned_height",
+                            "Up to which it was read",
+                            NetworkHealth.Scan::scannedHeight,
+                            label)
+                    .gauge("exchange_network_deposits_due", "Deposits to be credited", NetworkHealth.Scan::due, label);
+            network.part(NetworkHealth::payouts)
                     .gauge(
                             "exchange_network_reserve",
                             "What is left for fees, in the network's coin",
-                            name + ".reserve",
-                            label)
-                    .gauge("exchange_network_alarm", "1 if money on a network is in danger", name + ".alarm", label);
+                            NetworkHealth.Payouts::reserve,
+                            label);
         }
     }
 
     @Override
-    public Map<String, Object> health() {
-        final Map<String, Object> facts = new LinkedHashMap<>();
-        facts.put("status", UP);
-        if (pauses != null) {
-            pauses.report(facts);
-        }
+    public CustodyHealth health() {
+        final CustodyHealth paused = pauses == null ? CustodyHealth.INITIAL : pauses.health();
+Diagnosis diagnosis = paused.diagnosis();
+        final Map<String, NetworkHealth> networks = new LinkedHashMap<>();
         for (final NetworkWatch watch : watches) {
-            final Map<String, Object> network = watchdogs.get(watch).health(watch.health());
-            facts.put(watch.name(), network);
-            if (!UP.equals(network.get("status"))) {
-                facts.replace("status", UP, "DEGRADED");
-                facts.putIfAbsent("message", watch.name() + ": " + network.get("message"));
+            final NetworkHealth reported = watch.health();
+            final Diagnosis network = watchdogs.get(watch).check(reported.diagnosis());
+            networks.put(watch.name(), reported.with(network));
+            if (network.status() != HealthStatus.UP && diagnosis.status() == HealthStatus.UP) {
+                diagnosis = Diagnosis.degraded(watch.name() + ": " + network.message());
             }
-            Watchdog.propagate(network, facts);
+            diagnosis = diagnosis.unlessStuck(network);
         }
-        return screening.health(counting.health(pausePolling.health(facts)));
+        return new CustodyHealth(
+                screening.check(counting.check(pausePolling.check(diagnosis))),
+                paused.pausedAssets(),
+                networks);
     }
 
     @Override

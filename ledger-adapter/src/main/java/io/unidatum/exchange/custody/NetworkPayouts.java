@@ -8,7 +8,6 @@ import io.unidatum.exchange.network.Payment;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -37,7 +36,8 @@ final class NetworkPayouts {
     private final DueWithdrawals due;
     private final Wallets wallets;
     private final ItemFailures failures;
-    private final Map<String, Object> facts = new LinkedHashMap<>();
+    private Map<String, String> freeBalances;
+    private BigDecimal reserve;
     private long nextMs;
     private long nextRoundMs;
     private long rounds;
@@ -53,10 +53,9 @@ final class NetworkPayouts {
     }
 
     /** Returns the payout fields of {@code /health}. */
-    Map<String, Object> facts() {
-        facts.put("waitingWithdrawals", due.waiting());
-        facts.put("walletAddresses", session.own().wallets());
-        return facts;
+    NetworkHealth.Payouts health() {
+        return new NetworkHealth.Payouts(
+                freeBalances, reserve, due.waiting(), session.own().wallets());
     }
 
     /** Runs one step. The scan must have reached the chain tip. */
@@ -83,7 +82,7 @@ final class NetworkPayouts {
             work += wallets.pay(due.next(wallets, nowMs), head, nowMs);
         }
         if (isRound && session.settings().withdrawals()) {
-            facts.put("wallets", wallets.maintain(head));
+            freeBalances = wallets.maintain(head);
         }
         if (isRound && rounds++ % ROUNDS_FOR_RESERVE == 0) {
             watchReserve();
@@ -134,7 +133,7 @@ final class NetworkPayouts {
         final BigInteger left = session.list(
                         RESERVE_LEFT, row -> row.getBigDecimal(1).toBigInteger(), coin.asset())
                 .get(0);
-        facts.put(RESERVE, new BigDecimal(coin.text(left)));
+        reserve = new BigDecimal(coin.text(left));
         if (left.compareTo(coin.units(session.settings().reserveMinimum())) < 0) {
             session.waits(
                     RESERVE,

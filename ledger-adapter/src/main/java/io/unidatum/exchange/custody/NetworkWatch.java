@@ -10,11 +10,10 @@ import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.sql.SQLException;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
@@ -67,7 +66,7 @@ final class NetworkWatch implements Agent {
     private long completed;
     private boolean hasNews;
     private volatile Term paymentsRecoveredIn;
-    private volatile Map<String, Object> health = Map.of("status", "DOWN", "message", "PostgreSQL is not there yet");
+    private volatile NetworkHealth health = NetworkHealth.of(Diagnosis.down("PostgreSQL is not there yet"));
 
     NetworkWatch(final NetworkSettings settings, final CustodyContext context, final CommittedSequence committed) {
         this.settings = settings;
@@ -99,8 +98,8 @@ final class NetworkWatch implements Agent {
         gateway = newGateway;
     }
 
-    /** Returns the latest health report, for JSON output. */
-    Map<String, Object> health() {
+    /** Returns the latest health report. */
+    NetworkHealth health() {
         return health;
     }
 
@@ -125,7 +124,7 @@ final class NetworkWatch implements Agent {
             final Term now = terms.current().orElse(null);
             if (now == null) {
                 scanner = null;
-                health = Map.of("status", "UP", "message", "another ledger adapter is active");
+                health = NetworkHealth.of(Diagnosis.of(HealthStatus.UP, "another ledger adapter is active"));
                 return 0;
             }
             if (scanner == null || now != term) {
@@ -192,14 +191,10 @@ final class NetworkWatch implements Agent {
             // Keeps up with new accounts, so that the next session has few addresses to derive before it reads blocks.
             completed = session.database().byIndex(connection -> addresses.complete(connection, completed));
         }
-        final Map<String, Object> facts = facts("UP", null);
-        facts.put("height", head.height());
-        facts.put("scannedHeight", scanner.nextHeight() - 1);
-        facts.put("due", credits.due());
-        if (payouts != null) {
-            facts.putAll(payouts.facts());
-        }
-        health = facts;
+        health = report(
+                Diagnosis.UP,
+                new NetworkHealth.Scan(head.height(), scanner.nextHeight() - 1, credits.due()),
+                payouts == null ? null : payouts.health());
         if (work > 0) {
             busyUntilMs = nowMs + context.retryMs;
         } else if (nowMs >= busyUntilMs && (blocks == 0 || scanner.isUpToDate()) && mayRest()) {
@@ -242,25 +237,25 @@ final class NetworkWatch implements Agent {
         }
     }
 
-    private Map<String, Object> facts(final String status, final String message) {
+    /** Adds the alerts to a report. The first one degrades a network that is otherwise UP. */
+    private NetworkHealth report(
+            final Diagnosis diagnosis, final NetworkHealth.Scan scan, final NetworkHealth.Payouts payoutHealth) {
         final List<Alert> all = troubles.all();
-        final Optional<Alert> trouble = all.stream().findFirst();
-        final Map<String, Object> facts = new LinkedHashMap<>();
-        facts.put("status", message == null && trouble.isPresent() ? "DEGRADED" : status);
-        Optional.ofNullable(message)
-                .or(() -> trouble.map(Alert::message))
-                .ifPresent(text -> facts.put("message", text));
-        facts.put("troubles", all.stream().map(Alert::message).toList());
-        facts.put("alarm", trouble.filter(Alert::isAlarm).isPresent());
-        return facts;
+        final boolean isDegraded = diagnosis.status() == HealthStatus.UP && !all.isEmpty();
+        return new NetworkHealth(
+                isDegraded ? Diagnosis.degraded(all.get(0).message()) : diagnosis,
+                all.stream().map(Alert::message).toList(),
+                !all.isEmpty() && all.get(0).isAlarm(),
+                scan,
+                payoutHealth);
     }
 
     private void fail(final long nowMs, final String reason) {
         final String message = "deposits and withdrawals wait, trading continues: " + reason;
-        if (!message.equals(health.get("message"))) {
+        if (!message.equals(health.diagnosis().message())) {
             LOGGER.warn("event=network_waits network={} message=\"{}\"", settings.name(), reason);
         }
-        health = facts("DOWN", message);
+        health = report(Diagnosis.down(message), null, null);
         scanner = null;
         nextMs = nowMs + context.retryMs;
     }

@@ -1,13 +1,14 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import java.util.Map;
+import java.util.stream.Collectors;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses.Pause;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.agrona.concurrent.Agent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,20 +27,17 @@ final class PauseWatch implements Agent {
         intervalNs = TimeUnit.MILLISECONDS.toNanos(intervalMs);
     }
 
-    /** Adds the pauses to custody's health, once they have been read. Thread safe. */
-    void report(final Map<String, Object> facts) {
+    /** Returns custody's health as far as the pauses determine it. Thread safe. */
+    CustodyHealth health() {
         final List<Pause> known = pauses;
         if (known == null) {
-            return;
+            return CustodyHealth.INITIAL;
         }
-        facts.put("pausedAssets", known.size());
-        if (!known.isEmpty()) {
-            facts.put("status", "DEGRADED");
-            facts.put(
-                    "message",
-                    known.stream().map(Pause::text).collect(Collectors.joining("; "))
-                            + ". See 'exchange manual reconciliation#paused-withdrawals'");
-        }
+        final Diagnosis diagnosis = known.isEmpty()
+                ? Diagnosis.UP
+                : Diagnosis.degraded(known.stream().map(Pause::text).collect(Collectors.joining("; "))
+                        + ". See 'exchange manual reconciliation#paused-withdrawals'");
+        return new CustodyHealth(diagnosis, known.size(), Map.of());
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.Watchdog;
-import java.util.Map;
+import io.unidatum.exchange.runtime.health.SettlementHealth;
 import javax.sql.DataSource;
 import org.agrona.concurrent.AgentRunner;
 import org.slf4j.Logger;
@@ -35,22 +35,24 @@ public final class Settlement implements LedgerCompanion {
 
     @Override
     public String name() {
-        return "decoin";
+        return SettlementHealth.SECTION;
     }
 
     @Override
-    public Map<String, Object> health() {
+    public SettlementHealth health() {
         if (context.nodeUrl == null) {
             return SettlementHealth.waiting("there is no DeCoin node: set DECOIN_NODE_URL");
         }
-        return agent == null
-                ? SettlementHealth.waiting("PostgreSQL is not available yet")
-                : watchdog.health(agent.health());
+        if (agent == null) {
+            return SettlementHealth.waiting("PostgreSQL is not available yet");
+        }
+        final SettlementHealth reported = agent.health();
+        return reported.with(watchdog.check(reported.diagnosis()));
     }
 
     /** Whether settlement trusts the chain and its own records. Otherwise it pays nothing. */
     public boolean isRunning() {
-        return "RUNNING".equals(health().get("state"));
+        return health().state() == SettlementHealth.State.RUNNING;
     }
 
     @Override

@@ -9,12 +9,12 @@ import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.TermEndedException;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.network.keys.MasterSeed;
+import io.unidatum.exchange.runtime.health.SettlementHealth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
@@ -49,7 +49,7 @@ public final class SettlementAgent implements Agent {
     private long nextCheckMs;
     private long nextHealthMs;
     private volatile boolean isPosting;
-    private volatile Map<String, Object> health = SettlementHealth.waiting("it is starting");
+    private volatile SettlementHealth health = SettlementHealth.waiting("it is starting");
 
     /**
      * Creates the agent without connecting.
@@ -69,7 +69,7 @@ public final class SettlementAgent implements Agent {
     }
 
     /** Returns the latest {@code /health} report, which is refreshed several times a second. */
-    public Map<String, Object> health() {
+    public SettlementHealth health() {
         return health;
     }
 
@@ -220,7 +220,7 @@ public final class SettlementAgent implements Agent {
         }
         if (session != null && nowMs >= nextHealthMs) {
             nextHealthMs = nowMs + HEALTH_INTERVAL_MS;
-            health = SettlementHealth.of(context, session);
+            health = SettlementHealthReporter.report(context, session);
         }
         return work;
     }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.decoin;
 
-import java.util.Map;
+import io.unidatum.exchange.runtime.health.SettlementHealth;
 
 /** Settlement's counters since the process started. Confined to the settlement thread. */
 final class SettlementCounts {
@@ -25,11 +25,7 @@ final class SettlementCounts {
         delayMs = ms;
     }
 
-    void addTo(final Map<String, Object> facts) {
-        facts.put("batches", batches);
-        facts.put("accepted", accepted);
-        facts.put("confirmed", confirmed);
-        facts.put("failed", failed);
-        facts.put("delayMs", delayMs);
+    SettlementHealth.Counts health() {
+        return new SettlementHealth.Counts(batches, accepted, confirmed, failed, delayMs);
     }
 }

@@ -6,9 +6,8 @@ import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.cluster.RequestId;
+import io.unidatum.exchange.runtime.health.LedgerHealth;
 import io.unidatum.exchange.sbe.order.RejectReason;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * committed positions are acknowledged, which any synchronous standby has also flushed.
  *
  * <p>An acknowledgement is sent after enough bytes, after an interval with events other than its own, and immediately
- * if the database reverts to an older state. Calls block, so the agent has its own thread. {@link #facts()} is thread
+ * if the database reverts to an older state. Calls block, so the agent has its own thread. {@link #health()} is thread
  * safe.
  */
 final class JournalAcknowledger implements Agent {
@@ -86,13 +85,9 @@ final class JournalAcknowledger implements Agent {
     }
 
     /** Returns this agent's fields for {@code /health}. Thread safe. */
-    Map<String, Object> facts() {
-        final Map<String, Object> facts = new LinkedHashMap<>();
-        facts.put("acknowledgedSequence", acknowledgedSequence);
-        if (!problem.isEmpty()) {
-            facts.put("acknowledgeProblem", problem);
-        }
-        return facts;
+    LedgerHealth.Acknowledgement health() {
+        final String current = problem;
+        return new LedgerHealth.Acknowledgement(acknowledgedSequence, current.isEmpty() ? null : current);
     }
 
     private boolean isDue(final JournalPoint committed, final long nowNs) {

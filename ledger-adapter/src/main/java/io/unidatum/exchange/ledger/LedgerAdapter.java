@@ -8,11 +8,11 @@ import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.LedgerHealth;
 import io.unidatum.exchange.runtime.trace.Tracing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.CloseHelper;
@@ -56,7 +56,7 @@ public final class LedgerAdapter implements AutoCloseable {
     private final Terms terms = new Terms();
     private final LedgerStore store;
     private final LedgerWriter writer;
-    private final LedgerHealth health;
+    private final LedgerHealthReporter health;
     private final Metrics metrics;
     private final Tracing tracing;
     private final List<LedgerCompanion> companions;
@@ -102,8 +102,9 @@ public final class LedgerAdapter implements AutoCloseable {
         final JournalAcknowledger acknowledger = cluster == null
                 ? null
                 : new JournalAcknowledger(cluster, writer::state, follower::isVerified, SystemNanoClock.INSTANCE);
-        health = new LedgerHealth(writer, terms, follower, acknowledger, faults, companions, SystemEpochClock.INSTANCE);
-        metrics = LedgerMetrics.of(COMPONENT, health::facts);
+        health = new LedgerHealthReporter(
+                writer, terms, follower, acknowledger, faults, companions, SystemEpochClock.INSTANCE);
+        metrics = LedgerMetrics.of(COMPONENT, health::report);
         companions.forEach(companion -> companion.measure(metrics));
         followerRunner = runner(followerIdle, follower);
         writerRunner = runner(new SleepingIdleStrategy(WRITER_PARK_NS), writer);
@@ -178,8 +179,8 @@ public final class LedgerAdapter implements AutoCloseable {
     }
 
     /** Returns the body of {@code /health}. Thread safe. */
-    public Map<String, Object> health() {
-        return health.facts();
+    public LedgerHealth health() {
+        return health.report();
     }
 
     /** The port of {@code /health}. */
@@ -212,7 +213,8 @@ public final class LedgerAdapter implements AutoCloseable {
 
     private LedgerAdapter start() {
         try {
-            statusServer = StatusServer.launch(context.bindHost, context.statusPort, COMPONENT, health::facts, metrics);
+            statusServer =
+                    StatusServer.launch(context.bindHost, context.statusPort, COMPONENT, health::report, metrics);
             companions.forEach(companion -> companion.serve(statusServer));
         } catch (final IOException ex) {
             close();

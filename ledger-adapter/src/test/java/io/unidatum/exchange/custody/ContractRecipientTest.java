@@ -53,7 +53,9 @@ class ContractRecipientTest extends PayingHarness {
             node.lie("eth_get.*Receipts?", ".+", "{\"error\":{\"code\":-32603,\"message\":\"internal error\"}}");
             anvil.mine(1);
             runUntil(
-                    () -> !"1".equals(text(STATES)) || watch.health().toString().contains("do not confirm"), true);
+                    () -> !"1".equals(text(STATES))
+                            || watch.health().toMap().toString().contains("do not confirm"),
+                    true);
             assertThat(text(STATES)).isEqualTo("1");
 
             node.beHonest();

@@ -10,6 +10,7 @@ import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,7 +19,6 @@ import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +45,7 @@ class CustodianApiTest {
         exchange.createAsset(3, "CHF");
         final CustodianApi api = new CustodianApi(SECRET);
         api.start(new CustodianService(exchange, new Database(dataSource), Set.of("DEC"), Set.of("DEC"), 1_000));
-        server = StatusServer.launch("127.0.0.1", 0, "ledger", () -> Map.of("status", "UP"));
+        server = StatusServer.launch("127.0.0.1", 0, "ledger", () -> Diagnosis.UP);
         server.handle(CustodianApi.PATH, api);
     }
 

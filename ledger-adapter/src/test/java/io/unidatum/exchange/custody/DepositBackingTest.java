@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.List;
@@ -37,7 +38,7 @@ class DepositBackingTest extends PayingHarness {
         mineUntil(SWEPT, "3");
         assertThat(shown(ALICE)).containsExactly("credited 3", "credited 1");
         assertThat(balance(ALICE, ETH)).isEqualTo(4 * ONE);
-        runUntil(() -> watch.health().get("status"), "UP");
+        runUntil(() -> watch.health().status(), HealthStatus.UP);
     }
 
     /** Writing to storage before it self-destructs makes anvil 1.7.1 trace a frame without recipient or value. */
@@ -133,7 +134,7 @@ class DepositBackingTest extends PayingHarness {
         anvil.pay(address(ALICE), ETHER);
         mineUntil(() -> shown(ALICE), List.of("credited 1"));
         assertThat(text("SELECT count(*) FROM held_items_open")).isEqualTo("0");
-        assertThat(watch.health()).containsEntry("alarm", false);
+        assertThat(watch.health().toMap()).containsEntry("alarm", false);
     }
 
     @Test

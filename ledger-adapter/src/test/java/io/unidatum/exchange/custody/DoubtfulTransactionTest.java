@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.anvil.Quirk;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -59,11 +60,11 @@ class DoubtfulTransactionTest extends EthereumHarness {
         assertCreditsBob();
         restart();
         runUntilItSays(id + " in block 1 is set aside");
-        assertThat(watch.health()).containsEntry("status", "DEGRADED");
+        assertThat(watch.health().toMap()).containsEntry("status", "DEGRADED");
 
         restart("", anvil.url());
         runUntil(() -> balance(ALICE, ETH), ONE);
-        runUntil(() -> watch.health().get("status"), "UP");
+        runUntil(() -> watch.health().status(), HealthStatus.UP);
         assertThat(exchange.deposits()).isEqualTo(2);
         assertReconciled();
     }
@@ -75,7 +76,7 @@ class DoubtfulTransactionTest extends EthereumHarness {
         assertCreditsBob();
         node.beHonest();
         runUntil("SELECT state" + OF_ALICE, "gone");
-        runUntil(() -> watch.health().get("alarm"), false);
+        runUntil(() -> watch.health().toMap().get("alarm"), false);
         assertThat(balance(ALICE, ETH)).isZero();
         assertReconciled();
     }

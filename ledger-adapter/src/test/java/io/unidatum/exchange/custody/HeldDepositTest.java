@@ -9,6 +9,7 @@ import io.unidatum.exchange.anvil.Quirk;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.List;
@@ -56,7 +57,7 @@ class HeldDepositTest extends EthereumHarness {
         token.transfer(address(BOB), HUNDRED);
         token.pause(true);
         confirmUntil(BOB, IMMOVABLE);
-        assertThat(watch.health().get("troubles").toString()).contains(address(ALICE), address(BOB));
+        assertThat(watch.health().toMap().get("troubles").toString()).contains(address(ALICE), address(BOB));
         try (Metrics metrics = new Metrics("ledger")) {
             final HeldItemCounts counts = new HeldItemCounts(0);
             counts.measure(metrics);
@@ -66,7 +67,7 @@ class HeldDepositTest extends EthereumHarness {
         }
         token.pause(false);
         runUntil(exchange::deposits, 2L);
-        runUntil(() -> watch.health().get("troubles"), List.of());
+        runUntil(() -> watch.health().toMap().get("troubles"), List.of());
     }
 
     @Test
@@ -114,7 +115,7 @@ class HeldDepositTest extends EthereumHarness {
             runUntil("SELECT attempts < 1000 FROM network_doubts", "t");
             decideHeld("block", State.REJECTED, "ann", "ben");
             runUntil("SELECT dismissed_by FROM network_doubts", "ann, ben");
-            runUntil(() -> watch.health().get("status"), "UP");
+            runUntil(() -> watch.health().status(), HealthStatus.UP);
         }
     }
 
@@ -129,7 +130,7 @@ class HeldDepositTest extends EthereumHarness {
         confirmUntil(ALICE, held);
         decideHeld("deposit", State.RELEASED, "ann", "ben");
         confirmUntil(ALICE, held);
-        assertThat(watch.health()).containsEntry("alarm", true);
+        assertThat(watch.health().toMap()).containsEntry("alarm", true);
         assertThat(exchange.deposits()).isZero();
     }
 

@@ -109,7 +109,7 @@ class HeldPayoutTest extends PayingHarness {
     void shouldTellTheCustomerWhyAWithdrawalWaits() throws Exception {
         final long unfunded = withdraw(ETH, 100 * ONE, OUTSIDE);
         final long limited = withdraw(USD, 10_001 * ONE, OUTSIDE);
-        runUntil(() -> watch.health().get("waitingWithdrawals"), 2);
+        runUntil(() -> watch.health().toMap().get("waitingWithdrawals"), 2);
         assertThat(views.withdrawal(unfunded)).containsEntry("reason", WaitReason.FUNDS.text());
         assertThat(views.withdrawal(limited)).containsEntry("reason", WaitReason.SIGNATURE.text());
     }

@@ -12,6 +12,7 @@ import io.unidatum.exchange.network.ethereum.EthereumTransfer;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.network.keys.Bip32Key;
 import io.unidatum.exchange.network.keys.NetworkKeys;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
@@ -112,8 +113,8 @@ class HotWalletsTest extends PayingHarness {
         restart("\"reserve_minimum\": 41,");
         runUntilItSays("the reserve for fees is down to 40 ETH: send some to " + wallets.get(0));
         anvil.pay(wallets.get(0), ether(2));
-        runUntil(() -> watch.health().get("status"), "UP");
-        assertThat(watch.health()).containsEntry("reserve", new BigDecimal("42"));
+        runUntil(() -> watch.health().status(), HealthStatus.UP);
+        assertThat(watch.health().toMap()).containsEntry("reserve", new BigDecimal("42"));
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.runtime.OperatorChecks;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -46,7 +47,7 @@ class NetworkDepositTest extends EthereumHarness {
         runUntil(STATES, "credited");
         assertThat(balance(ALICE, ETH)).isEqualTo(ONE);
         assertThat(exchange.deposits()).isEqualTo(1);
-        assertThat(watch.health()).containsEntry("status", "UP").containsEntry("due", 0L);
+        assertThat(watch.health().toMap()).containsEntry("status", "UP").containsEntry("due", 0L);
         assertReconciled();
     }
 
@@ -108,12 +109,12 @@ class NetworkDepositTest extends EthereumHarness {
         anvil.mine(4);
         runUntil(STATES, "lost due");
         runUntilItSays("1 deposits that were credited");
-        assertThat(watch.health()).containsEntry("alarm", true);
+        assertThat(watch.health().toMap()).containsEntry("alarm", true);
         assertThat(exchange.deposits()).isEqualTo(1);
 
         execute("UPDATE network_deposits SET state = 'written_off' WHERE state = 'lost'");
         runUntil(STATES, "written_off credited");
-        assertThat(watch.health()).containsEntry("status", "UP");
+        assertThat(watch.health().toMap()).containsEntry("status", "UP");
         assertThat(reconcile(false).text()).contains("all networks together have less than customers own");
     }
 
@@ -126,7 +127,7 @@ class NetworkDepositTest extends EthereumHarness {
         anvil.mine(3);
         runUntil(() -> balance(ALICE, ETH), ONE);
         runUntilItSays("a wrong deposit address for account 1002");
-        assertThat(watch.health()).containsEntry("alarm", true);
+        assertThat(watch.health().toMap()).containsEntry("alarm", true);
     }
 
     /** Forges rows by copying a credited deposit with one field changed, or by giving it another asset id. */
@@ -167,7 +168,7 @@ class NetworkDepositTest extends EthereumHarness {
         runUntil(exchange::deposits, 2L);
         exchange.away(true);
         restart();
-        runUntil(() -> watch.health().get("status"), "DOWN");
+        runUntil(() -> watch.health().status(), HealthStatus.DOWN);
         exchange.away(false);
         runFor(10);
         exchange.lagging(false);

@@ -197,14 +197,20 @@ abstract class NetworkHarness {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         while (!expected.equals(value.call())) {
             if (System.nanoTime() - deadlineNs > 0) {
-                assertThat((Object) value.call()).as("%s", watch.health()).isEqualTo(expected);
+                assertThat((Object) value.call())
+                        .as("%s", watch.health().toMap())
+                        .isEqualTo(expected);
             }
             runFor(1);
         }
     }
 
     final void runUntilItSays(final String words) throws Exception {
-        runUntil(() -> (watch.health().get("message") + " " + watch.health().get("troubles")).contains(words), true);
+        runUntil(
+                () -> (watch.health().toMap().get("message") + " "
+                                + watch.health().toMap().get("troubles"))
+                        .contains(words),
+                true);
     }
 
     /** Scans up to the chain tip and returns the reconciliation report. */

@@ -214,7 +214,7 @@ class NetworkPayoutTest extends PayingHarness {
         }
         final long small = withdraw(ETH, ONE, OUTSIDE);
         mineUntil("SELECT state FROM withdrawals WHERE withdrawal_id = " + small, "2");
-        runUntil(() -> watch.health().get("waitingWithdrawals"), 40);
+        runUntil(() -> watch.health().toMap().get("waitingWithdrawals"), 40);
         runUntilItSays("withdrawal 1 of 100 ETH waits: the wallets have too little of it");
     }
 

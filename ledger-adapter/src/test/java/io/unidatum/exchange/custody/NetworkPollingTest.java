@@ -33,7 +33,7 @@ class NetworkPollingTest extends EthereumHarness {
             watch = new NetworkWatch(TestNetwork.settings(List.of(node.url()), usual()), context, committed);
             watch.start(dataSource, Terms.always(), exchange);
             watch.doWork();
-            assertThat(watch.health()).containsEntry("status", "UP");
+            assertThat(watch.health().toMap()).containsEntry("status", "UP");
             final long before = node.requests();
             watch.doWork();
             return node.requests() - before;

@@ -51,7 +51,7 @@ class NetworkRestoreTest extends PayingHarness {
         withdraw(ETH, ONE, OUTSIDE);
         runUntil("SELECT concat_ws(' ', account_id, asset, amount) FROM network_forgotten", "1001 ETH 300000000");
         runUntilItSays("exchange settlement adopt");
-        assertThat(watch.health()).containsEntry("alarm", true);
+        assertThat(watch.health().toMap()).containsEntry("alarm", true);
         assertThat(text(SENT)).isEqualTo("0");
         assertThat(reconcile(false).text()).contains("DIFFERENCE", "missing 3");
 

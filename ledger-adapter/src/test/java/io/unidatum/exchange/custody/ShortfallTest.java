@@ -205,9 +205,7 @@ class ShortfallTest extends SolvencyHarness {
 
     private Map<String, Object> shownToOperators() {
         final PauseWatch pauses = new PauseWatch(new Database(dataSource), 0);
-        final Map<String, Object> facts = new HashMap<>();
         pauses.doWork();
-        pauses.report(facts);
-        return facts;
+return pauses.health().toMap();
     }
 }

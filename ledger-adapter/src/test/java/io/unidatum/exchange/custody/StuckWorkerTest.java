@@ -59,14 +59,14 @@ class StuckWorkerTest {
                 assertThat(stuckWorkers(metrics)).isEmpty();
 
                 nowNs.addAndGet(Watchdog.DEFAULT_LIMIT.plusSeconds(1).toNanos());
-                assertThat(custody.health()).containsEntry("status", "DOWN");
-                assertThat(custody.health().get("ethereum").toString())
+                assertThat(custody.health().toMap()).containsEntry("status", "DOWN");
+                assertThat(custody.health().toMap().get("ethereum").toString())
                         .contains("network-ethereum has made no progress for 121 s");
                 assertThat(stuckWorkers(metrics)).contains("network-ethereum", "withdrawal-checks");
 
                 gate.release(Integer.MAX_VALUE);
                 await().until(() -> stuckWorkers(metrics).isEmpty());
-                assertThat(custody.health()).doesNotContainKey("stuck");
+                assertThat(custody.health().toMap()).doesNotContainKey("stuck");
             }
         }
     }

@@ -89,7 +89,7 @@ class SweepTest extends PayingHarness {
             restart("");
             mineUntil(
                     () -> text(SWEPT) != null
-                            || Boolean.TRUE.equals(watch.health().get("alarm")),
+                            || Boolean.TRUE.equals(watch.health().toMap().get("alarm")),
                     true);
             assertThat(text(SWEPT)).isNull();
             runUntilItSays("the address of account 1001 lacks 1 ETH");

@@ -162,7 +162,7 @@ public abstract class ChainHarness implements AutoCloseable {
 
     /** Returns the agent's health report. */
     public final Map<String, Object> health() {
-        return agent().health();
+        return agent().health().toMap();
     }
 
     /** Steps the agent until the condition holds. {@code what} describes the condition in a timeout message. */

@@ -56,14 +56,14 @@ class SettlementFenceTest {
             settlementContext.gateSecret = SECRET;
             harness.startAgent(settlementContext, second);
             harness.runUntilSettled();
-            final long posts = (long) gate.health().get("posts");
+            final long posts = (long) gate.health().toMap().get("posts");
 
             stepUntil(paused, () -> first.supersededToken() == 2);
 
             first.end();
 
-            assertThat(gate.health()).containsEntry("posts", posts).containsEntry("token", 2L);
-            assertThat((long) gate.health().get("superseded")).isPositive();
+            assertThat(gate.health().toMap()).containsEntry("posts", posts).containsEntry("token", 2L);
+            assertThat((long) gate.health().toMap().get("superseded")).isPositive();
             harness.trade(1002, 1001, SettlementHarness.DEC);
             for (int i = 0; i < 100; i++) {
                 paused.doWork();
@@ -135,7 +135,7 @@ class SettlementFenceTest {
                 LockSupport.parkNanos(200_000);
             }
             if (System.nanoTime() - startNs > 30_000_000_000L) {
-                throw new AssertionError("not within 30 s: " + agent.health());
+                throw new AssertionError("not within 30 s: " + agent.health().toMap());
             }
         }
     }

@@ -241,9 +241,9 @@ class SettlementNodeTest {
     @Test
     void shouldTellWhatIsMissingBeforeItStarts() {
         final Settlement settlement = new Settlement(SettlementHarness.fastContext());
-        assertThat(String.valueOf(settlement.health().get("message"))).contains("set DECOIN_NODE_URL");
+        assertThat(String.valueOf(settlement.health().toMap().get("message"))).contains("set DECOIN_NODE_URL");
         settlement.start(harness.dataSource());
-        assertThat(settlement.health()).containsEntry("status", "DOWN");
+        assertThat(settlement.health().toMap()).containsEntry("status", "DOWN");
         settlement.close();
         assertThatThrownBy(() -> new Settlement(new SettlementContext())).hasMessageContaining("CUSTODY_SEED_FILE");
         final SettlementContext ctx = SettlementHarness.fastContext();
@@ -263,8 +263,8 @@ class SettlementNodeTest {
         final Settlement settlement = new Settlement(ctx);
         settlement.start(harness.dataSource());
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> Long.valueOf(0).equals(settlement.health().get("custodyDifference"))
-                        && Long.valueOf(5).equals(settlement.health().get("journalSequence")));
+                .until(() -> Long.valueOf(0).equals(settlement.health().toMap().get("custodyDifference"))
+                        && Long.valueOf(5).equals(settlement.health().toMap().get("journalSequence")));
         settlement.close();
     }
 

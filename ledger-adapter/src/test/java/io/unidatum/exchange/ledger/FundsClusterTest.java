@@ -100,7 +100,7 @@ class FundsClusterTest {
                         .until(() -> isAtRest(adapter) && chain.balance(address).join() == 0);
                 assertThat(chain.balance(OUTSIDE).join()).isEqualTo(10 * DEC);
                 assertThat(chain.transactions(OUTSIDE).join()).hasSize(1);
-                final Map<?, ?> decoin = (Map<?, ?>) adapter.health().get("decoin");
+                final Map<?, ?> decoin = (Map<?, ?>) adapter.health().toMap().get("decoin");
                 assertThat(decoin.get("custodyDifference")).isEqualTo(0L);
                 assertThat(decoin.get("shortage")).isEqualTo(0L);
                 assertThat(adapter.fault()).isNull();
@@ -159,7 +159,7 @@ class FundsClusterTest {
     }
 
     private static boolean isAtRest(final LedgerAdapter adapter) {
-        final Map<?, ?> facts = (Map<?, ?>) adapter.health().get("decoin");
+        final Map<?, ?> facts = (Map<?, ?>) adapter.health().toMap().get("decoin");
         return Long.valueOf(adapter.committedSequence()).equals(facts.get("journalSequence"))
                 && Long.valueOf(0).equals(facts.get("custodyDifference"))
                 && Integer.valueOf(0).equals(facts.get("pendingTransfers"))

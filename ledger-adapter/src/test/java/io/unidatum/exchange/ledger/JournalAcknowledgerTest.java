@@ -29,9 +29,8 @@ class JournalAcknowledgerTest {
         committed(30, 1_000 + 256 * 1024);
         acknowledger.doWork();
         assertThat(cluster.told).containsExactly("ledger 10 1000", "ledger 30 263144");
-        assertThat(acknowledger.facts())
-                .containsEntry("acknowledgedSequence", 30L)
-                .doesNotContainKey("acknowledgeProblem");
+        assertThat(acknowledger.health().acknowledgedSequence()).isEqualTo(30L);
+        assertThat(acknowledger.health().acknowledgeProblem()).isNull();
     }
 
     @Test
@@ -86,16 +85,16 @@ class JournalAcknowledgerTest {
         acknowledger.doWork();
         acknowledger.doWork();
         assertThat(cluster.told).hasSize(1);
-        assertThat(acknowledger.facts().get("acknowledgeProblem").toString()).contains("--register");
+        assertThat(acknowledger.health().acknowledgeProblem()).contains("--register");
         cluster.reason = null;
         nowNs += 31 * SECOND;
         acknowledger.doWork();
-        assertThat(acknowledger.facts().get("acknowledgeProblem").toString()).contains("no session");
+        assertThat(acknowledger.health().acknowledgeProblem()).contains("no session");
         cluster.reason = RejectReason.NONE;
         nowNs += 6 * SECOND;
         acknowledger.doWork();
         assertThat(cluster.told).hasSize(3);
-        assertThat(acknowledger.facts()).doesNotContainKey("acknowledgeProblem");
+        assertThat(acknowledger.health().acknowledgeProblem()).isNull();
     }
 
     private void committed(final long sequence, final long position) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.URI;
@@ -16,7 +17,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
@@ -218,8 +218,8 @@ class LedgerAdapterTest {
         }
 
         @Override
-        public Map<String, Object> health() {
-            return Map.of("status", "DEGRADED", "message", "waiting");
+        public Diagnosis health() {
+            return Diagnosis.degraded("waiting");
         }
 
         @Override

@@ -7,13 +7,13 @@ import io.unidatum.exchange.node.ClusterRollback;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import javax.sql.DataSource;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -39,14 +39,14 @@ class LedgerClusterTest {
                 try (LedgerAdapter adapter = launch(cluster, database)) {
                     final long before = trade(gateway, 100);
                     awaitWritten(adapter, before);
-                    victim = (Integer) ((List<?>) adapter.health().get("journalMembers")).get(0);
+                    victim = (Integer) ((List<?>) adapter.health().toMap().get("journalMembers")).get(0);
                     cluster.abort(victim);
                     awaitWritten(adapter, trade(gateway, 100));
                 }
                 final long whileAway = trade(gateway, 20);
                 try (LedgerAdapter adapter = launch(cluster, database)) {
                     awaitWritten(adapter, whileAway);
-                    assertThat(adapter.health()).containsEntry("journalVerified", true);
+                    assertThat(adapter.health().toMap()).containsEntry("journalVerified", true);
                 }
                 cluster.awaitSameJournals();
                 final TestJournal journal = journal(cluster, (victim + 1) % cluster.size());
@@ -70,7 +70,8 @@ class LedgerClusterTest {
             ctx.members = cluster.members();
             ctx.adapterKey = cluster.adapterKey();
             try (LedgerAdapter adapter = LedgerAdapter.launch(ctx)) {
-                await().atMost(DEADLINE).until(() -> (Long) adapter.health().get("acknowledgedSequence") > 0);
+                await().atMost(DEADLINE)
+                        .until(() -> (Long) adapter.health().toMap().get("acknowledgedSequence") > 0);
                 // The acknowledgement is itself an event, which reaches the ledger through the journal.
                 await().atMost(DEADLINE).until(() -> postgres.query(
                                 database,
@@ -105,7 +106,9 @@ class LedgerClusterTest {
                 await().atMost(DEADLINE).until(() -> ahead.isStarted || adapter.fault() != null);
                 assertThat(ahead.isStarted).isFalse();
                 assertThat(adapter.fault()).hasMessageContaining("is ahead of the leader's history");
-                assertThat(adapter.health()).containsEntry("status", "DOWN").containsEntry("historyLost", true);
+                assertThat(adapter.health().toMap())
+                        .containsEntry("status", "DOWN")
+                        .containsEntry("historyLost", true);
             }
         }
     }
@@ -157,8 +160,8 @@ class LedgerClusterTest {
         }
 
         @Override
-        public Map<String, Object> health() {
-            return Map.of("status", "UP");
+        public Diagnosis health() {
+            return Diagnosis.UP;
         }
 
         @Override

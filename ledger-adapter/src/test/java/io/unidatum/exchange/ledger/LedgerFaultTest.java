@@ -42,7 +42,7 @@ class LedgerFaultTest {
             market.trade(100);
             // Poll, because the reported problem clears briefly each time the adapter reconnects.
             await().atMost(DEADLINE).untilAsserted(() -> {
-                final Map<String, Object> health = adapter.health();
+                final Map<String, Object> health = adapter.health().toMap();
                 assertThat(String.valueOf(health.get("postgresProblem"))).contains("No space left");
                 assertThat(health).containsEntry("postgres", "DOWN").containsEntry("status", "DEGRADED");
             });
@@ -50,7 +50,7 @@ class LedgerFaultTest {
                     .isEmpty();
             postgres.execute(database, "DROP TRIGGER obstacle ON ledger_entries");
             awaitWritten(adapter);
-            assertThat(adapter.health()).containsEntry("postgres", "UP").containsEntry("lag", 0L);
+            assertThat(adapter.health().toMap()).containsEntry("postgres", "UP").containsEntry("lag", 0L);
         }
         assertNoDifferences(postgres, database);
     }
@@ -73,7 +73,7 @@ class LedgerFaultTest {
             postgres.execute(database, "DROP TRIGGER obstacle ON ledger_entries");
             market.trade(100);
             awaitWritten(adapter);
-            assertThat(adapter.health()).containsEntry("postgres", "UP");
+            assertThat(adapter.health().toMap()).containsEntry("postgres", "UP");
         }
         assertNoDifferences(postgres, database);
     }
@@ -99,12 +99,14 @@ class LedgerFaultTest {
                 replica.kill();
                 market.trade(20);
                 await().atMost(DEADLINE)
-                        .until(() -> "DOWN".equals(adapter.health().get("postgres")));
+                        .until(() -> "DOWN".equals(adapter.health().toMap().get("postgres")));
                 // Timed-out calls keep running in PostgreSQL. The adapter must not mistake those sessions for another
                 // adapter.
                 await().atMost(DEADLINE)
                         .until(() -> !primary.query(database, term).equals(before));
-                assertThat(adapter.health()).containsEntry("postgres", "DOWN").containsEntry("status", "DEGRADED");
+                assertThat(adapter.health().toMap())
+                        .containsEntry("postgres", "DOWN")
+                        .containsEntry("status", "DEGRADED");
                 assertThat(adapter.committedSequence()).isEqualTo(flushed);
                 replica.restart();
                 awaitWritten(adapter);
@@ -192,6 +194,7 @@ class LedgerFaultTest {
 
     private static void awaitProblem(final LedgerAdapter adapter, final String part) {
         await().atMost(DEADLINE).until(() -> adapter.health()
+                .toMap()
                 .getOrDefault("postgresProblem", "")
                 .toString()
                 .contains(part));

@@ -38,7 +38,7 @@ class ReconciliationClusterTest {
 
                 postgres.execute(
                         database, "UPDATE balances SET available = available - 1, held = 1 WHERE asset_id = 1");
-                await().until(() -> reconciliation.health().get("differences"), Long.valueOf(ACCOUNTS)::equals);
+                await().until(() -> reconciliation.health().toMap().get("differences"), Long.valueOf(ACCOUNTS)::equals);
                 assertThat(adapter.fault()).isNull();
             }
         }

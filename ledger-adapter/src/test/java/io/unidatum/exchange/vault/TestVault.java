@@ -5,6 +5,7 @@ import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.ethereum.PaymentOutcome;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ public final class TestVault implements AutoCloseable {
         totals.begin(0);
         final StatementSigner statements =
                 new StatementSigner(seed, List.of(network), totals, SystemEpochClock.INSTANCE);
-        server = StatusServer.launch("127.0.0.1", 0, "vault", () -> Map.of("status", "UP"));
+        server = StatusServer.launch("127.0.0.1", 0, "vault", () -> Diagnosis.UP);
         server.handle(VaultEndpoint.PATH, new VaultEndpoint(vault, statements, SECRET, sequence -> true, null));
     }
 

@@ -7,11 +7,10 @@ import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.protocol.FeedLayout;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
@@ -84,26 +83,23 @@ public final class MarketDataPublisher implements AutoCloseable {
     }
 
     /** Returns the fields of the {@code /health} response, except for the component name. */
-    public Map<String, Object> health() {
+    public PublisherHealth health() {
         final JournalReaderStatus reader = agent.readerStatus();
         final PublisherState state = agent.state();
         final boolean connected = reader != null && reader.connected();
-        final boolean well = state == PublisherState.LIVE && connected && redis.isUp();
-        final Map<String, Object> facts = new LinkedHashMap<>();
-        facts.put("status", state == PublisherState.FAILED ? "DOWN" : well ? "UP" : "DEGRADED");
-        facts.put("state", state.name().toLowerCase(Locale.ROOT));
-        facts.put("sequence", agent.sequence());
-        facts.put("journal", connected ? "UP" : "DOWN");
-        facts.put(
-                "journalMember",
-                connected && !reader.memberIds().isEmpty() ? reader.memberIds().get(0) : null);
-        facts.put("journalPosition", reader == null ? 0 : reader.point().position());
-        facts.put("lagBytes", reader == null ? -1 : reader.lagBytes());
-        facts.put("redis", redis.isUp() ? "UP" : "DOWN");
-        facts.put("role", redis.isActive() ? "ACTIVE" : "STANDBY");
-        facts.put("receivers", agent.receivers());
-        facts.put("problem", agent.problem());
-        return facts;
+        final boolean isHealthy = state == PublisherState.LIVE && connected && redis.isUp();
+        return new PublisherHealth(
+                state == PublisherState.FAILED ? HealthStatus.DOWN : HealthStatus.upOrDegraded(isHealthy),
+                state.name().toLowerCase(Locale.ROOT),
+                agent.sequence(),
+                HealthStatus.upOrDown(connected),
+                connected && !reader.memberIds().isEmpty() ? reader.memberIds().get(0) : null,
+                reader == null ? 0 : reader.point().position(),
+                reader == null ? -1 : reader.lagBytes(),
+                HealthStatus.upOrDown(redis.isUp()),
+                redis.isActive() ? "ACTIVE" : "STANDBY",
+                agent.receivers(),
+                agent.problem());
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.unidatum.exchange.node.TestOutcome;
 import io.unidatum.exchange.node.TestSession;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.RedisAddress;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import java.io.IOException;
 import java.time.Duration;
@@ -81,7 +82,7 @@ class MarketDataPublisherTest {
         final JournalOracle oracle = oracle();
         assertThat(oracle.trades(DEC_USD)).isNotEmpty();
         assertThat(receiver.book(DEC_USD).gaps()).isZero();
-        assertThat(publisher.health())
+        assertThat(publisher.health().toMap())
                 .containsEntry("status", "UP")
                 .containsEntry("redis", "UP")
                 .containsEntry("journalMember", 0)
@@ -93,14 +94,17 @@ class MarketDataPublisherTest {
         trade(50);
         awaitPublished();
         redis.stop();
-        await().atMost(DEADLINE).until(() -> "DOWN".equals(publisher.health().get("redis")));
+        await().atMost(DEADLINE)
+                .until(() -> "DOWN".equals(publisher.health().toMap().get("redis")));
         trade(50);
         awaitFeed();
-        assertThat(publisher.health()).containsEntry("status", "DEGRADED").containsEntry("journal", "UP");
+        assertThat(publisher.health().toMap())
+                .containsEntry("status", "DEGRADED")
+                .containsEntry("journal", "UP");
 
         redis.start();
         awaitPublished();
-        await().atMost(DEADLINE).until(() -> "UP".equals(publisher.health().get("status")));
+        await().atMost(DEADLINE).until(() -> publisher.health().status() == HealthStatus.UP);
     }
 
     @Test
@@ -190,11 +194,11 @@ class MarketDataPublisherTest {
             });
             pubSub.sync().subscribe("md.trades.DEC/USD");
             final long before = oracle().sequence(DEC_USD);
-            await().atMost(DEADLINE).until(() -> "UP".equals(standby.health().get("status")));
+            await().atMost(DEADLINE).until(() -> standby.health().status() == HealthStatus.UP);
             trade(50);
             awaitPublished();
-            assertThat(publisher.health()).containsEntry("role", "ACTIVE");
-            assertThat(standby.health()).containsEntry("role", "STANDBY");
+            assertThat(publisher.health().toMap()).containsEntry("role", "ACTIVE");
+            assertThat(standby.health().toMap()).containsEntry("role", "STANDBY");
 
             publisher.close();
             trade(50);
@@ -202,7 +206,7 @@ class MarketDataPublisherTest {
             await().atMost(DEADLINE)
                     .until(() -> sequence.equals(redis.commands().hget("md:status", "sequence")));
 
-            assertThat(standby.health()).containsEntry("role", "ACTIVE");
+            assertThat(standby.health().toMap()).containsEntry("role", "ACTIVE");
             final List<Long> traded = oracle().trades(DEC_USD).stream()
                     .map(LastTrade::instrumentSequence)
                     .filter(trade -> trade > before)

@@ -5,9 +5,8 @@ import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.client.ClusterClientContext;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.agrona.CloseHelper;
 
 /**
@@ -86,18 +85,13 @@ public final class AccountsService implements AutoCloseable {
         return server.port();
     }
 
-    private Map<String, Object> health() {
-        final Map<String, Object> health = new LinkedHashMap<>();
+    private AccountsHealth health() {
         final boolean isConnected = client.status().connected();
-        health.put("status", isConnected && database.isReady() ? "UP" : "DEGRADED");
-        health.put(
-                "cluster",
-                isConnected ? "connected" : String.valueOf(client.status().problem()));
-        health.put("database", database.isReady() ? "ready" : "not reached yet");
-        if (mails.isRefused()) {
-            health.put("mail", "the mail server refuses messages: see event=mail_not_sent in the log");
-        }
-        return health;
+        return new AccountsHealth(
+                HealthStatus.upOrDegraded(isConnected && database.isReady()),
+                isConnected ? "connected" : String.valueOf(client.status().problem()),
+                database.isReady() ? "ready" : "not reached yet",
+                mails.isRefused() ? "the mail server refuses messages: see event=mail_not_sent in the log" : null);
     }
 
     @Override

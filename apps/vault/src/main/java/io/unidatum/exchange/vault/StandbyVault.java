@@ -6,6 +6,7 @@ import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,10 +78,12 @@ public final class StandbyVault implements AutoCloseable {
         CloseHelper.quietCloseAll(server, metrics);
     }
 
-    private Map<String, Object> health() {
-        return isReplicaCurrentAt(Instant.now())
-                ? Map.of("status", "UP", "role", "STANDBY")
-                : Map.of("status", "DEGRADED", "role", "STANDBY", "message", "no vault replicates to this one");
+    private StandbyVaultHealth health() {
+        return new StandbyVaultHealth(
+                isReplicaCurrentAt(Instant.now())
+                        ? Diagnosis.UP
+                        : Diagnosis.degraded("no vault replicates to this one"),
+                "STANDBY");
     }
 
     private boolean isReplicaCurrentAt(final Instant time) {

@@ -7,9 +7,8 @@ import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -84,30 +83,24 @@ public final class VaultServer implements AutoCloseable {
             vault.close();
             throw ex;
         }
-        new HealthMetrics(vault.metrics, vault::health)
-                .gauge("exchange_vault_up", "1 if the vault signs", "status")
-                .gauge("exchange_vault_sequence", "Last event of the journal that it knows", "sequence")
-                .gauge("exchange_vault_signed", "Payments that it remembers", "signed");
+        HealthMetrics.of(vault.metrics, vault::health)
+                .gauge("exchange_vault_up", "1 if the vault signs", VaultHealth::status)
+                .gauge("exchange_vault_sequence", "Last event of the journal that it knows", VaultHealth::sequence)
+                .gauge("exchange_vault_signed", "Payments that it remembers", VaultHealth::signed);
         AgentRunner.startOnThread(vault.runner);
         vault.server.handle(VaultEndpoint.PATH, vault.endpoint);
         return vault;
     }
 
     /** Returns the body of {@code /health}. */
-    public Map<String, Object> health() {
-        final Map<String, Object> facts = new LinkedHashMap<>();
-        final boolean isReady = withdrawals.isConnected();
+    public VaultHealth health() {
+        final Diagnosis ofJournal = withdrawals.isConnected()
+                ? Diagnosis.UP
+                : Diagnosis.degraded("the vault signs nothing until a node's journal can be read");
         final String stopReason = withdrawals.stopReason();
         final String problem = stopReason.isEmpty() ? endpoint.problem() : stopReason;
-        facts.put("status", !problem.isEmpty() ? "DOWN" : isReady ? "UP" : "DEGRADED");
-        if (!problem.isEmpty()) {
-            facts.put("message", problem);
-        } else if (!isReady) {
-            facts.put("message", "the vault signs nothing until a node's journal can be read");
-        }
-        facts.put("sequence", withdrawals.sequence());
-        facts.put("signed", vault.size());
-        return facts;
+        return new VaultHealth(
+                problem.isEmpty() ? ofJournal : Diagnosis.down(problem), withdrawals.sequence(), vault.size());
     }
 
     @Override

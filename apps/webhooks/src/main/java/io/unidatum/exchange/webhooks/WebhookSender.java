@@ -5,6 +5,7 @@ import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.Unchecked;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.runtime.http.BoundedVertxClient;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -92,9 +93,9 @@ public final class WebhookSender implements AutoCloseable {
     }
 
     /** Returns the body of the {@code /health} response. */
-    public Map<String, Object> health() {
+    public SenderHealth health() {
         final String now = problem;
-        return now.isEmpty() ? Map.of("status", "UP", "busy", busy.get()) : Map.of("status", "DOWN", "message", now);
+        return now.isEmpty() ? new SenderHealth(Diagnosis.UP, busy.get()) : new SenderHealth(Diagnosis.down(now), null);
     }
 
     /** Stops the sender, waiting for deliveries in flight so that they are not repeated. */

@@ -1,9 +1,11 @@
 package io.unidatum.exchange.node.disk;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.node.membership.LocalMember;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.health.HealthJson;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.io.IOException;
 import java.net.URI;
@@ -28,8 +30,8 @@ final class PeerHealth {
     /** The earliest position of the log, in bytes, that another member still has; -1 if none responds. */
     long earliestLogStart() {
         long earliest = -1;
-        for (final JsonNode health : query()) {
-            final long start = health.path("logStart").asLong(-1);
+        for (final NodeHealth health : query()) {
+            final long start = health.logStartOr(-1);
             if (start >= 0 && (earliest < 0 || start < earliest)) {
                 earliest = start;
             }
@@ -40,9 +42,9 @@ final class PeerHealth {
     /** The ids of the responding members that lack the disk space for another snapshot. */
     List<Integer> withoutSnapshotRoom() {
         final List<Integer> members = new ArrayList<>();
-        for (final JsonNode health : query()) {
-            if (!health.path("snapshotRoom").asBoolean(true)) {
-                members.add(health.path("memberId").asInt());
+        for (final NodeHealth health : query()) {
+            if (health.disk().lacksSnapshotRoom()) {
+                members.add(health.memberId());
             }
         }
         return members;
@@ -51,17 +53,17 @@ final class PeerHealth {
     /** Whether all other members are up and none reports a damaged file. */
     boolean areAllHealthy() {
         final long sound = query().stream()
-                .filter(health -> health.path("status").asText().equals("UP"))
-                .filter(health -> !health.path("damaged").asBoolean())
+                .filter(health -> health.status() == HealthStatus.UP)
+                .filter(health -> !health.disk().damaged())
                 .count();
         return sound > 0 && sound == self.members().size() - 1;
     }
 
-    private List<JsonNode> query() {
-        final List<JsonNode> responses = new ArrayList<>();
+    private List<NodeHealth> query() {
+        final List<NodeHealth> responses = new ArrayList<>();
         for (final MemberEndpoints member : self.members()) {
             if (member.memberId() != self.memberId()) {
-                final JsonNode response = query(member);
+                final NodeHealth response = query(member);
                 if (response != null) {
                     responses.add(response);
                 }
@@ -70,11 +72,11 @@ final class PeerHealth {
         return responses;
     }
 
-    private JsonNode query(final MemberEndpoints member) {
+    private NodeHealth query(final MemberEndpoints member) {
         final HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + member.status() + "/health"))
                 .build();
         try {
-            return mapper.readTree(client.send(request).body());
+            return HealthJson.read(mapper.readTree(client.send(request).body()), NodeHealth.class);
         } catch (final IOException ex) {
             return null;
         }

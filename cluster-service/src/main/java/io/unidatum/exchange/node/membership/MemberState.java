@@ -1,10 +1,13 @@
 package io.unidatum.exchange.node.membership;
 
 import io.aeron.cluster.RecordingLog;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The state that a member reports to a node that wants to copy its data. Immutable.
@@ -30,8 +33,7 @@ public record MemberState(
     private static final int FIELDS = 7;
 
     /** Builds the state from the node's {@code /health} fields and its recording log. */
-    static MemberState of(
-            final int memberId, final Map<String, Object> health, final List<RecordingLog.Entry> entries) {
+    static MemberState of(final int memberId, final NodeHealth health, final List<RecordingLog.Entry> entries) {
         final List<RecordingLog.Entry> valid = new ArrayList<>();
         for (final RecordingLog.Entry entry : entries) {
             if (entry.isValid && entry.type != RecordingLog.ENTRY_TYPE_STANDBY_SNAPSHOT) {
@@ -40,13 +42,13 @@ public record MemberState(
         }
         return new MemberState(
                 memberId,
-                "UP".equals(health.get("status")),
-                "LEADER".equals(health.get("role")),
-                (Integer) health.getOrDefault("leaderId", -1),
-                (Long) health.get("term"),
-                (Long) health.get("commitPosition"),
-                optionalNumber(health.get("factsAgeMs")),
-                optionalNumber(health.get("diskUsedBytes")),
+                health.status() == HealthStatus.UP,
+                health.isLeader(),
+                Objects.requireNonNullElse(health.consensus().leaderId(), -1),
+                health.termOr(-1),
+                health.consensus().commitPosition(),
+                health.factsAgeMs(),
+                optionalNumber(health.disk().diskUsedBytes()),
                 List.copyOf(valid));
     }
 

@@ -4,10 +4,10 @@ import io.aeron.cluster.RecordingLog;
 import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.JsonResponse;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public final class MemberStateEndpoint implements JsonEndpoint {
     private final int memberId;
     private final Path clusterDir;
-    private final Supplier<Map<String, Object>> health;
+    private final Supplier<NodeHealth> health;
     private final BooleanSupplier isHistoryReliable;
 
     /**
@@ -24,9 +24,7 @@ public final class MemberStateEndpoint implements JsonEndpoint {
      * @param health supplies the fields of the node's {@code /health} response.
      */
     public MemberStateEndpoint(
-            final LocalMember self,
-            final Supplier<Map<String, Object>> health,
-            final BooleanSupplier isHistoryReliable) {
+            final LocalMember self, final Supplier<NodeHealth> health, final BooleanSupplier isHistoryReliable) {
         memberId = self.memberId();
         clusterDir = self.clusterDir();
         this.health = health;

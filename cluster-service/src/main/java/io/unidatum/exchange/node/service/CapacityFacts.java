@@ -1,9 +1,9 @@
 package io.unidatum.exchange.node.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -19,20 +19,17 @@ public record CapacityFacts(Capacity limits, Capacity usage, int markets, boolea
     }
 
     /** Reads the {@code capacity} object of a node's health response. */
-    public static CapacityFacts fromJson(final JsonNode json) {
+    public static CapacityFacts fromHealth(final NodeHealth.Resources health) {
         return new CapacityFacts(
-                Capacity.of(
-                        resource -> json.path("limits").path(resource.label()).asLong()),
-                Capacity.of(
-                        resource -> json.path("usage").path(resource.label()).asLong()),
-                json.path("markets").asInt(),
-                json.path("volumeTiers").asBoolean());
+                Capacity.of(resource -> health.limits().getOrDefault(resource.label(), 0L)),
+                Capacity.of(resource -> health.usage().getOrDefault(resource.label(), 0L)),
+                health.markets(),
+                health.volumeTiers());
     }
 
     /** Returns the {@code capacity} object of a node's health response. */
-    public Map<String, Object> toJson() {
-        return Map.of(
-                "limits", byLabel(limits), "usage", byLabel(usage), "markets", markets, "volumeTiers", volumeTiers);
+    public NodeHealth.Resources toHealth() {
+        return new NodeHealth.Resources(byLabel(limits), byLabel(usage), markets, volumeTiers);
     }
 
     /** Whether limits have been set. An exchange has none before encoding version 10. */

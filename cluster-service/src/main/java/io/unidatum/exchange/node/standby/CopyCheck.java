@@ -1,10 +1,10 @@
 package io.unidatum.exchange.node.standby;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 
 /** Checks that the second site's copies are good enough for a take-over. Changes nothing. Blocks. */
 public record CopyCheck(SiteSurvey site) {
@@ -25,7 +25,7 @@ public record CopyCheck(SiteSurvey site) {
         }
         final long committed = first.commitPosition().orElse(0);
         final long deadlineNs = System.nanoTime() + CATCH_UP_NS;
-        for (long copied = greatest("commitPosition"); copied < committed; copied = greatest("commitPosition")) {
+        for (long copied = copiedPosition(); copied < committed; copied = copiedPosition()) {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new IOException("the first site has committed its log up to position " + committed
                         + ", but the standbys have it only up to " + copied + ADVICE);
@@ -44,7 +44,7 @@ public record CopyCheck(SiteSurvey site) {
             return;
         }
         // Sequences prove nothing while the first site still adds to both copies.
-        if (isFollowing() || replicaSequence > greatest("lastSequence")) {
+        if (isFollowing() || replicaSequence > greatest(StandbyHealth::lastSequence)) {
             throw new IOException("this site's PostgreSQL follows through none of the standbys that would take over,"
                     + " so it can be ahead of them. Start its standby, and have it connect to STANDBY_POSTGRES_PORT");
         }
@@ -52,46 +52,44 @@ public record CopyCheck(SiteSurvey site) {
 
     /** Whether any standby is copying from a leader of the first site right now. */
     public boolean isFollowing() throws IOException {
-        return site.health(site.standbys).stream()
-                .anyMatch(health -> health.path("following").asBoolean());
+        return site.health(site.standbys).stream().anyMatch(StandbyHealth::following);
     }
 
-    private boolean holdsReplicaBack(final JsonNode health) {
-        if (!health.path("hasCopy").asBoolean() || !health.has("postgresLagMs")) {
+    private boolean holdsReplicaBack(final StandbyHealth health) {
+        if (!health.hasCopy() || health.postgresLagMs() == null) {
             return false;
         }
-        if (health.has("hasReplica")) {
-            return health.path("hasReplica").asBoolean();
+        if (health.hasReplica() != null) {
+            return health.hasReplica();
         }
         // A standby of an older build reports only when it last supplied a replica.
-        return site.standbys.size() == site.members.size()
-                || health.path("postgresLagMs").asLong() - health.path("lagMs").asLong() <= MAX_LAG_MS;
+        return site.standbys.size() == site.members.size() || health.postgresLagMs() - health.lagMs() <= MAX_LAG_MS;
     }
 
     /** Returns the lag of the best copy, which is the one that the site takes over with. */
     private OptionalLong lagMs() throws IOException {
-        final List<JsonNode> copies = site.health(site.standbys).stream()
-                .filter(health -> health.path("hasCopy").asBoolean())
+        final List<StandbyHealth> copies = site.health(site.standbys).stream()
+                .filter(StandbyHealth::hasCopy)
                 .toList();
         final OptionalLong proved = copies.stream()
-                .filter(health -> health.path("lagKnown").asBoolean()
-                        || health.path("following").asBoolean())
-                .mapToLong(health -> health.path("lagMs").asLong())
+                .filter(health -> health.hasKnownLag() || health.following())
+                .mapToLong(StandbyHealth::lagMs)
                 .min();
         if (proved.isPresent()) {
             return proved;
         }
         // Standbys of older builds count from their own start, so only the greatest of their lags is credible.
         return copies.stream()
-                .filter(health -> !health.has("lagKnown"))
-                .mapToLong(health -> health.path("lagMs").asLong())
+                .filter(health -> health.lagKnown() == null)
+                .mapToLong(StandbyHealth::lagMs)
                 .max();
     }
 
-    private long greatest(final String fact) throws IOException {
-        return site.health(site.standbys).stream()
-                .mapToLong(health -> health.path(fact).asLong())
-                .max()
-                .orElse(0);
+    private long copiedPosition() throws IOException {
+        return greatest(StandbyHealth::commitPosition);
+    }
+
+    private long greatest(final ToLongFunction<StandbyHealth> field) throws IOException {
+        return site.health(site.standbys).stream().mapToLong(field).max().orElse(0);
     }
 }

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.node.standby;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.JsonClient;
+import io.unidatum.exchange.runtime.health.HealthSummary;
 import io.unidatum.exchange.runtime.site.GrantorClient;
-import io.unidatum.exchange.runtime.site.LeaseGrantor;
+import io.unidatum.exchange.runtime.site.GrantorHealth;
 import io.unidatum.exchange.runtime.site.LeaseHolder;
 import io.unidatum.exchange.runtime.site.SiteLease;
 import io.unidatum.exchange.runtime.site.Witness;
@@ -69,7 +69,7 @@ public final class Fencing {
         long lastGrantMs = 0;
         if (revocableWitness != null) {
             agoMs = Math.min(agoMs, grantors.revoke(revocableWitness).toMillis());
-            lastGrantMs = site.health(revocableWitness).path("lastGrantMs").asLong();
+            lastGrantMs = site.grantor(revocableWitness).lastGrantMs();
         }
         progress.accept("The first site's leases are revoked: the last one ends in " + (WAIT_MS - agoMs) + " ms.");
         TimeUnit.MILLISECONDS.sleep(WAIT_MS - agoMs);
@@ -77,10 +77,6 @@ public final class Fencing {
             first.requireNotFollowed();
         }
         return lastGrantMs;
-    }
-
-    static boolean isUnused(final JsonNode health) {
-        return LeaseGrantor.State.UNUSED.name().equals(health.path("leases").asText());
     }
 
     private void check(final String witness, final boolean isVouchedFor) throws IOException, InterruptedException {
@@ -108,18 +104,19 @@ public final class Fencing {
     }
 
     private void checkWitness(final String witness) throws IOException {
-        final JsonNode health = site.health(witness);
-        if (!Witness.NAME.equals(health.path("component").asText())) {
+        if (!Witness.NAME.equals(
+                site.client.health(witness, HealthSummary.class).component())) {
             throw new IOException(witness + " is not a witness");
         }
+        final GrantorHealth health = site.grantor(witness);
         final String ownSite = LeaseHolder.siteOf(
                 site.members.stream().map(MemberEndpoints::status).toList());
-        if (health.path("sites").has(ownSite)) {
+        if (health.sites().containsKey(ownSite)) {
             throw new IOException("the witness at " + witness + " is enrolled for this site, not for the other one");
         }
         grantors.check(witness);
         revocableWitness = witness;
-        if (health.path("lastGrantMs").asLong() == 0) {
+        if (health.lastGrantMs() == 0) {
             throw new IOException("the witness at " + witness + " has never granted a lease");
         }
         if (first.hasRunWithoutLease()) {
@@ -127,7 +124,7 @@ public final class Fencing {
         }
         // A lease holder of an older build needs only a majority of the standbys listed in its STANDBYS.
         final boolean isAnyUnused = site.health(site.grantors).stream()
-                .anyMatch(standby -> standby.path("hasCopy").asBoolean() && isUnused(standby));
+                .anyMatch(standby -> standby.hasCopy() && standby.grantor().isUnused());
         if (isAnyUnused && site.grantors.size() + site.nodes() < site.members.size()) {
             throw new IOException("the first site's STANDBYS does not name every standby, so the one that is left out"
                     + " could keep it running");
@@ -138,7 +135,8 @@ public final class Fencing {
     private long revokeStandbys() throws IOException {
         long agoMs = WAIT_MS;
         for (final MemberEndpoints member : site.grantors) {
-            final boolean mayHaveGranted = reliesOnLeases || !isUnused(site.health(member.status()));
+            final boolean mayHaveGranted =
+                    reliesOnLeases || !site.grantor(member.status()).isUnused();
             final Duration ago = grantors.revoke(member.status());
             if (mayHaveGranted) {
                 agoMs = Math.min(agoMs, ago.toMillis());

@@ -1,8 +1,9 @@
 package io.unidatum.exchange.node.standby;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.health.NodeHealth;
+import io.unidatum.exchange.runtime.site.GrantorHealth;
 import io.unidatum.exchange.runtime.site.SiteLease;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ public final class FirstSite {
     private static final long POLL_MS = 100;
 
     private final SiteSurvey site;
-    private final List<CompletableFuture<Optional<JsonNode>>> nodes;
+    private final List<CompletableFuture<Optional<NodeHealth>>> nodes;
     private final List<String> grantors = new ArrayList<>();
 
     /**
@@ -37,10 +38,11 @@ public final class FirstSite {
         // Query in parallel, because each unreachable host takes seconds to time out.
         nodes = members.stream()
                 .map(member -> CompletableFuture.supplyAsync(
-                        () -> ifResponding(member.status()), task -> Daemons.start("first-site", task)))
+                        () -> ifResponding(member.status(), NodeHealth.class),
+                        task -> Daemons.start("first-site", task)))
                 .toList();
         site.grantors.forEach(member -> grantors.add(member.status()));
-        if (witness != null && ifResponding(witness).isPresent()) {
+        if (witness != null && ifResponding(witness, GrantorHealth.class).isPresent()) {
             grantors.add(witness);
         }
     }
@@ -65,7 +67,7 @@ public final class FirstSite {
     void requireNotFollowed() throws IOException, InterruptedException {
         final long deadlineNs = System.nanoTime() + NOTICE_NS;
         for (final MemberEndpoints member : site.grantors) {
-            while (site.health(member.status()).path("following").asBoolean()) {
+            while (site.health(member.status()).following()) {
                 if (System.nanoTime() - deadlineNs > 0) {
                     throw new IOException("the first site is not off: the standbys are still following its leader");
                 }
@@ -78,8 +80,8 @@ public final class FirstSite {
     OptionalLong commitPosition() {
         return nodes.stream()
                 .flatMap(node -> node.join().stream())
-                .filter(health -> "LEADER".equals(health.path("role").asText()))
-                .mapToLong(health -> health.path("commitPosition").asLong())
+                .filter(NodeHealth::isLeader)
+                .mapToLong(health -> health.consensus().commitPosition())
                 .max();
     }
 
@@ -90,8 +92,8 @@ public final class FirstSite {
     boolean hasRunWithoutLease() throws IOException {
         final long leaseEndedAgoMs = System.currentTimeMillis() - lastGrantMs() - LEASED_MS;
         return site.health(site.grantors).stream()
-                .filter(health -> health.path("lagKnown").asBoolean())
-                .anyMatch(health -> health.path("lagMs").asLong() < leaseEndedAgoMs);
+                .filter(StandbyHealth::hasKnownLag)
+                .anyMatch(health -> health.lagMs() < leaseEndedAgoMs);
     }
 
     /** Returns when any grantor last renewed its lease, in ms since 1970; 0 if none has. */
@@ -102,7 +104,7 @@ public final class FirstSite {
     private List<Long> lastGrants() throws IOException {
         final List<Long> times = new ArrayList<>();
         for (final String grantor : grantors) {
-            times.add(site.health(grantor).path("lastGrantMs").asLong());
+            times.add(site.grantor(grantor).lastGrantMs());
         }
         return times;
     }
@@ -110,21 +112,18 @@ public final class FirstSite {
     private long leaseLeftMs() throws IOException {
         long leftMs = 0;
         for (final String grantor : grantors) {
-            final JsonNode health = site.health(grantor);
-            if (!Fencing.isUnused(health)) {
+            final GrantorHealth health = site.grantor(grantor);
+            if (!health.isUnused()) {
                 // An older build does not report the age, and so counts as having granted just now.
-                leftMs = Math.max(
-                        leftMs,
-                        SiteLease.LENGTH.toMillis()
-                                - health.path("grantedAgoMs").asLong());
+                leftMs = Math.max(leftMs, SiteLease.LENGTH.toMillis() - health.grantedAgoMs());
             }
         }
         return leftMs;
     }
 
-    private Optional<JsonNode> ifResponding(final String endpoint) {
+    private <T extends Record> Optional<T> ifResponding(final String endpoint, final Class<T> type) {
         try {
-            return Optional.of(site.health(endpoint));
+            return Optional.of(site.client.health(endpoint, type));
         } catch (final IOException ex) {
             return Optional.empty();
         }

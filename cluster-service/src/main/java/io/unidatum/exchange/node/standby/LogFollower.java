@@ -1,6 +1,5 @@
 package io.unidatum.exchange.node.standby;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.exceptions.AeronException;
 import io.unidatum.exchange.node.archive.RecordingCopy;
@@ -11,6 +10,7 @@ import io.unidatum.exchange.node.membership.MemberState;
 import io.unidatum.exchange.node.membership.PeerStates;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.JsonClient;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -149,7 +149,7 @@ final class LogFollower {
                 || current.termBaseLogPosition >= decision.leader().commitPosition()) {
             throw new IllegalStateException("the first site has not finished an election");
         }
-        if (client.get(member.status(), "/health").path("logStart").asLong()
+        if (client.health(member.status(), NodeHealth.class).logStartOr(0)
                 > recordings.local().getStopPosition(logId)) {
             throw new IllegalStateException(
                     "the first site has trimmed the log that this standby lacks: start it with an empty folder");
@@ -172,18 +172,16 @@ final class LogFollower {
         long movedNs = System.nanoTime();
         while (!isStopped.getAsBoolean()) {
             final long requestNs = System.nanoTime();
-            final JsonNode health = client.get(members.get(leader.memberId()).status(), "/health");
-            if (!"LEADER".equals(health.path("role").asText())
-                    || health.path("term").asLong() != leader.term()) {
+            final NodeHealth health =
+                    client.health(members.get(leader.memberId()).status(), NodeHealth.class);
+            if (!health.isLeader() || health.termOr(0) != leader.term()) {
                 prefersLeader = false;
                 return;
             }
             final Commit newest = new Commit(
-                    health.path("commitPosition").asLong(),
-                    health.path("lastSequence").asLong(),
-                    requestNs
-                            - TimeUnit.MILLISECONDS.toNanos(
-                                    health.path("factsAgeMs").asLong() + 1));
+                    health.consensus().commitPosition(),
+                    health.lastSequenceOr(0),
+                    requestNs - TimeUnit.MILLISECONDS.toNanos(health.factsAgeMs() + 1));
             final long before = position;
             position = recordings.recordedPosition();
             awaited = awaited == null || position >= newest.position ? newest : awaited;
@@ -192,7 +190,7 @@ final class LogFollower {
                 onProgress.run();
                 awaited = newest;
                 movedNs = requestNs;
-                source = new Source(member, health.path("floorPosition").asLong());
+                source = new Source(member, health.disk().floorPosition());
             } else if (position != before) {
                 movedNs = requestNs;
             } else if (requestNs - movedNs > STALL_NS || !recordings.isFollowing()) {

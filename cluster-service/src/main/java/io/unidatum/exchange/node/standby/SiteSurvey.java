@@ -1,9 +1,9 @@
 package io.unidatum.exchange.node.standby;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.node.membership.TakeOver;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.JsonClient;
+import io.unidatum.exchange.runtime.site.GrantorHealth;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,12 +63,17 @@ public final class SiteSurvey {
         return nodes;
     }
 
-    JsonNode health(final String endpoint) throws IOException {
-        return client.get(endpoint, "/health");
+    StandbyHealth health(final String endpoint) throws IOException {
+        return client.health(endpoint, StandbyHealth.class);
     }
 
-    List<JsonNode> health(final List<MemberEndpoints> some) throws IOException {
-        final List<JsonNode> all = new ArrayList<>();
+    /** Fetches the lease fields of a standby or a witness. */
+    GrantorHealth grantor(final String endpoint) throws IOException {
+        return client.health(endpoint, GrantorHealth.class);
+    }
+
+    List<StandbyHealth> health(final List<MemberEndpoints> some) throws IOException {
+        final List<StandbyHealth> all = new ArrayList<>();
         for (final MemberEndpoints member : some) {
             all.add(health(member.status()));
         }
@@ -76,20 +81,20 @@ public final class SiteSurvey {
     }
 
     private void add(final MemberEndpoints member, final Consumer<String> progress) throws IOException {
-        final JsonNode health = health(member.status());
-        if (!Standby.ROLE.equals(health.path("role").asText())) {
+        final StandbyHealth health = health(member.status());
+        if (!health.isStandby()) {
             begun = TakeOver.fetch(client, member).orElse(begun);
             nodes++;
             return;
         }
         grantors.add(member);
-        if (health.has("damagedFile")) {
-            progress.accept("Member " + member.memberId() + " is left out: "
-                    + health.path("damagedFile").asText() + " is damaged. Start it with an empty folder.");
+        if (health.damagedFile() != null) {
+            progress.accept("Member " + member.memberId() + " is left out: " + health.damagedFile()
+                    + " is damaged. Start it with an empty folder.");
             return;
         }
         standbys.add(member);
-        if (health.path("hasCopy").asBoolean()) {
+        if (health.hasCopy()) {
             copies++;
         }
     }

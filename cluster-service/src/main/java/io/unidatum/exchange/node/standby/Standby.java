@@ -19,15 +19,16 @@ import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.site.LeaseGrantor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -122,33 +123,27 @@ public final class Standby implements AutoCloseable {
     }
 
     /** Returns the fields of the {@code /health} response. */
-    public Map<String, Object> health() {
-        final Map<String, Object> facts = new LinkedHashMap<>();
+    public StandbyHealth health() {
         final long lagMs = folder.lagMs();
-        facts.put("status", folder.hasCopy() && lagMs <= MAX_LAG_MS && problems.isEmpty() ? "UP" : "DEGRADED");
-        if (isStopped() || !problems.isEmpty()) {
-            facts.put("problem", isStopped() ? "stopped by exchange promote" : String.join("; ", problems.values()));
-        }
-        facts.put("memberId", ctx.memberId);
-        facts.put("version", ctx.version);
-        facts.put("role", ROLE);
-        facts.put("hasCopy", folder.hasCopy());
-        facts.put("following", log.source() != null);
-        facts.put("commitPosition", folder.committed());
-        facts.put("lastSequence", folder.lastSequence());
-        facts.put("lagMs", lagMs);
-        facts.put("lagKnown", folder.isLagKnown());
-        if (options.postgres != null) {
-            facts.put("postgresLagMs", relay.lagMs());
-            facts.put("hasReplica", relay.hasReplica());
-        }
-        final Path damaged = files.damaged();
-        if (damaged != null) {
-            facts.put("damagedFile", damaged.toString());
-        }
-        facts.put("failing", problems.size());
-        facts.putAll(leases.facts());
-        return facts;
+        final String failures = problems.isEmpty() ? null : String.join("; ", problems.values());
+        final boolean hasRelay = options.postgres != null;
+        return new StandbyHealth(
+                HealthStatus.upOrDegraded(folder.hasCopy() && lagMs <= MAX_LAG_MS && failures == null),
+                isStopped() ? "stopped by exchange promote" : failures,
+                ctx.memberId,
+                ctx.version,
+                ROLE,
+                folder.hasCopy(),
+                log.source() != null,
+                folder.committed(),
+                folder.lastSequence(),
+                lagMs,
+                folder.isLagKnown(),
+                hasRelay ? relay.lagMs() : null,
+                hasRelay ? relay.hasReplica() : null,
+                Objects.toString(files.damaged(), null),
+                problems.size(),
+                leases.health());
     }
 
     @Override
@@ -178,13 +173,19 @@ public final class Standby implements AutoCloseable {
         follow();
         files = new FileCheck(archive, ctx.archiveDir(), ctx.housekeeping.scrubPauseNs);
         repeat("files", FILE_CHECK_ROUND, this::checkFiles);
-        new HealthMetrics(metrics, this::health)
-                .gauge("exchange_standby_lag_ms", "How long ago the copy of the log last lacked nothing", "lagMs")
-                .gauge("exchange_standby_postgres_lag_ms", "The same of what the replica was given", "postgresLagMs")
+        HealthMetrics.of(metrics, this::health)
+                .gauge(
+                        "exchange_standby_lag_ms",
+                        "How long ago the copy of the log last lacked nothing",
+                        StandbyHealth::lagMs)
+                .gauge(
+                        "exchange_standby_postgres_lag_ms",
+                        "The same of what the replica was given",
+                        StandbyHealth::postgresLagMs)
                 .gauge(
                         "exchange_standby_failing",
                         "How many of log copy, snapshot copy and file check fail",
-                        "failing");
+                        StandbyHealth::failing);
         server = StatusServer.launch(own.host(), own.statusPort(), "standby", this::health, metrics)
                 .command(STOP, options.secret, request -> JsonResponse.ok(copyEnd()))
                 .command(RELEASE, options.secret, this::release);

@@ -10,10 +10,11 @@ import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -78,24 +79,28 @@ public final class Proofs implements LedgerCompanion {
 
     @Override
     public void measure(final Metrics metrics) {
-        new HealthMetrics(metrics, this::health)
-                .gauge("exchange_proof_age_seconds", "Age of the newest statement of liabilities", "ageSeconds")
-                .gauge("exchange_proof_duration_seconds", "How long it took to make", "durationSeconds");
+        HealthMetrics.of(metrics, this::health)
+                .gauge(
+                        "exchange_proof_age_seconds",
+                        "Age of the newest statement of liabilities",
+                        ProofHealth::ageSeconds)
+                .gauge("exchange_proof_duration_seconds", "How long it took to make", ProofHealth::durationSeconds);
     }
 
     @Override
-    public Map<String, Object> health() {
+    public ProofHealth health() {
         final long ageNs = System.nanoTime() - publishedNs;
-        final Map<String, Object> facts = new LinkedHashMap<>();
-        facts.put("status", problem.isEmpty() || ageNs < DEGRADED_AFTER_NS ? "UP" : "DEGRADED");
-        if (!problem.isEmpty()) {
-            facts.put("message", "no statement can be published: " + problem);
+        final String failure = problem;
+        final Diagnosis diagnosis = failure.isEmpty()
+                ? Diagnosis.UP
+                : Diagnosis.of(
+                        HealthStatus.upOrDegraded(ageNs < DEGRADED_AFTER_NS),
+                        "no statement can be published: " + failure);
+        if (edition == null && failure.isEmpty()) {
+            return new ProofHealth(diagnosis, null, null);
         }
-        if (edition != null || !problem.isEmpty()) {
-            facts.put("ageSeconds", TimeUnit.NANOSECONDS.toSeconds(ageNs));
-            facts.put("durationSeconds", (double) tookNs / TimeUnit.SECONDS.toNanos(1));
-        }
-        return facts;
+        return new ProofHealth(
+                diagnosis, TimeUnit.NANOSECONDS.toSeconds(ageNs), (double) tookNs / TimeUnit.SECONDS.toNanos(1));
     }
 
     @Override

@@ -12,15 +12,15 @@ import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.Watchdog;
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -116,48 +116,68 @@ public final class Reconciliation implements LedgerCompanion {
 
     /** Until the first run ends, the age is measured from start-up, so that the staleness alert can fire. */
     @Override
-    public Map<String, Object> health() {
-        final Map<String, Object> facts = new LinkedHashMap<>();
+    public ReconciliationHealth health() {
         final Report report = last;
         final Instant ended = report == null ? launched : report.finished();
-        facts.put("ageSeconds", Duration.between(ended, Instant.now()).toSeconds());
-        facts.put("status", report == null || report.differenceCount() == 0 ? "UP" : "DEGRADED");
-        facts.put("runs", runs.get());
+        final long ageSeconds = Duration.between(ended, Instant.now()).toSeconds();
         if (report == null) {
-            facts.put("message", interval.isZero() ? "switched off" : "has not run yet");
-            return watchdog.health(facts);
+            final Diagnosis idle =
+                    Diagnosis.of(HealthStatus.UP, interval.isZero() ? "switched off" : "has not run yet");
+            return new ReconciliationHealth(ageSeconds, watchdog.check(idle), runs.get(), null);
         }
         final FullRun.Turn turn = lastTurn;
         final String problem =
                 report.problem().isEmpty() && turn != null ? turn.report().problem() : report.problem();
-        facts.put("message", message(report, problem));
-        facts.put("clean", report.isClean() && problem.isEmpty());
-        facts.put("fullRunUnderWay", turn != null && turn.isUnderWay());
-        facts.put("differences", report.differenceCount());
-        facts.put("finished", problem.isEmpty());
-        facts.put("balances", report.balances());
-        facts.put("sequence", report.sequence());
-        facts.put(
-                "durationMs",
+        final Diagnosis diagnosis =
+                Diagnosis.of(HealthStatus.upOrDegraded(report.differenceCount() == 0), message(report, problem));
+        final ReconciliationHealth.Run run = new ReconciliationHealth.Run(
+                report.isClean() && problem.isEmpty(),
+                turn != null && turn.isUnderWay(),
+                report.differenceCount(),
+                problem.isEmpty(),
+                report.balances(),
+                report.sequence(),
                 Duration.between(report.started(), report.finished()).toMillis());
-        return watchdog.health(facts);
+        return new ReconciliationHealth(ageSeconds, watchdog.check(diagnosis), runs.get(), run);
     }
 
     @Override
     public void measure(final Metrics metrics) {
         watchdog.measure(metrics);
-        new HealthMetrics(metrics, this::health)
+        HealthMetrics.of(metrics, this::health)
+                .gauge(
+                        "exchange_reconciliation_age_seconds",
+                        "How long ago the last run ended",
+                        ReconciliationHealth::ageSeconds)
+                .counter(
+                        "exchange_reconciliation_runs_total",
+                        "Runs since the adapter's start",
+                        ReconciliationHealth::runs)
+                .part(ReconciliationHealth::lastRun)
                 .gauge(
                         "exchange_reconciliation_clean",
                         "1 if the last run compared everything and found no difference",
-                        "clean")
-                .gauge("exchange_reconciliation_differences", "Differences that the last run found", "differences")
-                .gauge("exchange_reconciliation_finished", "1 if the last run could compare everything", "finished")
-                .gauge("exchange_reconciliation_balances", "Balances that the last run compared", "balances")
-                .gauge("exchange_reconciliation_sequence", "Event up to which the last run looked", "sequence")
-                .gauge("exchange_reconciliation_age_seconds", "How long ago the last run ended", "ageSeconds")
-                .gauge("exchange_reconciliation_duration_ms", "How long the last run took, ms", "durationMs")
-                .counter("exchange_reconciliation_runs_total", "Runs since the adapter's start", "runs");
+                        ReconciliationHealth.Run::clean)
+                .gauge(
+                        "exchange_reconciliation_differences",
+                        "Differences that the last run found",
+                        ReconciliationHealth.Run::differences)
+                .gauge(
+                        "exchange_reconciliation_finished",
+                        "1 if the last run could compare everything",
+                        ReconciliationHealth.Run::finished)
+                .gauge(
+                        "exchange_reconciliation_balances",
+                        "Balances that the last run compared",
+                        ReconciliationHealth.Run::balances)
+                .gauge(
+                        "exchange_reconciliation_sequence",
+                        "Event up to which the last run looked",
+                        ReconciliationHealth.Run::sequence)
+                .gauge(
+                        "exchange_reconciliation_duration_ms",
+                        "How long the last run took, ms",
+                        ReconciliationHealth.Run::durationMs);
     }
 
     @Override

@@ -8,10 +8,10 @@ import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import javax.sql.DataSource;
@@ -101,17 +101,16 @@ public final class Funds implements LedgerCompanion, FundsWork.Factory, DepositR
     }
 
     @Override
-    public Map<String, Object> health() {
-        final Map<String, Object> facts = new LinkedHashMap<>();
+    public FundsHealth health() {
         final FundsCycle running = cycle;
-        final String problem = running == null ? null : running.problem();
-        facts.put("status", problem == null ? "UP" : "DEGRADED");
-        if (problem != null) {
-            facts.put("message", problem);
+        if (running == null) {
+            return new FundsHealth(Diagnosis.UP, -1, 0);
         }
-        facts.put("scannedHeight", running == null ? -1 : Math.max(-1, running.nextHeight() - 1));
-        facts.put("waitingWithdrawals", running == null ? 0 : running.waiting());
-        return facts;
+        final String problem = running.problem();
+        return new FundsHealth(
+                problem == null ? Diagnosis.UP : Diagnosis.degraded(problem),
+                Math.max(-1, running.nextHeight() - 1),
+                running.waiting());
     }
 
     @Override

@@ -8,10 +8,10 @@ import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -97,22 +97,20 @@ public final class DecoinGate implements AutoCloseable {
     }
 
     /** Returns the body of {@code /health}. */
-    public Map<String, Object> health() {
-        final Map<String, Object> facts = new LinkedHashMap<>();
+    public GateHealth health() {
         final String problem = records.problem().isEmpty() ? gate.recordProblem() : records.problem();
-        facts.put("status", problem.isEmpty() ? node.isReachable() ? "UP" : "DEGRADED" : "DOWN");
-        if (!problem.isEmpty()) {
-            facts.put("message", problem);
-        } else if (!node.isReachable()) {
-            facts.put("message", "the DeCoin node at " + context.nodeUrl + " does not answer");
-        }
-        facts.put("node", node.isReachable() ? "UP" : "DOWN");
-        facts.put("token", records.token());
-        facts.put("ids", records.size());
-        facts.put("posts", gate.posts());
-        facts.put("repeated", gate.repeated());
-        facts.put("superseded", gate.superseded());
-        return facts;
+        final boolean isReachable = node.isReachable();
+        final Diagnosis ofNode = isReachable
+                ? Diagnosis.UP
+                : Diagnosis.degraded("the DeCoin node at " + context.nodeUrl + " does not answer");
+        return new GateHealth(
+                problem.isEmpty() ? ofNode : Diagnosis.down(problem),
+                HealthStatus.upOrDown(isReachable),
+                records.token(),
+                records.size(),
+                gate.posts(),
+                gate.repeated(),
+                gate.superseded());
     }
 
     @Override
@@ -123,12 +121,12 @@ public final class DecoinGate implements AutoCloseable {
     }
 
     private void measure() {
-        new HealthMetrics(metrics, this::health)
-                .gauge("exchange_gate_token", "Newest term of a ledger adapter", "token")
-                .gauge("exchange_gate_ids", "Remembered transfers", "ids")
-                .counter("exchange_gate_posts_total", "Transfers that the node answered", "posts")
-                .counter("exchange_gate_repeated_total", "Transfers that were sent before", "repeated")
-                .counter("exchange_gate_superseded_total", "Requests of replaced adapters", "superseded");
+        HealthMetrics.of(metrics, this::health)
+                .gauge("exchange_gate_token", "Newest term of a ledger adapter", GateHealth::token)
+                .gauge("exchange_gate_ids", "Remembered transfers", GateHealth::ids)
+                .counter("exchange_gate_posts_total", "Transfers that the node answered", GateHealth::posts)
+                .counter("exchange_gate_repeated_total", "Transfers that were sent before", GateHealth::repeated)
+                .counter("exchange_gate_superseded_total", "Requests of replaced adapters", GateHealth::superseded);
     }
 
     private void serve(final HttpExchange exchange) throws IOException {

@@ -3,12 +3,12 @@ package io.unidatum.exchange.ledger.archive;
 import io.unidatum.exchange.ledger.LedgerCompanion;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -59,13 +59,9 @@ public final class HistoryMaintenance implements LedgerCompanion {
     }
 
     @Override
-    public Map<String, Object> health() {
-        final Map<String, Object> facts = new LinkedHashMap<>();
-        facts.put("status", failures < DEGRADED_AFTER_FAILURES ? "UP" : "DEGRADED");
-        if (failures > 0) {
-            facts.put("message", problem);
-        }
-        return facts;
+    public Diagnosis health() {
+        return Diagnosis.of(
+                HealthStatus.upOrDegraded(failures < DEGRADED_AFTER_FAILURES), failures > 0 ? problem : null);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.proof.Statement;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.vault.TestVault;
 import java.net.URI;
@@ -23,7 +24,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,7 +103,7 @@ class PublisherTest {
 
     @Test
     void shouldListUnspentCoinsThoughAnotherNetworksNodeFails(@TempDir final Path folder) throws Exception {
-        try (StatusServer noNode = StatusServer.launch("127.0.0.1", 0, "no-node", Map::of)) {
+        try (StatusServer noNode = StatusServer.launch("127.0.0.1", 0, "no-node", () -> Diagnosis.UP)) {
             final URI url = URI.create("http://127.0.0.1:" + noNode.port());
             final NetworkSettings bitcoin = TestNetwork.bitcoin(url, "");
             final String wallet = new Addresses(bitcoin).wallets().get(0);

@@ -11,7 +11,9 @@ class ReconciliationTest {
     /** Otherwise no alert would fire if the first run never finished. */
     @Test
     void shouldAgeBeforeTheFirstRunHasEnded() {
-        assertThat(new Reconciliation(Duration.ZERO, null, List.of(), Set::of, false).health())
+        assertThat(new Reconciliation(Duration.ZERO, null, List.of(), Set::of, false)
+                        .health()
+                        .toMap())
                 .containsEntry("ageSeconds", 0L);
     }
 }

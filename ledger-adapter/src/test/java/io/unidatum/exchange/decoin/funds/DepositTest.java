@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
@@ -144,9 +145,9 @@ class DepositTest {
         final String address = harness.depositAddress(FIRST);
         harness.exchange().away(true);
         harness.pay(address, 10 * DEC);
-        harness.runUntil(
-                "trouble", () -> "DEGRADED".equals(harness.funds().health().get("status")));
-        assertThat(String.valueOf(harness.funds().health().get("message"))).contains("the cluster does not answer");
+        harness.runUntil("trouble", () -> harness.funds().health().status() == HealthStatus.DEGRADED);
+        assertThat(String.valueOf(harness.funds().health().toMap().get("message")))
+                .contains("the cluster does not answer");
         harness.node().faults().reads(Fault.ANSWER_500);
         harness.runUntil("waiting", () -> "WAITING".equals(harness.health().get("state")));
         harness.exchange().away(false);

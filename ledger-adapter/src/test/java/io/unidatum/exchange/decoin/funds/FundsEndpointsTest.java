@@ -11,6 +11,7 @@ import io.unidatum.exchange.custody.CustodyContext;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
@@ -21,7 +22,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,7 +55,7 @@ class FundsEndpointsTest {
         custody = new Custody(ctx);
         custody.cluster(harness.exchange());
         custody.start(harness.dataSource());
-        server = StatusServer.launch("127.0.0.1", 0, "ledger-adapter", () -> Map.of("status", "UP"));
+        server = StatusServer.launch("127.0.0.1", 0, "ledger-adapter", () -> Diagnosis.UP);
         custody.serve(server);
     }
 

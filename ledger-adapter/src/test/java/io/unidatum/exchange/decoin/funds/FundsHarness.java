@@ -148,7 +148,7 @@ final class FundsHarness extends ChainHarness {
 
     @Override
     protected String describe() {
-        return "settlement " + health() + "; funds " + funds.health();
+        return "settlement " + health() + "; funds " + funds.health().toMap();
     }
 
     void runFor(final int steps) {

@@ -100,8 +100,8 @@ class WithdrawalTest {
         exchange.lagging(true);
         harness.runUntil("ended in the cluster", () -> exchange.ends() == 1);
         harness.runFor(300);
-        final Object stale = harness.health();
-        harness.runUntil("health is renewed", () -> harness.health() != stale);
+        final Object stale = harness.agent().health();
+        harness.runUntil("health is renewed", () -> harness.agent().health() != stale);
         assertThat(harness.health())
                 .containsEntry("custodyDifference", 0L)
                 .containsEntry("unplannedDifference", 0L)
@@ -295,8 +295,8 @@ class WithdrawalTest {
         harness.start(FundsHarness.fastFunds(), ctx);
         exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, 2_000, FEE, harness.outsider());
         harness.runUntil(
-                "trouble",
-                () -> String.valueOf(harness.funds().health().get("message")).contains("raise the stake"));
+                "trouble", () -> String.valueOf(harness.funds().health().toMap().get("message"))
+                        .contains("raise the stake"));
         assertThat(harness.number("SELECT count(*) FROM withdrawal_payouts")).isZero();
     }
 

@@ -80,7 +80,7 @@ class DecoinGateTest {
             assertThat(old.transaction(late.id()).join()).isEmpty();
 
             assertThat(post(next, late).kind()).isEqualTo(Kind.ACCEPTED);
-            assertThat(gate.health()).containsEntry("token", 8L).containsEntry("status", "UP");
+            assertThat(gate.health().toMap()).containsEntry("token", 8L).containsEntry("status", "UP");
         }
     }
 
@@ -166,7 +166,7 @@ class DecoinGateTest {
             assertThat(post(stranger, transfer).kind()).isEqualTo(Kind.NOT_SENT);
             assertThat(post(nobody, transfer).detail()).contains("NOT_AUTHENTICATED");
             assertThat(stranger.announce(9).join()).contains("NOT_AUTHENTICATED");
-            assertThat(gate.health()).containsEntry("token", 0L);
+            assertThat(gate.health().toMap()).containsEntry("token", 0L);
 
             assertThat(adapter.post(transfer.unsignedBody(), transfer().id())
                             .join()
@@ -194,13 +194,13 @@ class DecoinGateTest {
                 nowMs.addAndGet(61_000);
                 assertThat(post(adapter, transfer()).kind()).isEqualTo(Kind.ACCEPTED);
             }
-            assertThat(gate.health()).containsEntry("ids", 2);
+            assertThat(gate.health().toMap()).containsEntry("ids", 2);
             assertThat(Files.readAllLines(file())).hasSizeLessThan(12);
 
             node.faults().mining(false);
-            final long posts = (long) gate.health().get("posts");
+            final long posts = (long) gate.health().toMap().get("posts");
             assertThat(post(adapter, first).kind()).isEqualTo(Kind.ACCEPTED);
-            assertThat(gate.health()).as("it was not posted again").containsEntry("posts", posts);
+            assertThat(gate.health().toMap()).as("it was not posted again").containsEntry("posts", posts);
         }
     }
 
@@ -212,7 +212,7 @@ class DecoinGateTest {
         gate.close();
         Files.writeString(file(), "T 99", StandardOpenOption.APPEND);
         gate = launch();
-        assertThat(gate.health()).containsEntry("token", 5L).containsEntry("ids", 1);
+        assertThat(gate.health().toMap()).containsEntry("token", 5L).containsEntry("ids", 1);
         assertThatThrownBy(this::launch).isInstanceOf(IOException.class).hasMessageContaining("another gate");
 
         gate.close();

@@ -232,7 +232,7 @@ class HistoryArchiveTest {
             for (int minute = 0; minute < 5 * 60; minute++) {
                 maintenance.tick();
             }
-            assertThat(maintenance.health()).containsEntry("status", "DEGRADED");
+            assertThat(maintenance.health().toMap()).containsEntry("status", "DEGRADED");
         }
     }
 

@@ -155,6 +155,6 @@ class CancelOnDisconnectTest {
     }
 
     private long health(final String fact) {
-        return ((Number) cluster.node(0).health().get(fact)).longValue();
+        return ((Number) cluster.node(0).health().toMap().get(fact)).longValue();
     }
 }

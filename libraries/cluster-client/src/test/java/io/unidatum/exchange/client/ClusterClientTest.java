@@ -130,7 +130,7 @@ class ClusterClientTest {
                 assertThat(order.accepted()).isTrue();
             }
             ExchangeTestCluster.await("the end of the session", () -> Integer.valueOf(0)
-                    .equals(own.node(0).health().get("sessions")));
+                    .equals(own.node(0).health().toMap().get("sessions")));
             own.awaitSameJournals();
 
             // Send no command, so that only the cluster's timer can advance the engine's time.

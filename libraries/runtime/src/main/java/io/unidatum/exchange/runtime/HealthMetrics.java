@@ -1,82 +1,79 @@
 package io.unidatum.exchange.runtime;
 
-import java.util.Map;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Exposes fields of the {@code /health} response as metrics, so that the two always agree. The fields are cached
- * briefly, so that they are fetched once per scrape. Thread safe.
+ * Exposes fields of a health record as metrics, so that {@code /health} and {@code /metrics} always agree. The record
+ * is cached briefly, so that it is built once per scrape. Thread safe.
+ *
+ * @param <T> the type of the record.
  */
-public final class HealthMetrics {
+public final class HealthMetrics<T> {
     private static final long FRESH_NS = 200_000_000L;
 
     private final Metrics metrics;
-    private final Supplier<Map<String, Object>> facts;
-    private final LongSupplier nanoClock;
-    private Map<String, Object> latest;
-    private long takenAt;
+    private final Supplier<T> health;
+
+    private HealthMetrics(final Metrics metrics, final Supplier<T> health) {
+        this.metrics = metrics;
+        this.health = health;
+    }
 
     /**
      * Creates the adapter.
      *
-     * @param facts supplies the {@code /health} fields; must be thread safe and fast.
+     * @param health must be thread safe and fast.
      */
-    public HealthMetrics(final Metrics metrics, final Supplier<Map<String, Object>> facts) {
-        this(metrics, facts, System::nanoTime);
+    public static <T> HealthMetrics<T> of(final Metrics metrics, final Supplier<T> health) {
+        return of(metrics, health, System::nanoTime);
     }
 
-    HealthMetrics(final Metrics metrics, final Supplier<Map<String, Object>> facts, final LongSupplier nanoClock) {
-        this.metrics = metrics;
-        this.facts = facts;
-        this.nanoClock = nanoClock;
+    static <T> HealthMetrics<T> of(final Metrics metrics, final Supplier<T> health, final LongSupplier nanoClock) {
+        return new HealthMetrics<>(metrics, new Cache<>(health, nanoClock));
+    }
+
+    /** Returns an adapter for a part of the record. While the part is null, all of its fields are missing. */
+    public <P> HealthMetrics<P> part(final Function<T, P> part) {
+        return new HealthMetrics<>(metrics, () -> read(part));
     }
 
     /**
-     * Registers a gauge. Numbers and numeric strings are used as they are. {@code true} and {@code UP} map to 1, other
-     * values to 0, and a missing field to NaN.
+     * Registers a gauge. Numbers are used as they are. {@code true} and {@link HealthStatus#UP} map to 1, other values
+     * to 0, and a missing field to NaN.
      *
-     * @param path the field's dotted path, such as {@code decoin.pendingTransfers}.
      * @param labels alternating names and values.
      */
-    public HealthMetrics gauge(final String name, final String description, final String path, final String... labels) {
-        metrics.gauge(name, description, () -> number(fact(path)), labels);
+    public HealthMetrics<T> gauge(
+            final String name, final String description, final Function<T, ?> field, final String... labels) {
+        metrics.gauge(name, description, () -> number(read(field)), labels);
         return this;
     }
 
     /** Registers a monotonically increasing field as a counter. The name must end in {@code _total}. */
-    public HealthMetrics counter(final String name, final String description, final String path) {
+    public HealthMetrics<T> counter(final String name, final String description, final Function<T, Number> field) {
         metrics.counter(name, description, () -> {
-            final double value = number(fact(path));
-            return Double.isNaN(value) ? 0 : (long) value;
+            final Number value = read(field);
+            return value == null ? 0 : value.longValue();
         });
         return this;
     }
 
     /** Registers one gauge per value of an enumerated field, labelled {@code state}. The current value's gauge is 1. */
-    public HealthMetrics states(
-            final String name, final String description, final String path, final String... states) {
+    public HealthMetrics<T> states(
+            final String name, final String description, final Function<T, ?> field, final String... states) {
         for (final String state : states) {
-            metrics.gauge(name, description, () -> state.equals(String.valueOf(fact(path))) ? 1 : 0, "state", state);
+            metrics.gauge(name, description, () -> state.equals(Objects.toString(read(field))) ? 1 : 0, "state", state);
         }
         return this;
     }
 
-    private Object fact(final String path) {
-        Object value = facts();
-        for (final String name : path.split("\\.")) {
-            value = value instanceof Map<?, ?> map ? map.get(name) : null;
-        }
-        return value;
-    }
-
-    private synchronized Map<String, Object> facts() {
-        final long now = nanoClock.getAsLong();
-        if (latest == null || now - takenAt > FRESH_NS) {
-            latest = facts.get();
-            takenAt = now;
-        }
-        return latest;
+    private <V> V read(final Function<T, V> field) {
+        final T current = health.get();
+        return current == null ? null : field.apply(current);
     }
 
     private static double number(final Object value) {
@@ -86,17 +83,28 @@ public final class HealthMetrics {
         if (value instanceof Number number) {
             return number.doubleValue();
         }
-        if (value instanceof Boolean flag) {
-            return flag ? 1 : 0;
+        return Boolean.TRUE.equals(value) || value == HealthStatus.UP ? 1 : 0;
+    }
+
+    private static final class Cache<T> implements Supplier<T> {
+        private final Supplier<T> source;
+        private final LongSupplier nanoClock;
+        private T latest;
+        private long takenAt;
+
+        Cache(final Supplier<T> source, final LongSupplier nanoClock) {
+            this.source = source;
+            this.nanoClock = nanoClock;
         }
-        final String text = value.toString();
-        if ("UP".equals(text)) {
-            return 1;
-        }
-        try {
-            return Double.parseDouble(text);
-        } catch (final NumberFormatException ex) {
-            return 0;
+
+        @Override
+        public synchronized T get() {
+            final long now = nanoClock.getAsLong();
+            if (latest == null || now - takenAt > FRESH_NS) {
+                latest = source.get();
+                takenAt = now;
+            }
+            return latest;
         }
     }
 }

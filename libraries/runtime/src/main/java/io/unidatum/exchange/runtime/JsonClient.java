@@ -3,6 +3,8 @@ package io.unidatum.exchange.runtime;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.HealthJson;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -52,6 +54,15 @@ public final class JsonClient {
     }
 
     /**
+     * Fetches a process's health, in which fields may be missing.
+     *
+     * @throws IOException if the request fails, or the process is DOWN for a reason other than a stuck worker.
+     */
+    public <T extends Record> T health(final String endpoint, final Class<T> type) throws IOException {
+        return HealthJson.read(get(endpoint, "/health"), type);
+    }
+
+    /**
      * Posts a {@link StatusServer#command command}.
      *
      * @throws IOException if the request fails or returns an error; the message names the endpoint and the cause.
@@ -80,7 +91,8 @@ public final class JsonClient {
         }
         final JsonNode body = response.body().startsWith("{") ? MAPPER.readTree(response.body()) : MAPPER.missingNode();
         // A node with a stuck background worker still takes part in the cluster, and its report is otherwise current.
-        if (response.statusCode() != HttpURLConnection.HTTP_OK && !body.has(Watchdog.STUCK)) {
+        if (response.statusCode() != HttpURLConnection.HTTP_OK
+                && !HealthJson.readOrEmpty(body, Diagnosis.class).stuck()) {
             throw new ErrorResponseException(endpoint, response.statusCode(), body.path("error"));
         }
         return body;

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.unidatum.exchange.runtime.health.ComponentHealth;
+import io.unidatum.exchange.runtime.health.HealthJson;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.heap.HeapMonitor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
@@ -58,7 +60,7 @@ public final class StatusServer implements AutoCloseable {
      * @throws IOException if the address cannot be bound.
      */
     public static StatusServer launch(
-            final String host, final int port, final String component, final Supplier<Map<String, Object>> health)
+            final String host, final int port, final String component, final Supplier<? extends ComponentHealth> health)
             throws IOException {
         final HttpServer server = HttpServer.create(new InetSocketAddress(host, port), BACKLOG);
         final ExecutorService executor = Executors.newSingleThreadExecutor(Daemons.named(component + "-status"));
@@ -80,7 +82,7 @@ public final class StatusServer implements AutoCloseable {
             final String host,
             final int port,
             final String component,
-            final Supplier<Map<String, Object>> health,
+            final Supplier<? extends ComponentHealth> health,
             final Metrics metrics)
             throws IOException {
         final StatusServer server = launch(host, port, component, health);
@@ -157,21 +159,27 @@ public final class StatusServer implements AutoCloseable {
     }
 
     private static void sendHealth(
-            final HttpExchange exchange, final String component, final Supplier<Map<String, Object>> health)
+            final HttpExchange exchange, final String component, final Supplier<? extends ComponentHealth> health)
             throws IOException {
-        final Map<String, Object> report = new LinkedHashMap<>();
-        report.put("component", component);
+        ComponentHealth report;
+        Map<String, Object> response;
         try {
-            report.putAll(health.get());
-            HeapMonitor.ofProcess().ifPresent(heap -> heap.addTo(report));
+            report = health.get();
+            response = HealthJson.response(
+                    component,
+                    report,
+                    HeapMonitor.ofProcess().map(HeapMonitor::health).orElse(null));
         } catch (final RuntimeException ex) {
-            report.put("status", "DOWN");
-            report.put("error", String.valueOf(ex.getMessage()));
+            report = new Failure(HealthStatus.DOWN, String.valueOf(ex.getMessage()));
+            response = HealthJson.response(component, report, null);
         }
         send(
                 exchange,
-                "DOWN".equals(report.get("status")) ? 503 : 200,
+                report.status() == HealthStatus.DOWN ? 503 : 200,
                 "application/json",
-                MAPPER.writeValueAsBytes(report));
+                MAPPER.writeValueAsBytes(response));
     }
+
+    /** The health of a process that could not determine it. */
+    private record Failure(HealthStatus status, String error) implements ComponentHealth {}
 }

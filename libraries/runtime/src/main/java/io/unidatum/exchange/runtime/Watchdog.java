@@ -1,8 +1,8 @@
 package io.unidatum.exchange.runtime;
 
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
@@ -15,9 +15,6 @@ import org.agrona.concurrent.SystemNanoClock;
 public final class Watchdog {
     /** Several times the longest deadline of a single call to a node, the vault or the cluster. */
     public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(2);
-
-    /** The field that marks a health report as DOWN because of a stuck worker. */
-    static final String STUCK = "stuck";
 
     private final String worker;
     private final long limitNs;
@@ -72,25 +69,17 @@ public final class Watchdog {
         return isStarted && clock.nanoTime() - progressNs > limitNs;
     }
 
-    /** Returns the given health report, or a DOWN copy with the reason if the worker is stuck. */
-    public Map<String, Object> health(final Map<String, Object> reported) {
+    /** Returns the given diagnosis, or DOWN with the reason if the worker is stuck. */
+    public Diagnosis check(final Diagnosis reported) {
         if (!isStuck()) {
             return reported;
         }
         final long seconds = TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - progressNs);
-        final Map<String, Object> facts = new LinkedHashMap<>(reported);
-        markStuck(
-                facts,
+        return new Diagnosis(
+                HealthStatus.DOWN,
                 "the worker " + worker + " has made no progress for " + seconds
-                        + " s: take a thread dump and restart the process");
-        return facts;
-    }
-
-    /** Marks an aggregate health report as DOWN if one of its parts reports a stuck worker. */
-    public static void propagate(final Map<String, Object> part, final Map<String, Object> whole) {
-        if (part.containsKey(STUCK)) {
-            markStuck(whole, part.get("message"));
-        }
+                        + " s: take a thread dump and restart the process",
+                true);
     }
 
     public void measure(final Metrics metrics) {
@@ -100,11 +89,5 @@ public final class Watchdog {
                 () -> isStuck() ? 1 : 0,
                 "worker",
                 worker);
-    }
-
-    private static void markStuck(final Map<String, Object> facts, final Object message) {
-        facts.put("status", "DOWN");
-        facts.put("message", message);
-        facts.put(STUCK, true);
     }
 }

@@ -3,9 +3,8 @@ package io.unidatum.exchange.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.lang.ref.WeakReference;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -79,18 +78,33 @@ class MetricsTest {
 
     @Test
     void shouldMakeNumbersOfFacts() {
-        final Map<String, Object> facts = new HashMap<>(Map.of(
-                "status", "UP", "postgres", "DOWN", "lag", 12L, "live", true, "decoin", Map.of("difference", "-5")));
-        facts.put("state", "STOPPED");
+        record Part(long difference, Long height) {}
+        record Health(
+                HealthStatus status,
+                HealthStatus postgres,
+                long lag,
+                boolean live,
+                String state,
+                Part present,
+                Part absent) {}
+        final AtomicLong lag = new AtomicLong(12);
         final AtomicLong now = new AtomicLong();
-        new HealthMetrics(metrics, () -> Map.copyOf(facts), now::get)
-                .gauge("t_up", "Up", "status")
-                .gauge("t_postgres_up", "Up", "postgres")
-                .gauge("t_lag", "Lag", "lag")
-                .gauge("t_live", "Live", "live")
-                .gauge("t_difference", "Nested", "decoin.difference")
-                .gauge("t_absent", "Not there", "decoin.height")
-                .states("t_state", "State", "state", "RUNNING", "STOPPED");
+        final HealthMetrics<Health> fields = HealthMetrics.of(
+                metrics,
+                () -> new Health(
+                        HealthStatus.UP, HealthStatus.DOWN, lag.get(), true, "STOPPED", new Part(-5, null), null),
+                now::get);
+        fields.gauge("t_up", "Up", Health::status)
+                .gauge("t_postgres_up", "Up", Health::postgres)
+                .gauge("t_lag", "Lag", Health::lag)
+                .gauge("t_live", "Live", Health::live)
+                .states("t_state", "State", Health::state, "RUNNING", "STOPPED");
+        fields.part(Health::present)
+                .gauge("t_difference", "Nested", Part::difference)
+                .gauge("t_absent", "Missing", Part::height);
+        fields.part(Health::absent)
+                .gauge("t_no_part", "Missing", Part::difference)
+                .counter("t_none_total", "Missing", Part::difference);
 
         assertThat(metrics.scrape())
                 .contains("t_up{component=\"test\"} 1.0")
@@ -98,10 +112,12 @@ class MetricsTest {
                 .contains("t_lag{component=\"test\"} 12.0")
                 .contains("t_live{component=\"test\"} 1.0")
                 .contains("t_difference{component=\"test\"} -5.0")
+                .contains("t_no_part{component=\"test\"} NaN")
+                .contains("t_none_total{component=\"test\"} 0.0")
                 .contains("t_absent{component=\"test\"} NaN")
                 .contains("t_state{component=\"test\",state=\"RUNNING\"} 0.0")
                 .contains("t_state{component=\"test\",state=\"STOPPED\"} 1.0");
-        facts.put("lag", 3L);
+        lag.set(3);
         now.set(1_000_000_000L);
         assertThat(metrics.scrape()).contains("t_lag{component=\"test\"} 3.0");
     }

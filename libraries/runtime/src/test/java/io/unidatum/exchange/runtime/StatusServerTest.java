@@ -1,29 +1,34 @@
 package io.unidatum.exchange.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class StatusServerTest {
     @Test
     void shouldAnswerWhatTheProcessSays() throws Exception {
-        final HttpResponse<String> response = ask(() -> Map.of("status", "UP"));
+        final HttpResponse<String> response = ask(() -> Diagnosis.UP);
         assertEquals(200, response.statusCode());
         assertEquals("{\"component\":\"test\",\"status\":\"UP\"}", response.body());
     }
 
     @Test
     void shouldAnswer503WhenDown() throws Exception {
-        assertEquals(503, ask(() -> Map.of("status", "DOWN")).statusCode());
+        assertEquals(503, ask(() -> Diagnosis.down(null)).statusCode());
     }
 
     @Test
@@ -38,8 +43,7 @@ class StatusServerTest {
     @Test
     void shouldServeMetrics() throws Exception {
         try (Metrics metrics = new Metrics("test").gauge("exchange_test_value", "A value", () -> 42);
-                StatusServer server =
-                        StatusServer.launch("127.0.0.1", 0, "test", () -> Map.of("status", "UP"), metrics)) {
+                StatusServer server = StatusServer.launch("127.0.0.1", 0, "test", () -> Diagnosis.UP, metrics)) {
             final HttpResponse<String> response = get(server, "/metrics");
             assertEquals(200, response.statusCode());
             assertThat(response.headers().firstValue("Content-Type")).contains(Metrics.CONTENT_TYPE);
@@ -49,7 +53,7 @@ class StatusServerTest {
 
     @Test
     void shouldServeJsonUnderFurtherPaths() throws Exception {
-        try (StatusServer server = StatusServer.launch("127.0.0.1", 0, "test", () -> Map.of("status", "UP"))) {
+        try (StatusServer server = StatusServer.launch("127.0.0.1", 0, "test", () -> Diagnosis.UP)) {
             server.serve(
                     "/internal/things",
                     request -> request.path().equals("9")
@@ -77,7 +81,7 @@ class StatusServerTest {
     @Test
     void shouldTellItsHealthWhileAnEndpointIsSlow() throws Exception {
         final CountDownLatch release = new CountDownLatch(1);
-        try (StatusServer server = StatusServer.launch("127.0.0.1", 0, "test", () -> Map.of("status", "UP"))) {
+        try (StatusServer server = StatusServer.launch("127.0.0.1", 0, "test", () -> Diagnosis.UP)) {
             server.serve("/internal/slow", request -> {
                 release.await();
                 return JsonResponse.ok(Map.of());
@@ -91,8 +95,21 @@ class StatusServerTest {
         }
     }
 
-    private static HttpResponse<String> ask(final Supplier<Map<String, Object>> health)
-            throws IOException, InterruptedException {
+    @Test
+    void shouldLetClientsReadAProcessThatIsDownOnlyIfAWorkerIsStuck() throws IOException {
+        final AtomicReference<Diagnosis> health = new AtomicReference<>(new Diagnosis(HealthStatus.DOWN, "idle", true));
+        final JsonClient client = new JsonClient(Duration.ofMinutes(1));
+        try (StatusServer server = StatusServer.launch("127.0.0.1", 0, "test", health::get)) {
+            final String endpoint = "127.0.0.1:" + server.port();
+            assertThat(client.health(endpoint, Diagnosis.class)).isEqualTo(health.get());
+
+            health.set(Diagnosis.down("failed"));
+            assertThatThrownBy(() -> client.health(endpoint, Diagnosis.class))
+                    .isInstanceOf(ErrorResponseException.class);
+        }
+    }
+
+    private static HttpResponse<String> ask(final Supplier<Diagnosis> health) throws IOException, InterruptedException {
         try (StatusServer server = StatusServer.launch("127.0.0.1", 0, "test", health)) {
             return get(server, "/health");
         }

@@ -64,7 +64,7 @@ class ArchiveDoorTest {
                 archive -> archive.replay(journal, 0, Long.MAX_VALUE, "aeron:ipc", 77));
 
         assertThat(list()).isEqualTo(before);
-        assertThat(cluster.node(0).health()).containsEntry("status", "UP");
+        assertThat(cluster.node(0).health().toMap()).containsEntry("status", "UP");
     }
 
     /** Aeron's archive trusts the session id in a request, regardless of the sender. */
@@ -77,7 +77,7 @@ class ArchiveDoorTest {
             assertThat(archive.getStartPosition(0)).isNotNegative();
         }
         cluster.takeSnapshot();
-        assertThat(cluster.node(0).health()).containsEntry("status", "UP");
+        assertThat(cluster.node(0).health().toMap()).containsEntry("status", "UP");
     }
 
     private interface Request {

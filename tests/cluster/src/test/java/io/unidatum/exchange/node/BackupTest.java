@@ -171,7 +171,7 @@ class BackupTest {
         assertThat(first).startsWith(kept.toArray(TestJournal.Frame[]::new));
         assertThat(first.get(kept.size()).chainHash()).isEqualTo(before.chainHash());
         assertThat(first.get(kept.size()).firstSequence()).isGreaterThan(lost);
-        assertThat(cluster.node(0).health()).containsEntry("restoredSequence", before.lastSequence());
+        assertThat(cluster.node(0).health().toMap()).containsEntry("restoredSequence", before.lastSequence());
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.node.membership.MemberCopy;
 import io.unidatum.exchange.node.membership.MemberState;
 import io.unidatum.exchange.node.membership.PeerStates;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
@@ -88,9 +89,9 @@ class DamagedFileTest {
         cluster.start(damaged);
 
         await("the node to ask for room", () -> String.valueOf(
-                        cluster.node(damaged).health().get("joining"))
+                        cluster.node(damaged).health().toMap().get("joining"))
                 .contains("add disk space, or move " + replaced));
-        assertThat(cluster.node(damaged).health()).containsEntry("status", "DEGRADED");
+        assertThat(cluster.node(damaged).health().toMap()).containsEntry("status", "DEGRADED");
         assertThat(replaced.resolve("cluster").resolve(terms.getFileName())).hasBinaryContent(oldTerms);
 
         usableSpace = Long.MAX_VALUE;
@@ -106,7 +107,7 @@ class DamagedFileTest {
         cluster.takeSnapshot();
         final Path journal = flip(0, journalId(0));
         await("the node to say so", () -> journal.toString()
-                .equals(cluster.node(0).health().get("damagedFile")));
+                .equals(cluster.node(0).health().toMap().get("damagedFile")));
         trade();
 
         cluster.stop(0);
@@ -152,8 +153,8 @@ class DamagedFileTest {
         cluster.stop(0);
         cluster.start(0);
 
-        await("the node to wait", () -> cluster.node(0).health().containsKey("joining"));
-        assertThat(cluster.node(0).health())
+        await("the node to wait", () -> cluster.node(0).health().toMap().containsKey("joining"));
+        assertThat(cluster.node(0).health().toMap())
                 .containsEntry("status", "DEGRADED")
                 .containsEntry("damagedFile", terms.toString());
         assertThat(new PeerStates(cluster.members()).query())
@@ -162,7 +163,7 @@ class DamagedFileTest {
 
         cluster.start(2);
         awaitBack(0);
-        assertThat(cluster.node(0).health()).containsEntry("damaged", false);
+        assertThat(cluster.node(0).health().toMap()).containsEntry("damaged", false);
         assertThat(cluster.dataDir(0).resolve("replaced")).doesNotExist();
         assertThat(cluster.journal(0)).startsWith(acknowledged.toArray(TestJournal.Frame[]::new));
         assertThat(errors.expected()).hasSize(2).allMatch(line -> line.contains(terms.toString()));
@@ -235,8 +236,7 @@ class DamagedFileTest {
     }
 
     private void awaitBack(final int memberId) {
-        await("the member to be back", () -> "UP"
-                .equals(cluster.node(memberId).health().get("status")));
+        await("the member to be back", () -> cluster.node(memberId).health().status() == HealthStatus.UP);
         trade();
         cluster.awaitSameJournals();
     }

@@ -68,7 +68,7 @@ class EndedLogTest {
             if (node != null
                     && ElectionState.FOLLOWER_LOG_AWAIT
                             .name()
-                            .equals(node.health().get("electionState"))) {
+                            .equals(node.health().toMap().get("electionState"))) {
                 return i;
             }
         }

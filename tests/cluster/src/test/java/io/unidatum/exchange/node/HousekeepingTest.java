@@ -81,7 +81,7 @@ class HousekeepingTest {
             do {
                 // Trimming may be in progress, so retry until both reports describe the same state.
                 facts = node.housekeepingFacts();
-                health = node.health();
+                health = node.health().toMap();
             } while (node.housekeepingFacts().journalStart() != facts.journalStart());
             assertThat(facts.snapshotTime()).isPositive();
             assertThat(health)

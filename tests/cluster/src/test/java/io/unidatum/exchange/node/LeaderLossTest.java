@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.client.ClusterException;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,7 @@ class LeaderLossTest {
             cluster.abort(first);
             final int second = cluster.awaitLeader();
             assertThat(second).isNotEqualTo(first);
-            assertThat(dead.health())
+            assertThat(dead.health().toMap())
                     .as("a dead member takes no part in the election")
                     .containsEntry("elections", electionsOfDead);
             assertThat(elections(cluster, survivor)).isEqualTo(elections + 1);
@@ -58,8 +59,9 @@ class LeaderLossTest {
             final int voter = (leader + 1) % 3;
             final long votedTerm = cluster.node(leader).facts().term() + 3;
             restartWithVote(cluster, voter, votedTerm);
-            ExchangeTestCluster.await("the member to take part", () -> "UP"
-                    .equals(cluster.node(voter).health().get("status")));
+            ExchangeTestCluster.await(
+                    "the member to take part",
+                    () -> cluster.node(voter).health().status() == HealthStatus.UP);
 
             assertThat(cluster.node(voter).facts().term()).isGreaterThanOrEqualTo(votedTerm);
             cluster.awaitSameJournals();
@@ -97,6 +99,6 @@ class LeaderLossTest {
     }
 
     private static long elections(final ExchangeTestCluster cluster, final int memberId) {
-        return ((Number) cluster.node(memberId).health().get("elections")).longValue();
+        return ((Number) cluster.node(memberId).health().toMap().get("elections")).longValue();
     }
 }

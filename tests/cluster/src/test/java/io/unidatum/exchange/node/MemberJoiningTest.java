@@ -11,6 +11,7 @@ import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.node.disk.HousekeepingFacts;
 import io.unidatum.exchange.node.membership.MemberCopy;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
@@ -183,7 +184,8 @@ class MemberJoiningTest {
         cluster.start(1);
         cluster.start(2);
         await("the two members to serve", () -> {
-            assertThat(String.valueOf(cluster.node(2).health().get("joining"))).doesNotContain("member 0");
+            assertThat(String.valueOf(cluster.node(2).health().toMap().get("joining")))
+                    .doesNotContain("member 0");
             return isBack(2);
         });
         start(0);
@@ -204,10 +206,10 @@ class MemberJoiningTest {
         cluster.startAll();
         for (final int emptied : List.of(first, second)) {
             await("the member to say so", () -> String.valueOf(
-                            cluster.node(emptied).health().get("joining"))
+                            cluster.node(emptied).health().toMap().get("joining"))
                     .contains("restore a backup on all nodes"));
         }
-        assertThat(cluster.node(first).health()).containsEntry("status", "DEGRADED");
+        assertThat(cluster.node(first).health().toMap()).containsEntry("status", "DEGRADED");
         cluster.stopAll();
     }
 
@@ -272,7 +274,7 @@ class MemberJoiningTest {
     }
 
     private static boolean isBack(final int memberId) {
-        return "UP".equals(cluster.node(memberId).health().get("status"));
+        return cluster.node(memberId).health().status() == HealthStatus.UP;
     }
 
     private static void assertThatJournalsAreTheSame() {

@@ -7,6 +7,7 @@ import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -68,7 +69,7 @@ class NodeStartTest {
         assertThatThrownBy(() -> ExchangeNode.launch(ctx))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("another node is running on the data folder");
-        assertThat(cluster.node(0).health()).containsEntry("status", "UP");
+        assertThat(cluster.node(0).health().toMap()).containsEntry("status", "UP");
     }
 
     @Test
@@ -110,8 +111,7 @@ class NodeStartTest {
 
     @Test
     void shouldAnswerItsHealth() throws Exception {
-        ExchangeTestCluster.await(
-                "UP", () -> "UP".equals(cluster.node(0).health().get("status")));
+        ExchangeTestCluster.await("UP", () -> cluster.node(0).health().status() == HealthStatus.UP);
 
         final HttpResponse<String> answer = ask("/health");
 
@@ -122,8 +122,7 @@ class NodeStartTest {
 
     @Test
     void shouldTellItsMetrics() throws Exception {
-        ExchangeTestCluster.await(
-                "UP", () -> "UP".equals(cluster.node(0).health().get("status")));
+        ExchangeTestCluster.await("UP", () -> cluster.node(0).health().status() == HealthStatus.UP);
 
         assertThat(ask("/metrics").body())
                 .contains(

@@ -122,7 +122,7 @@ class ReplicationTest {
 
         ExchangeTestCluster.await(
                 "the end of the follower's election",
-                () -> ((Number) cluster.node(follower).health().get("lastElectionMs")).longValue() > 0);
+                () -> ((Number) cluster.node(follower).health().toMap().get("lastElectionMs")).longValue() > 0);
     }
 
     @Test

@@ -54,7 +54,7 @@ class SlowDiskTest {
 
     private void tradeWithSlowDiskOf(final int member) {
         final int leader = cluster.awaitLeader();
-        final Object elections = cluster.node(leader).health().get("elections");
+        final Object elections = cluster.node(leader).health().toMap().get("elections");
         slowMember = member;
         try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
             for (int i = 0; i < ORDERS; i++) {
@@ -65,7 +65,7 @@ class SlowDiskTest {
         // A follower's write can come after the responses: the other two are a quorum.
         ExchangeTestCluster.await("a write to the slow disk", () -> slowWrites.get() > 0);
         assertThat(cluster.awaitLeader()).isEqualTo(leader);
-        assertThat(cluster.node(leader).health()).containsEntry("elections", elections);
+        assertThat(cluster.node(leader).health().toMap()).containsEntry("elections", elections);
 
         slowMember = NONE;
         cluster.awaitSameJournals();

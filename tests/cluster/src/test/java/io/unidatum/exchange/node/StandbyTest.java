@@ -15,6 +15,7 @@ import io.unidatum.exchange.node.standby.Promotion;
 import io.unidatum.exchange.node.standby.SiteSurvey;
 import io.unidatum.exchange.node.standby.Standby;
 import io.unidatum.exchange.node.standby.StandbyOptions;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
@@ -100,7 +101,7 @@ class StandbyTest {
     @Test
     @Order(2)
     void shouldNotTakeOverByMistake() throws IOException {
-        await("a standby that is well", () -> "UP".equals(STANDBYS[0].health().get("status")));
+        await("a standby that is well", () -> STANDBYS[0].health().status() == HealthStatus.UP);
 
         final SiteSurvey site = new SiteSurvey(second.members(), line -> {});
         final FirstSite running = new FirstSite(site, List.of(), null);
@@ -172,7 +173,7 @@ class StandbyTest {
         final long committed = first.node(first.awaitLeader()).facts().commitPosition();
         await(
                 "the log at standby " + member,
-                () -> (Long) STANDBYS[member].health().get("commitPosition") >= committed);
+                () -> (Long) STANDBYS[member].health().toMap().get("commitPosition") >= committed);
     }
 
     private static void awaitSnapshot(final int member) {

@@ -77,14 +77,14 @@ class UnfinishedSnapshotTest {
         requestSnapshot();
         trade();
         cluster.awaitSameJournals();
-        assertThat(cluster.node(0).health())
+        assertThat(cluster.node(0).health().toMap())
                 .containsEntry("snapshotInProgress", true)
                 .containsEntry("snapshots", 0L);
 
         cluster.releaseSnapshots();
 
         awaitEqualSnapshots(2);
-        assertThat(cluster.node(0).health())
+        assertThat(cluster.node(0).health().toMap())
                 .containsEntry("snapshotSequence", cluster.node(0).facts().lastSequence());
     }
 
@@ -142,7 +142,7 @@ class UnfinishedSnapshotTest {
             await("the complete snapshot", () -> second.newestSnapshot(0) == complete);
             cluster.releaseSnapshots();
             await("the next snapshot", () -> second.newestSnapshot(0) > complete);
-            assertThat(standby.health()).doesNotContainEntry("status", "DOWN");
+            assertThat(standby.health().toMap()).doesNotContainEntry("status", "DOWN");
         }
     }
 
@@ -212,7 +212,8 @@ class UnfinishedSnapshotTest {
     private void awaitEqualSnapshots(final long count) {
         await("the snapshots", () -> members().allMatch(member -> count(member) == count));
         assertThat(members()
-                        .mapToObj(member -> cluster.node(member).health().get("snapshotHash"))
+                        .mapToObj(
+                                member -> cluster.node(member).health().toMap().get("snapshotHash"))
                         .distinct())
                 .singleElement()
                 .isNotNull();

@@ -66,8 +66,8 @@ class VersionGuardTest {
         }
         // A node refreshes its health report only 20 times a second.
         ExchangeTestCluster.await("the switch in the node's health", () -> Integer.valueOf(EncodingVersions.LAST)
-                .equals(cluster.node(0).health().get("encodingVersion")));
-        assertThat(cluster.node(0).health()).containsEntry("knownEncodingVersion", EncodingVersions.LAST);
+                .equals(cluster.node(0).health().toMap().get("encodingVersion")));
+        assertThat(cluster.node(0).health().toMap()).containsEntry("knownEncodingVersion", EncodingVersions.LAST);
     }
 
     @Test
@@ -78,7 +78,7 @@ class VersionGuardTest {
 
         ExchangeTestCluster.await(
                 "the pause", () -> cluster.node(0).facts().snapshots().pauseNs() > 0);
-        assertThat((double) cluster.node(0).health().get("longestSnapshotPauseMs"))
+        assertThat((double) cluster.node(0).health().toMap().get("longestSnapshotPauseMs"))
                 .isPositive();
     }
 }

@@ -114,7 +114,7 @@ public final class SimulatedNode {
     }
 
     public Map<String, Object> health() {
-        return isRunning() ? node.health() : Map.of("status", "DOWN");
+        return isRunning() ? node.health().toMap() : Map.of("status", "DOWN");
     }
 
     /** Whether the name of its election state begins with a prefix. */

@@ -12,6 +12,8 @@ import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.Watchdog;
+import io.unidatum.exchange.runtime.health.ComponentHealth;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.io.PrintStream;
 import java.lang.reflect.Proxy;
 import java.net.ConnectException;
@@ -21,7 +23,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
@@ -47,10 +48,10 @@ public final class Surroundings {
             final String address,
             final int port,
             final String component,
-            final Supplier<Map<String, Object>> health,
+            final Supplier<? extends ComponentHealth> health,
             final Metrics metrics) {
         World.host().statusPort = port;
-        World.host().pages.put("/health", health::get);
+        World.host().pages.put("/health", () -> health.get().toMap());
         return null;
     }
 
@@ -61,7 +62,7 @@ public final class Surroundings {
     }
 
     @Replaces(hidden = "io/unidatum/exchange/node/NodeMetrics")
-    public static Metrics of(final Supplier<Map<String, Object>> health) {
+    public static Metrics of(final Supplier<NodeHealth> health) {
         return null;
     }
 

@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.console;
 import io.unidatum.exchange.accounts.Refusal;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.AdminConsole;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +36,12 @@ final class ConsoleRoutes {
     }
 
     /** This process's health, in the form that all processes use. */
-    Map<String, Object> health() {
+    ConsoleHealth health() {
         final boolean isConnected = console.status().connected();
-        return Map.of(
-                "component", "desk",
-                "status", isConnected ? "UP" : "DEGRADED",
-                "cluster", isConnected ? "connected" : console.status().problem());
+        return new ConsoleHealth(
+                "desk",
+                HealthStatus.upOrDegraded(isConnected),
+                isConnected ? "connected" : console.status().problem());
     }
 
     /** Returns the routes that need no authentication. */

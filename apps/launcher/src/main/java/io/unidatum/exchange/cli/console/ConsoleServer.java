@@ -52,7 +52,7 @@ final class ConsoleServer implements AutoCloseable {
             final PeopleService people) {
         this.people = people;
         final Router router = Router.router(vertx);
-        router.get("/health").handler(ctx -> send(ctx, 200, routes.health()));
+        router.get("/health").handler(ctx -> send(ctx, 200, routes.health().toMap()));
         new Pages(brand).addDesk(router);
         DocsPages.get().add(router);
         router.route("/api/*").handler(ConsoleServer::requireOwnPage);

@@ -68,7 +68,7 @@ final class Overview implements AutoCloseable {
 
     /** Returns the lag of a process, or null if it is a standby or reports no sequence. */
     private Long lagMs(final StatusSample.Facts facts, final StatusSample now) {
-        if (Double.isNaN(facts.sequence()) || facts.health().text("role").equalsIgnoreCase("standby")) {
+        if (Double.isNaN(facts.sequence()) || facts.health().summary().role().equalsIgnoreCase("standby")) {
             return null;
         }
         final long reportedLagMs = (long) facts.metrics().sum("exchange_ledger_lag_ms");
@@ -100,7 +100,7 @@ final class Overview implements AutoCloseable {
                 open + " of " + gateways + " accept orders",
                 lagMs(MonitoredProcess.Kind.GATEWAY, now)));
         final StatusSample.Facts leader = now.facts().stream()
-                .filter(facts -> facts.health().text("role").equals("LEADER"))
+                .filter(facts -> facts.health().node().isLeader())
                 .findFirst()
                 .orElse(null);
         final boolean suspended = now.max("exchange_node_order_entry_suspended") == 1;
@@ -110,7 +110,7 @@ final class Overview implements AutoCloseable {
                 leader == null
                         ? "no leader"
                         : leader.watched().name() + " leads, term "
-                                + leader.health().text("term")
+                                + leader.health().node().consensus().term()
                                 + (suspended ? "; the disks are full, so new orders are refused" : "")));
         final double journal = now.max("exchange_node_journal_lag_bytes");
         stages.add(new Stage(

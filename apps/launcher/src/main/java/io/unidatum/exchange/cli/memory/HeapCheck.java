@@ -31,8 +31,7 @@ public final class HeapCheck {
     /** Starts a check that runs until the monitor is closed. */
     public static HeapCheck start(
             final HeapMonitor monitor, final HeapModel model, final List<MemberEndpoints> members) {
-        monitor.describe("profile", CapacityProfile.ofProcess());
-        monitor.describe("model", model);
+        monitor.describe(CapacityProfile.ofProcess().name(), model);
         final HeapCheck check = new HeapCheck(monitor, model, members);
         Daemons.start("heap-check", check::run);
         return check;

@@ -1,11 +1,12 @@
 package io.unidatum.exchange.cli.memory;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.node.service.CapacityFacts;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.health.HeapHealth;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,14 +14,17 @@ import java.util.Optional;
 /**
  * A running process's report on its heap and, if it is a node, on the exchange's capacity.
  *
- * @param health the health response, or a missing node if the process did not respond.
+ * @param health the fields of a node's health, which are missing for other processes and without a response.
+ * @param heap null if the process did not report it.
  */
-public record ProcessReport(String name, String endpoint, JsonNode health) {
+public record ProcessReport(String name, String endpoint, NodeHealth health, HeapHealth heap) {
     private static final ObjectMapper MAPPER =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     public static ProcessReport fetch(final String name, final String endpoint) {
-        return new ProcessReport(name, endpoint, Health.of(endpoint).body());
+        final Health.Answer response = Health.of(endpoint);
+        return new ProcessReport(
+                name, endpoint, response.node(), response.summary().heap());
     }
 
     public static List<ProcessReport> ofNodes(final List<MemberEndpoints> members) {
@@ -33,28 +37,27 @@ public record ProcessReport(String name, String endpoint, JsonNode health) {
     public static Optional<CapacityFacts> latestCapacity(final List<ProcessReport> nodes) {
         return nodes.stream()
                 .map(ProcessReport::health)
-                .filter(health -> health.has("capacity"))
-                .max(Comparator.comparingLong(
-                        health -> health.path("lastSequence").asLong()))
-                .map(health -> CapacityFacts.fromJson(health.path("capacity")));
+                .filter(health -> health.trading().capacity() != null)
+                .max(Comparator.comparingLong(health -> health.lastSequenceOr(0)))
+                .map(health -> CapacityFacts.fromHealth(health.trading().capacity()));
     }
 
     /** False if the process does not respond, or runs a build without a memory model. */
     public boolean isHeapKnown() {
-        return heap().has("model");
+        return heap != null && heap.model() != null;
     }
 
     public long maxMb() {
-        return heap().path("maxBytes").asLong() / HeapModel.MIB;
+        return heap == null ? 0 : heap.maxBytes() / HeapModel.MIB;
     }
 
     public long liveMb() {
-        return heap().path("liveBytes").asLong() / HeapModel.MIB;
+        return heap == null ? 0 : heap.liveBytes() / HeapModel.MIB;
     }
 
     /** Returns the heap that the process needs for a capacity. Its heap must be known. */
     public long neededMb(final CapacityFacts facts) {
-        return MAPPER.convertValue(heap().path("model"), HeapModel.class).neededBytes(facts) / HeapModel.MIB;
+        return MAPPER.convertValue(heap.model(), HeapModel.class).neededBytes(facts) / HeapModel.MIB;
     }
 
     public boolean canHold(final CapacityFacts facts) {
@@ -62,7 +65,7 @@ public record ProcessReport(String name, String endpoint, JsonNode health) {
     }
 
     public boolean hasProfile(final CapacityProfile profile) {
-        return profile.name().equals(heap().path("profile").asText());
+        return heap != null && profile.name().equals(heap.profile());
     }
 
     /** Explains why the process may not hold a capacity. Returns an empty string if it can. */
@@ -70,10 +73,6 @@ public record ProcessReport(String name, String endpoint, JsonNode health) {
         if (!isHeapKnown()) {
             return "does not report its heap at " + endpoint;
         }
-        return canHold(facts) ? "" : "needs " + heap().path("setting").asText() + "=" + neededMb(facts);
-    }
-
-    private JsonNode heap() {
-        return Health.heapOf(health);
+        return canHold(facts) ? "" : "needs " + heap.setting() + "=" + neededMb(facts);
     }
 }

@@ -3,12 +3,17 @@ package io.unidatum.exchange.cli.running;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.unidatum.exchange.gateway.ops.health.GatewayHealth;
+import io.unidatum.exchange.runtime.health.HealthJson;
+import io.unidatum.exchange.runtime.health.HealthSummary;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import io.unidatum.exchange.runtime.http.Requests;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Fetches the health and metrics of processes over HTTP. Stateless and thread safe. */
@@ -34,6 +39,29 @@ public final class Health {
             return code == HttpURLConnection.HTTP_OK;
         }
 
+        /** Reads the body as the health of any process, including a gateway, whose heap is among its components. */
+        public HealthSummary summary() {
+            final HealthSummary summary = HealthJson.readOrEmpty(body, HealthSummary.class);
+            if (!summary.component().isEmpty()) {
+                return summary;
+            }
+            return components()
+                    .map(GatewayHealth.Components::gateway)
+                    .map(gateway -> summary.withHeap(gateway.heap()))
+                    .orElse(summary);
+        }
+
+        /** Reads the body as a node's health. All fields are missing if there was no response. */
+        public NodeHealth node() {
+            return HealthJson.readOrEmpty(body, NodeHealth.class);
+        }
+
+        /** Returns the components of the exchange, if the body is a gateway's health. */
+        public Optional<GatewayHealth.Components> components() {
+            return Optional.ofNullable(
+                    HealthJson.readOrEmpty(body, GatewayHealth.class).components());
+        }
+
         /** Returns a field of the body as text, or an empty string if it is missing. */
         public String text(final String name) {
             return body.path(name).asText("");
@@ -43,11 +71,6 @@ public final class Health {
     /** Fetches {@code /health} from a host:port, without retrying. */
     public static Answer of(final String endpoint) {
         return get("http://" + endpoint + "/health");
-    }
-
-    /** Returns the {@code heap} object of a process's health response, or a missing node. */
-    public static JsonNode heapOf(final JsonNode health) {
-        return health.has("heap") ? health.path("heap") : health.at("/components/gateway/heap");
     }
 
     /** As {@link #of}, but without blocking. The result never completes exceptionally. */

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.cli.running;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
@@ -12,6 +11,8 @@ import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.decoin.gate.GateContext;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.health.HealthSummary;
+import io.unidatum.exchange.runtime.health.HeapHealth;
 import io.unidatum.exchange.vault.VaultContext;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -86,13 +87,14 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
             if (identity == null) {
                 out.printf(LINE, name, pid, "STOPPED", "");
             } else {
-                problemOf(name, describe(out, name, pid, health.body())).ifPresent(problems::add);
+                problemOf(name, describe(out, name, pid, health)).ifPresent(problems::add);
             }
         }
-        final String reported = health.text("status");
+        final HealthSummary summary = health.summary();
+        final String reported = summary.status();
         final String overall = reported.equals("healthy") && !problems.isEmpty() ? "degraded" : reported;
         out.println();
-        final String reason = health.text("reason").isEmpty() ? String.join(", ", problems) : health.text("reason");
+        final String reason = summary.reason().isEmpty() ? String.join(", ", problems) : summary.reason();
         out.println("The exchange is " + (overall.isEmpty() ? "not answering" : overall)
                 + (reason.isEmpty() ? "." : ": " + reason + "."));
         return overall.equals("healthy") ? 0 : 1;
@@ -118,58 +120,71 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
     }
 
     /** A process that is short of heap reports it or stops responding. The gateway does not monitor every process. */
-    private static Optional<String> problemOf(final String name, final JsonNode health) {
-        if (StatusLines.isStarved(health)) {
+    private static Optional<String> problemOf(final String name, final HealthSummary health) {
+        if (health.isStarved()) {
             return Optional.of(name + " is out of heap");
         }
-        final boolean isSilent = health.isMissingNode() && UNWATCHED.stream().anyMatch(name::startsWith);
+        final boolean isSilent = health.status().isEmpty() && UNWATCHED.stream().anyMatch(name::startsWith);
         return isSilent ? Optional.of(name + " does not answer") : Optional.empty();
     }
 
     /** Prints the line of a process, and returns its health. */
-    private JsonNode describe(final PrintWriter out, final String name, final String pid, final JsonNode health) {
+    private HealthSummary describe(
+            final PrintWriter out, final String name, final String pid, final Health.Answer health) {
         if (name.startsWith("node-")) {
             final MemberEndpoints member = cluster.members().get(Integer.parseInt(name.substring("node-".length())));
             final Health.Answer node = Health.of(member.status());
             out.printf(LINE, name, pid, status(node), StatusLines.ofNode(node));
-            return node.body();
+            return node.summary();
         }
-        final JsonNode component = component(name, health);
-        out.printf(LINE, name, pid, component.path("status").asText("running"), StatusLines.of(component));
+        final HealthSummary component = component(name, health);
+        out.printf(
+                LINE,
+                name,
+                pid,
+                component.status().isEmpty() ? "running" : component.status(),
+                StatusLines.of(component));
         return component;
     }
 
     /** Returns a component's health. Exchange processes are queried directly; the first gateway reports the others. */
-    private JsonNode component(final String name, final JsonNode health) {
+    private HealthSummary component(final String name, final Health.Answer health) {
         final int dash = name.lastIndexOf('-');
         final boolean isCopy = dash > 0 && name.substring(dash + 1).matches("[0-9]+");
         final int copy = isCopy ? Integer.parseInt(name.substring(dash + 1)) : 0;
         final String part = isCopy ? name.substring(0, dash) : name;
         return switch (part) {
             case ProcessNames.GATEWAY ->
-                Health.of(network.connectHost() + ":" + (tls.healthPort(gateway) + copy))
-                        .body()
-                        .path("components")
-                        .path(part);
+                reportedBy(Health.of(network.connectHost() + ":" + (tls.healthPort(gateway) + copy)), part);
             case ProcessNames.MARKET_DATA ->
                 Health.of(network.connectHost() + ":" + (marketData.get().statusPort + copy))
-                        .body();
+                        .summary();
             case ProcessNames.LEDGER ->
                 Health.of(network.connectHost() + ":" + (ledger.adapter.statusPort + copy))
-                        .body();
+                        .summary();
             case ProcessNames.ACCOUNTS ->
-                Health.of(network.connectHost() + ":" + accounts.get().port).body();
+                Health.of(network.connectHost() + ":" + accounts.get().port).summary();
             case ProcessNames.GATE ->
-                Health.of(network.connectHost() + ":" + gate.get().statusPort).body();
+                Health.of(network.connectHost() + ":" + gate.get().statusPort).summary();
             case ProcessNames.VAULT ->
-                Health.of(network.connectHost() + ":" + vault.get().port).body();
-            case ProcessNames.DEVNET -> health.path("components").path("decoin");
-            default -> health.path("components").path(part);
+                Health.of(network.connectHost() + ":" + vault.get().port).summary();
+            case ProcessNames.DEVNET -> reportedBy(health, "decoin");
+            default -> reportedBy(health, part);
         };
     }
 
+    /** Summarises one component of a gateway's health. */
+    private static HealthSummary reportedBy(final Health.Answer health, final String component) {
+        final HeapHealth heap =
+                component.equals(ProcessNames.GATEWAY) ? health.summary().heap() : null;
+        return health.components()
+                .map(all -> all.condition(component))
+                .map(condition -> HealthSummary.of(condition.status().name(), condition.problem(), heap))
+                .orElse(HealthSummary.NONE);
+    }
+
     private static String status(final Health.Answer response) {
-        final String status = response.text("status");
+        final String status = response.summary().status();
         return status.isEmpty() ? "DOWN" : status;
     }
 

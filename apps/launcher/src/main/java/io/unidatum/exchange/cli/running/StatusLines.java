@@ -1,10 +1,15 @@
 package io.unidatum.exchange.cli.running;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.node.standby.StandbyHealth;
+import io.unidatum.exchange.runtime.health.HealthJson;
+import io.unidatum.exchange.runtime.health.HealthSummary;
+import io.unidatum.exchange.runtime.health.HeapHealth;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -40,55 +45,57 @@ final class StatusLines {
         out.printf(LINE, "PROCESS", "ADDRESS", "STATUS", "");
         for (final Line line : lines) {
             final Health.Answer response = line.response();
-            final String status = response.text("status");
+            final String status = response.summary().status();
             out.printf(
                     LINE,
                     line.name(),
                     line.endpoint(),
                     status.isEmpty() ? "DOWN" : status,
-                    response.code() == 0 || line.isNode() ? ofNode(response) : of(response.body()));
+                    response.code() == 0 || line.isNode() ? ofNode(response) : of(response.summary()));
         }
         final boolean isHealthy = lines.stream()
                         .allMatch(line -> line.response().ok()
-                                && !isStarved(line.response().body()))
-                && lines.stream().anyMatch(line -> line.response().text("role").equals("LEADER"));
+                                && !line.response().summary().isStarved())
+                && lines.stream().anyMatch(line -> line.response().node().isLeader());
         out.println();
         out.println("The exchange is " + (isHealthy ? "healthy." : "not healthy."));
         return isHealthy;
     }
 
-    static boolean isStarved(final JsonNode health) {
-        return Health.heapOf(health).path("starved").asBoolean();
-    }
-
-    private static Optional<String> heapProblem(final JsonNode health) {
-        return Optional.ofNullable(Health.heapOf(health).path("problem").textValue());
+    private static Optional<String> heapProblem(final HealthSummary health) {
+        return Optional.ofNullable(health.heap()).map(HeapHealth::problem);
     }
 
     /** Summarises a node's health, including the build and encoding version that a rolling upgrade depends on. */
-    static String ofNode(final Health.Answer node) {
-        if (node.body().has("lagMs")) {
-            return of(node.body()) + ", " + node.text("lagMs") + " ms behind, build " + node.text("version");
+    static String ofNode(final Health.Answer response) {
+        if (response.code() == 0) {
+            return "does not answer";
         }
-        return node.code() == 0
-                ? "does not answer"
-                : node.text("role").toLowerCase(Locale.ROOT) + ", sequence " + node.text("lastSequence") + ", term "
-                        + node.text("term") + ", build " + node.text("version") + ", encoding "
-                        + node.text("encodingVersion") + " of " + node.text("knownEncodingVersion")
-                        + heapProblem(node.body())
-                                .map(problem -> "; " + problem)
-                                .orElse("");
+        final HealthSummary summary = response.summary();
+        final StandbyHealth standby = HealthJson.readOrEmpty(response.body(), StandbyHealth.class);
+        if (standby.isStandby()) {
+            return of(summary) + ", " + standby.lagMs() + " ms behind, build " + text(standby.version());
+        }
+        final NodeHealth node = response.node();
+        return summary.role().toLowerCase(Locale.ROOT) + ", sequence "
+                + text(node.journal().lastSequence())
+                + ", term " + text(node.consensus().term()) + ", build " + text(node.version())
+                + ", encoding " + text(node.encodingVersion()) + " of " + text(node.knownEncodingVersion())
+                + heapProblem(summary).map(problem -> "; " + problem).orElse("");
+    }
+
+    private static String text(final Object field) {
+        return Objects.toString(field, "");
     }
 
     /** Summarises the health of a process other than a node. */
-    static String of(final JsonNode component) {
-        final String facts = Stream.of("message", "problem", "reason")
-                .map(name -> component.path(name).asText(""))
+    static String of(final HealthSummary component) {
+        final String facts = Stream.of(component.message(), component.problem(), component.reason())
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .or(() -> heapProblem(component))
                 .orElse("");
-        final String role = component.path("role").asText("").toLowerCase(Locale.ROOT);
+        final String role = component.role().toLowerCase(Locale.ROOT);
         return role.isEmpty() || facts.isEmpty() ? role + facts : role + ": " + facts;
     }
 }

@@ -1,21 +1,24 @@
 package io.unidatum.exchange.gateway.ops.health;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.ClusterClientStatus;
-import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.ReadModelStatus;
+import io.unidatum.exchange.gateway.ops.health.GatewayHealth.Components;
+import io.unidatum.exchange.gateway.ops.health.GatewayHealth.Condition;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.runtime.health.HealthSummary;
+import io.unidatum.exchange.runtime.health.HeapHealth;
+import io.unidatum.exchange.runtime.health.NodeHealth;
+import io.unidatum.exchange.runtime.health.SettlementHealth;
 import io.unidatum.exchange.runtime.heap.HeapMonitor;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -27,7 +30,7 @@ import java.util.function.Supplier;
  * may call {@link #report()}.
  */
 public final class HealthMonitor {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+
     private static final long MAX_RESPONSE_AGE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final Set<InstrumentStatus> HALTED =
             EnumSet.of(InstrumentStatus.HALTED, InstrumentStatus.CANCEL_ONLY);
@@ -37,7 +40,7 @@ public final class HealthMonitor {
 
     private final Sources sources;
     private final List<MemberEndpoints> members;
-    private final List<Probe> nodes;
+    private final List<Probe<NodeHealth>> nodes;
     private final Probes probes;
     private final ConsumerLag marketDataLag = new ConsumerLag();
     private final ConsumerLag ledgerLag = new ConsumerLag();
@@ -66,7 +69,7 @@ public final class HealthMonitor {
     HealthMonitor(
             final Sources sources,
             final List<MemberEndpoints> members,
-            final List<Probe> nodes,
+            final List<Probe<NodeHealth>> nodes,
             final Probes probes,
             final boolean developmentMode,
             final String version) {
@@ -84,8 +87,8 @@ public final class HealthMonitor {
         probes.poll();
         final long nowNs = System.nanoTime();
         final long written = written();
-        marketDataLate = marketDataLag.isLate(probes.marketData().result().number("sequence"), written, nowNs);
-        ledgerLate = ledgerLag.isLate(probes.ledger().result().number("sequence"), written, nowNs);
+        marketDataLate = marketDataLag.isLate(probes.marketData().sequence(), written, nowNs);
+        ledgerLate = ledgerLag.isLate(probes.ledger().sequence(), written, nowNs);
         viewLate = viewLag.isLate(sources.readModel().get().sequence(), written, nowNs);
     }
 
@@ -94,49 +97,40 @@ public final class HealthMonitor {
         final boolean connected = session.connected() && session.lastAnswerAgeNs() < MAX_RESPONSE_AGE_NS;
         final NotReadyReason notReadyReason = notReadyReason(connected);
 
-        final ObjectNode components = Json.object();
-        components.set("cluster", cluster(session, connected));
-        components.set("gateway", gateway(session, connected));
-        components.set("market_data", marketData());
-        components.set("ledger", consumer(probes.ledger(), ledgerLate));
-        components.set("postgres", postgres());
-        components.set("redis", component(probes.redis().result()));
-        components.set("decoin", decoin());
-
-        boolean allUp = true;
-        for (final var component : components) {
-            final String status = component.path("status").asText();
-            allUp &= "UP".equals(status) || "NOT_CONFIGURED".equals(status);
-        }
-        final ObjectNode json = Json.object();
-        json.put(
-                "status",
-                !notReadyReason.isServing()
-                        ? "unhealthy"
-                        : allUp && notReadyReason == NotReadyReason.NONE ? "healthy" : "degraded");
-        json.put("accepting_orders", notReadyReason.isAcceptingOrders());
-        json.put("stopping", notReadyReason == NotReadyReason.STOPPING);
-        if (notReadyReason != NotReadyReason.NONE) {
-            json.put("code", notReadyReason.name()).put("reason", notReadyReason.reason());
-        }
-        json.put("development_mode", developmentMode);
-        if (developmentMode) {
-            json.put("warning", WARNING);
-        }
-        json.set("components", components);
-        json.put("version", version);
-        json.put("time", Times.now());
-        return new HealthReport(notReadyReason.isAcceptingOrders(), notReadyReason.isServing(), json);
+        final Components components = new Components(
+                cluster(session, connected),
+                gateway(session, connected),
+                marketData(),
+                probes.ledger().describe(written(), ledgerLate),
+                postgres(),
+                probes.redis().result().condition(),
+                decoin());
+        final boolean allUp = Components.NAMES.stream()
+                .map(name -> components.condition(name).status())
+                .allMatch(status -> status == HealthStatus.UP || status == HealthStatus.NOT_CONFIGURED);
+        final boolean isReady = notReadyReason == NotReadyReason.NONE;
+        final GatewayHealth health = new GatewayHealth(
+                !notReadyReason.isServing() ? "unhealthy" : allUp && isReady ? "healthy" : "degraded",
+                notReadyReason.isAcceptingOrders(),
+                notReadyReason == NotReadyReason.STOPPING,
+                isReady ? null : notReadyReason.name(),
+                isReady ? null : notReadyReason.reason(),
+                developmentMode,
+                developmentMode ? WARNING : null,
+                components,
+                version,
+                Times.now());
+        return new HealthReport(notReadyReason.isServing(), health);
     }
 
     /** Whether the ledger reports that the cluster's history contradicts PostgreSQL's. */
     public boolean isLedgerHistoryLost() {
-        return probes.ledger().reports("historyLost");
+        return probes.ledger().reports(ledger -> ledger.adapter().reader().historyLost());
     }
 
     /** Whether this exchange has an accounts service. */
     public boolean hasAccountsService() {
-        return !ProbeResult.NOT_CONFIGURED.equals(probes.accounts().result());
+        return probes.accounts().result().isConfigured();
     }
 
     /** Whether an instance of the accounts service is healthy, and this gateway passes requests to it. */
@@ -149,12 +143,13 @@ public final class HealthMonitor {
 
     public Figures figures() {
         final long diskPercent = nodes.stream()
-                .map(Probe::result)
-                .filter(node -> node.number("diskLimitBytes") > 0)
-                .mapToLong(node -> 100 * node.number("diskUsedBytes") / node.number("diskLimitBytes"))
+                .flatMap(node -> node.result().field(NodeHealth::disk).stream())
+                .filter(disk -> disk.diskUsedBytes() != null && disk.diskLimitBytes() > 0)
+                .mapToLong(disk -> 100 * disk.diskUsedBytes() / disk.diskLimitBytes())
                 .max()
                 .orElse(-1);
-        return new Figures(probes.ledger().result().number("lagMs"), diskPercent);
+        final ProbeResult<LedgerReport> ledger = probes.ledger().result();
+        return new Figures(ledger.field(report -> report.adapter().lagMs()).orElse(-1L), diskPercent);
     }
 
     private NotReadyReason notReadyReason(final boolean connected) {
@@ -180,10 +175,7 @@ public final class HealthMonitor {
         if (!view.authorised()) {
             return NotReadyReason.KEY_WITHOUT_ROLE;
         }
-        if (nodes.stream()
-                .map(Probe::result)
-                .anyMatch(node -> isLeader(node)
-                        && node.facts().path("orderEntrySuspended").asBoolean())) {
+        if (nodes.stream().anyMatch(node -> node.result().reports(HealthMonitor::suspendsOrderEntry))) {
             return NotReadyReason.DISKS_FULL;
         }
         return instruments.stream().map(Instrument::status).allMatch(HALTED::contains)
@@ -191,181 +183,152 @@ public final class HealthMonitor {
                 : NotReadyReason.NONE;
     }
 
-    private static boolean isLeader(final ProbeResult node) {
-        return "LEADER".equals(node.text("role"));
+    private static boolean suspendsOrderEntry(final NodeHealth node) {
+        return node.isLeader() && node.disk().orderEntrySuspended();
     }
 
-    private ObjectNode cluster(final ClusterClientStatus session, final boolean connected) {
-        final ArrayNode list = Json.array();
-        long leader = -1;
+    private GatewayHealth.Cluster cluster(final ClusterClientStatus session, final boolean connected) {
+        final List<GatewayHealth.Member> list = new ArrayList<>();
+        int leader = -1;
         long term = -1;
         int up = 0;
         for (int i = 0; i < nodes.size(); i++) {
-            final ProbeResult node = nodes.get(i).result();
-            final ObjectNode member = list.addObject();
-            member.put("member_id", members.get(i).memberId());
-            member.put("status", node.status());
-            if (!node.problem().isEmpty()) {
-                member.put("problem", node.problem());
-            }
-            if (!node.isReachable()) {
-                continue;
-            }
+            final ProbeResult<NodeHealth> node = nodes.get(i).result();
+            list.add(member(members.get(i).memberId(), node));
             up += node.isUp() ? 1 : 0;
-            member.put("role", node.text("role"));
-            for (final String fact : List.of("term", "commitPosition", "lastSequence", "journalPosition")) {
-                if (node.facts().has(fact)) {
-                    member.set(snakeCase(fact), node.facts().get(fact));
-                }
-            }
             // A partitioned leader may not know that it has been replaced, so the highest term wins.
-            if (isLeader(node) && node.number("term") >= term) {
+            if (node.isReachable() && node.health().isLeader() && node.health().termOr(-1) >= term) {
                 leader = members.get(i).memberId();
-                term = node.number("term");
+                term = node.health().termOr(-1);
             }
         }
         if (leader < 0 && connected) {
             leader = session.leaderMemberId();
             term = session.leadershipTermId();
         }
-        final ObjectNode json = Json.object();
-        json.put("status", leader < 0 ? "DOWN" : up == nodes.size() ? "UP" : "DEGRADED");
         if (leader < 0) {
-            json.putNull("leader").put("problem", "no leader: a majority of the members must run");
-        } else {
-            json.put("leader", leader).put("term", term);
+            final Condition down = new Condition(HealthStatus.DOWN, "no leader: a majority of the members must run");
+            return new GatewayHealth.Cluster(down, null, null, up, list);
         }
-        json.put("members_up", up);
-        json.set("members", list);
-        return json;
+        return new GatewayHealth.Cluster(
+                Condition.of(HealthStatus.upOrDegraded(up == nodes.size())), leader, term, up, list);
     }
 
-    private ObjectNode gateway(final ClusterClientStatus session, final boolean connected) {
-        final ReadModelStatus view = sources.readModel().get();
-        final boolean isViewHealthy =
-                view.ready() && view.connected() && view.problem().isEmpty() && !viewLate;
-        final ObjectNode json = Json.object();
-        final boolean isUnauthorised = view.loaded() && !view.authorised();
-        json.put(
-                "status",
-                !connected || isUnauthorised || view.historyLost() ? "DOWN" : isViewHealthy ? "UP" : "DEGRADED");
-        json.put("session", connected ? "connected" : "disconnected");
-        if (!connected) {
-            json.put("problem", session.problem().isEmpty() ? "no answer from the cluster" : session.problem());
-        } else if (isUnauthorised) {
-            json.put(
-                    "problem",
-                    "the cluster accepts no orders from this gateway, because its key has no role: exchange admin "
-                            + "principal gateway " + sources.publicKeyHex());
-        } else if (!isViewHealthy) {
-            json.put("problem", "orders and balances: " + (viewLate ? "behind the journal" : view.problem()));
+    private static GatewayHealth.Member member(final int memberId, final ProbeResult<NodeHealth> result) {
+        if (!result.isReachable()) {
+            return new GatewayHealth.Member(memberId, result.condition(), null, null, null, null, null);
         }
-        json.put(
-                "last_answer_ms",
+        final NodeHealth node = result.health();
+        return new GatewayHealth.Member(
+                memberId,
+                result.condition(),
+                node.role(),
+                node.consensus().term(),
+                node.consensus().commitPosition(),
+                node.journal().lastSequence(),
+                node.journal().journalPosition());
+    }
+
+    private GatewayHealth.Gateway gateway(final ClusterClientStatus session, final boolean connected) {
+        final ReadModelStatus view = sources.readModel().get();
+        final GatewayHealth.ReadModel readModel = readModel(view);
+        final Condition own = connected
+                ? whileConnected(view, readModel.status() == HealthStatus.UP)
+                : new Condition(
+                        HealthStatus.DOWN,
+                        session.problem().isEmpty() ? "no answer from the cluster" : session.problem());
+        final HeapHealth heap = HeapMonitor.ofProcess().map(HeapMonitor::health).orElse(null);
+        final int binarySessions = sources.binarySessions().getAsInt();
+        return new GatewayHealth.Gateway(
+                heap != null && heap.degrades(own.status())
+                        ? new Condition(HealthStatus.DEGRADED, heap.problem())
+                        : own,
+                connected ? "connected" : "disconnected",
                 session.lastAnswerAgeNs() == Long.MAX_VALUE
                         ? -1
-                        : TimeUnit.NANOSECONDS.toMillis(session.lastAnswerAgeNs()));
-        json.put("pending_commands", session.pendingCommands());
-        json.put("rest_connections", sources.restConnections().getAsInt());
-        json.put("websocket_connections", sources.webSocketConnections().getAsInt());
-        final int binarySessions = sources.binarySessions().getAsInt();
-        json.put("binary_port", binarySessions < 0 ? "closed" : "open");
-        json.put("binary_sessions", Math.max(0, binarySessions));
-        final ObjectNode model = json.putObject("read_model");
-        model.put("status", isViewHealthy ? "UP" : view.ready() ? "DEGRADED" : "DOWN");
-        model.put("sequence", view.sequence());
-        model.put("lag_events", Math.max(0, written() - view.sequence()));
-        model.put("lag_bytes", view.lagBytes());
-        final ArrayNode from = model.putArray("members");
-        view.memberIds().forEach(from::add);
-        if (!view.problem().isEmpty()) {
-            model.put("problem", view.problem());
+                        : TimeUnit.NANOSECONDS.toMillis(session.lastAnswerAgeNs()),
+                session.pendingCommands(),
+                sources.restConnections().getAsInt(),
+                sources.webSocketConnections().getAsInt(),
+                binarySessions < 0 ? "closed" : "open",
+                Math.max(0, binarySessions),
+                readModel,
+                heap);
+    }
+
+    private Condition whileConnected(final ReadModelStatus view, final boolean isViewHealthy) {
+        if (view.loaded() && !view.authorised()) {
+            return new Condition(
+                    HealthStatus.DOWN,
+                    "the cluster accepts no orders from this gateway, because its key has no role: exchange admin "
+                            + "principal gateway " + sources.publicKeyHex());
         }
-        HeapMonitor.ofProcess().ifPresent(heap -> addHeap(json, heap));
-        return json;
+        return new Condition(
+                view.historyLost() ? HealthStatus.DOWN : HealthStatus.upOrDegraded(isViewHealthy),
+                isViewHealthy ? null : "orders and balances: " + (viewLate ? "behind the journal" : view.problem()));
     }
 
-    private static void addHeap(final ObjectNode json, final HeapMonitor heap) {
-        final Map<String, Object> fields =
-                new HashMap<>(Map.of("status", json.path("status").asText()));
-        heap.addTo(fields);
-        json.setAll(MAPPER.<ObjectNode>valueToTree(fields));
+    private GatewayHealth.ReadModel readModel(final ReadModelStatus view) {
+        final boolean isCurrent = view.connected() && view.problem().isEmpty() && !viewLate;
+        return new GatewayHealth.ReadModel(
+                view.ready() ? HealthStatus.upOrDegraded(isCurrent) : HealthStatus.DOWN,
+                view.sequence(),
+                Math.max(0, written() - view.sequence()),
+                view.lagBytes(),
+                view.memberIds(),
+                view.problem().isEmpty() ? null : view.problem());
     }
 
-    private ObjectNode marketData() {
+    private GatewayHealth.Consumer marketData() {
         final MarketHub.Status feed = sources.feed().get();
-        final ObjectNode json = consumer(probes.marketData(), marketDataLate);
-        json.put("feed", feed.isStale() ? "stale" : "live");
-        json.put("feed_sequence", feed.journalSequence());
-        json.put("books", feed.books());
-        if (feed.isStale() && !"DOWN".equals(json.path("status").asText())) {
-            json.put("status", "DOWN").put("problem", "the feed is silent");
-        } else if ("NOT_CONFIGURED".equals(json.path("status").asText())) {
-            json.put("status", "UP");
+        final boolean isStale = feed.isStale();
+        final GatewayHealth.Consumer publisher = probes.marketData().describe(written(), marketDataLate);
+        Condition condition = publisher.condition();
+        if (isStale && condition.status() != HealthStatus.DOWN) {
+            condition = new Condition(HealthStatus.DOWN, "the feed is silent");
+        } else if (condition.status() == HealthStatus.NOT_CONFIGURED) {
+            condition = Condition.of(HealthStatus.UP);
         }
-        return json;
+        return new GatewayHealth.Consumer(
+                condition,
+                publisher.sequence(),
+                publisher.lagEvents(),
+                publisher.copies(),
+                new GatewayHealth.Reception(isStale ? "stale" : "live", feed.journalSequence(), feed.books()));
     }
 
-    private ObjectNode consumer(final Instances instances, final boolean late) {
-        final ProbeResult result = instances.result();
-        final ObjectNode json = component(result);
-        if (result.isReachable() && result.number("sequence") >= 0) {
-            json.put("sequence", result.number("sequence"));
-            json.put("lag_events", Math.max(0, written() - result.number("sequence")));
-            if (late && result.isUp()) {
-                json.put("status", "DEGRADED").put("problem", "more than 3 s behind the journal");
-            }
+    private Condition postgres() {
+        final ProbeResult<Void> own = probes.postgres().result();
+        if (own.isConfigured()) {
+            return own.condition();
         }
-        instances.describe(json);
-        return json;
-    }
-
-    private ObjectNode postgres() {
-        final ProbeResult own = probes.postgres().result();
-        if (!"NOT_CONFIGURED".equals(own.status())) {
-            return component(own);
-        }
-        return reported(probes.ledger().result().facts().path("postgres"));
+        return Condition.of(probes.ledger()
+                .result()
+                .field(ledger -> ledger.adapter().writer().postgres())
+                .orElse(HealthStatus.NOT_CONFIGURED));
     }
 
     /** Reports DeCoin's status as seen by the ledger adapters, since gateways may have no route to the DeCoin node. */
-    private ObjectNode decoin() {
-        final ProbeResult ledger = probes.ledger().result();
-        final var settlement = ledger.facts().path("decoin");
-        final ObjectNode json = Json.object();
-        if (!settlement.isObject()) {
-            final boolean isSilent = !ledger.isReachable() && !"NOT_CONFIGURED".equals(ledger.status());
-            json.put("status", isSilent ? "UNKNOWN" : "NOT_CONFIGURED");
-            if (isSilent) {
-                json.put("problem", "unknown, because no ledger adapter responds");
-            }
-            return json;
+    private GatewayHealth.Decoin decoin() {
+        final ProbeResult<LedgerReport> ledger = probes.ledger().result();
+        final SettlementHealth settlement =
+                ledger.field(LedgerReport::settlement).orElse(null);
+        if (settlement == null) {
+            final Condition condition = ledger.isConfigured() && !ledger.isReachable()
+                    ? new Condition(HealthStatus.UNKNOWN, "unknown, because no ledger adapter responds")
+                    : Condition.of(HealthStatus.NOT_CONFIGURED);
+            return new GatewayHealth.Decoin(condition, null, null, null);
         }
-        final String status = settlement.path("status").asText("UP");
-        json.put("status", status);
-        if (!"UP".equals(status) && !"NOT_CONFIGURED".equals(status)) {
-            json.put("problem", settlement.path("message").asText("settlement waits"));
-        }
-        json.set("settlement", settlement);
-        if (settlement.has("custodyDifference")) {
-            json.put("custody_difference", settlement.path("custodyDifference").asText());
-            json.put("pending_transfers", settlement.path("pendingTransfers").asInt());
-        }
-        return json;
-    }
-
-    private static ObjectNode reported(final com.fasterxml.jackson.databind.JsonNode node) {
-        final String status =
-                node.isTextual() ? node.asText() : node.path("status").asText("NOT_CONFIGURED");
-        return Json.object().put("status", status);
-    }
-
-    private static ObjectNode component(final ProbeResult result) {
-        final ObjectNode json = Json.object().put("status", result.status());
-        if (!result.problem().isEmpty()) {
-            json.put("problem", result.problem());
-        }
-        return json;
+        final HealthStatus status = settlement.status();
+        final String problem = status == HealthStatus.UP || status == HealthStatus.NOT_CONFIGURED
+                ? null
+                : Objects.requireNonNullElse(settlement.diagnosis().message(), "settlement waits");
+        final Long difference = settlement.progress().custodyDifference();
+        return new GatewayHealth.Decoin(
+                new Condition(status, problem),
+                ledger.health().settlementJson(),
+                Objects.toString(difference, null),
+                difference == null ? null : settlement.progress().pendingTransfers());
     }
 
     /** Returns the highest journal sequence reported by any source. */
@@ -373,18 +336,23 @@ public final class HealthMonitor {
         long sequence = Math.max(
                 sources.cluster().get().lastSequence(),
                 sources.readModel().get().sequence());
-        for (final Probe node : nodes) {
-            sequence = Math.max(sequence, node.result().number("lastSequence"));
+        for (final Probe<NodeHealth> node : nodes) {
+            sequence = Math.max(
+                    sequence,
+                    node.result()
+                            .field(health -> health.journal().lastSequence())
+                            .orElse(-1L));
         }
         return sequence;
     }
 
-    private static String snakeCase(final String name) {
-        return name.replaceAll("([A-Z])", "_$1").toLowerCase(java.util.Locale.ROOT);
-    }
-
     /** The probes of all components except the cluster nodes. */
-    record Probes(Instances marketData, Instances ledger, Instances accounts, Probe postgres, Probe redis) {
+    record Probes(
+            Instances<HealthSummary> marketData,
+            Instances<LedgerReport> ledger,
+            Instances<HealthSummary> accounts,
+            Probe<Void> postgres,
+            Probe<Void> redis) {
         void poll() {
             marketData.poll();
             ledger.poll();

@@ -3,9 +3,14 @@ package io.unidatum.exchange.gateway.ops.health;
 import io.unidatum.exchange.gateway.core.history.History;
 import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.runtime.health.InstanceHealth;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Creates the configured probes and runs them periodically. */
 public final class HealthPolling implements AutoCloseable {
@@ -33,25 +38,27 @@ public final class HealthPolling implements AutoCloseable {
             final boolean developmentMode,
             final String version) {
         final HttpHealthChecks http = new HttpHealthChecks(vertx);
-        final List<Probe> nodes = members.stream()
-                .map(member -> new Probe(
-                        "node-" + member.memberId(), http.ownProcess("http://" + member.status() + "/health")))
+        final List<Probe<NodeHealth>> nodes = members.stream()
+                .map(member -> new Probe<>(
+                        "node-" + member.memberId(), () -> http.node("http://" + member.status() + "/health")))
                 .toList();
         final RedisPing redis = neighbours.redis == null ? null : new RedisPing(neighbours.redis);
         final HealthMonitor.Probes probes = new HealthMonitor.Probes(
-                instances("market-data", neighbours.marketDataStatusUrls, http),
-                instances("ledger", neighbours.ledgerStatusUrls, http),
+                instances("market-data", neighbours.marketDataStatusUrls, http::process),
+                instances("ledger", neighbours.ledgerStatusUrls, http::ledger),
                 instances(
                         "accounts",
                         neighbours.accounts.stream()
                                 .map(address -> "http://" + address + "/health")
                                 .toList(),
-                        http),
+                        http::process),
                 history == null
                         ? Probe.notConfigured("postgres")
-                        : new Probe("postgres", () -> history.probe()
-                                .thenApply(valid -> valid ? ProbeResult.UP : ProbeResult.down("it does not answer"))),
-                redis == null ? Probe.notConfigured("redis") : new Probe("redis", redis::poll));
+                        : new Probe<>("postgres", () -> history.probe()
+                                .thenApply(valid -> valid
+                                        ? ProbeResult.of(HealthStatus.UP)
+                                        : ProbeResult.down("it does not answer"))),
+                redis == null ? Probe.notConfigured("redis") : new Probe<>("redis", redis::poll));
         final HealthMonitor monitor = new HealthMonitor(sources, members, nodes, probes, developmentMode, version);
         return new HealthPolling(vertx, redis, monitor, neighbours.healthInterval.toMillis());
     }
@@ -68,11 +75,12 @@ public final class HealthPolling implements AutoCloseable {
         }
     }
 
-    private static Instances instances(final String name, final List<String> urls, final HttpHealthChecks http) {
-        final List<Probe> probes = new ArrayList<>();
+    private static <T extends InstanceHealth> Instances<T> instances(
+            final String name, final List<String> urls, final Function<String, CompletionStage<ProbeResult<T>>> check) {
+        final List<Probe<T>> probes = new ArrayList<>();
         for (final String url : urls) {
-            probes.add(new Probe(probes.isEmpty() ? name : name + "-" + probes.size(), http.ownProcess(url)));
+            probes.add(new Probe<>(probes.isEmpty() ? name : name + "-" + probes.size(), () -> check.apply(url)));
         }
-        return new Instances(probes.isEmpty() ? List.of(Probe.notConfigured(name)) : probes);
+        return new Instances<>(probes.isEmpty() ? List.of(Probe.notConfigured(name)) : probes);
     }
 }

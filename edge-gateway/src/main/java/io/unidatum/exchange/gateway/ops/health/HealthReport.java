@@ -1,16 +1,26 @@
 package io.unidatum.exchange.gateway.ops.health;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.runtime.health.HealthJson;
 
 /**
  * The health of the exchange as seen by this gateway.
  *
- * @param acceptingOrders false if orders sent to this gateway cannot be executed.
  * @param serving false if load balancers should route clients to another gateway.
  */
-public record HealthReport(boolean acceptingOrders, boolean serving, ObjectNode json) {
+public record HealthReport(boolean serving, GatewayHealth health) {
+    /** False if orders sent to this gateway cannot be executed. */
+    public boolean acceptingOrders() {
+        return health.acceptingOrders();
+    }
+
+    /** Returns the full report, for operators. */
+    public ObjectNode json() {
+        return HealthJson.toTree(health);
+    }
+
     /** Returns the redacted report for the public, or the full report in development mode. */
     public ObjectNode publicJson() {
-        return json.path("development_mode").asBoolean() ? json : PublicReport.of(json);
+        return health.developmentMode() ? json() : PublicReport.of(json());
     }
 }

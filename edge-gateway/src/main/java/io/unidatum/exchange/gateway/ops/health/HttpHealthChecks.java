@@ -1,7 +1,11 @@
 package io.unidatum.exchange.gateway.ops.health;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.runtime.health.HealthJson;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.runtime.health.HealthSummary;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import io.unidatum.exchange.runtime.http.BoundedVertxClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -9,9 +13,9 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.PoolOptions;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Probes components over HTTP. Thread safe. */
 final class HttpHealthChecks {
@@ -20,10 +24,6 @@ final class HttpHealthChecks {
 
     /** Longer than the timeout of a {@link Probe}, so that the probe decides how a timeout is counted. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
-    /** The fields in which the exchange's processes report problems, most informative first. */
-    private static final List<String> PROBLEMS =
-            List.of("error", "problem", "message", "postgresProblem", "journalProblem");
 
     private final BoundedVertxClient client;
 
@@ -35,29 +35,46 @@ final class HttpHealthChecks {
                 MAX_RESPONSE_BYTES);
     }
 
-    /** Creates a check of an exchange process. The status comes from the JSON body; the HTTP status is ignored. */
-    Supplier<CompletionStage<ProbeResult>> ownProcess(final String url) {
-        return () -> get(url).compose(body -> {
-                    try {
-                        final ObjectNode facts = Json.parseTrusted(body);
-                        final String status = facts.path("status").asText("DOWN");
-                        return Future.succeededFuture(
-                                new ProbeResult(status, facts, "UP".equals(status) ? "" : problem(facts)));
-                    } catch (final IOException ex) {
-                        return Future.succeededFuture(ProbeResult.down("its response is not JSON"));
-                    }
-                })
-                .toCompletionStage();
+    CompletionStage<ProbeResult<NodeHealth>> node(final String url) {
+        return check(url, body -> HealthJson.readOrEmpty(body, NodeHealth.class), health -> null);
     }
 
-    private static String problem(final ObjectNode facts) {
-        for (final String name : PROBLEMS) {
-            final String problem = facts.path(name).asText("");
-            if (!problem.isEmpty()) {
-                return problem;
-            }
+    CompletionStage<ProbeResult<LedgerReport>> ledger(final String url) {
+        return check(url, LedgerReport::of, LedgerReport::dependencyProblem);
+    }
+
+    CompletionStage<ProbeResult<HealthSummary>> process(final String url) {
+        return check(url, body -> HealthJson.readOrEmpty(body, HealthSummary.class), health -> null);
+    }
+
+    /**
+     * Checks an exchange process. The status comes from the JSON body; the HTTP status is ignored.
+     *
+     * @param otherProblem explains a failure if the fields that all processes share do not; may return null.
+     */
+    private <T> CompletionStage<ProbeResult<T>> check(
+            final String url, final Function<JsonNode, T> reader, final Function<T, String> otherProblem) {
+        return get(url).map(body -> parse(body, reader, otherProblem)).toCompletionStage();
+    }
+
+    private static <T> ProbeResult<T> parse(
+            final byte[] body, final Function<JsonNode, T> reader, final Function<T, String> otherProblem) {
+        final JsonNode json;
+        try {
+            json = Json.parseTrusted(body);
+        } catch (final IOException ex) {
+            return ProbeResult.down("its response is not JSON");
         }
-        return "";
+        final HealthSummary summary = HealthJson.readOrEmpty(json, HealthSummary.class);
+        final HealthStatus status =
+                summary.status().isEmpty() ? HealthStatus.DOWN : HealthStatus.parse(summary.status());
+        final T health = reader.apply(json);
+        final String problem = Stream.of(
+                        summary.error(), summary.problem(), summary.message(), otherProblem.apply(health))
+                .filter(text -> text != null && !text.isEmpty())
+                .findFirst()
+                .orElse("");
+        return new ProbeResult<>(status, health, status == HealthStatus.UP ? "" : problem);
     }
 
     private Future<byte[]> get(final String url) {

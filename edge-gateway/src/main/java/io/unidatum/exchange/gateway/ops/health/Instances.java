@@ -1,21 +1,21 @@
 package io.unidatum.exchange.gateway.ops.health;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.ops.health.GatewayHealth.Condition;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.runtime.health.InstanceHealth;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Probes the instances of one component. The best instance represents them all: an active one is preferred, then a
  * healthy one, then a reachable one. Thread safe.
  */
-final class Instances {
-    private static final String ACTIVE = "ACTIVE";
-    private static final String STATUS = "status";
+final class Instances<T extends InstanceHealth> {
 
-    private final List<Probe> probes;
+    private final List<Probe<T>> probes;
 
     /** Takes one probe per instance. At least one is required, even if the component is not configured. */
-    Instances(final List<Probe> probes) {
+    Instances(final List<Probe<T>> probes) {
         this.probes = List.copyOf(probes);
     }
 
@@ -24,10 +24,10 @@ final class Instances {
     }
 
     /** Returns the latest result of the best instance. */
-    ProbeResult result() {
-        ProbeResult best = probes.get(0).result();
-        for (final Probe probe : probes) {
-            final ProbeResult result = probe.result();
+    ProbeResult<T> result() {
+        ProbeResult<T> best = probes.get(0).result();
+        for (final Probe<T> probe : probes) {
+            final ProbeResult<T> result = probe.result();
             if (rank(result) > rank(best)) {
                 best = result;
             }
@@ -36,49 +36,60 @@ final class Instances {
     }
 
     /** Whether an instance reports a flag as true, and no working active instance overrules it. */
-    boolean reports(final String flag) {
-        final ProbeResult best = result();
-        if (best.isReachable() && ACTIVE.equals(best.text("role"))) {
-            return best.facts().path(flag).asBoolean();
+    boolean reports(final Predicate<T> flag) {
+        final ProbeResult<T> best = result();
+        if (best.isReachable() && best.reports(InstanceHealth::isActive)) {
+            return best.reports(flag);
         }
-        return probes.stream()
-                .anyMatch(probe -> probe.result().facts().path(flag).asBoolean());
+        return probes.stream().anyMatch(probe -> probe.result().reports(flag));
+    }
+
+    /** Returns the last sequence that the best instance has processed, or -1 if it is unknown. */
+    long sequence() {
+        return result().field(InstanceHealth::sequence).orElse(-1L);
     }
 
     /**
-     * Adds the status of each instance, and reports DEGRADED if some are unreachable. Does nothing for a single
-     * instance.
+     * Describes the instances as one consumer of the journal, which is DEGRADED if some of them are unreachable.
+     *
+     * @param written the last sequence in the journal.
+     * @param isLate whether the best instance has been lagging.
      */
-    void describe(final ObjectNode json) {
-        if (probes.size() == 1) {
-            return;
+    GatewayHealth.Consumer describe(final long written, final boolean isLate) {
+        final ProbeResult<T> best = result();
+        final Long sequence = sequenceOf(best);
+        final List<ProbeResult<T>> all = probes.stream().map(Probe::result).toList();
+        final long reachable = all.stream().filter(ProbeResult::isReachable).count();
+        final boolean hasCopies = all.size() > 1;
+        Condition condition = best.condition();
+        if (best.isUp() && sequence != null && isLate) {
+            condition = new Condition(HealthStatus.DEGRADED, "more than 3 s behind the journal");
+        } else if (best.isUp() && hasCopies && reachable < all.size()) {
+            condition = new Condition(
+                    HealthStatus.DEGRADED, reachable + " of " + all.size() + " instances respond: start the others");
         }
-        final ArrayNode list = json.putArray("copies");
-        int reachable = 0;
-        for (final Probe probe : probes) {
-            final ProbeResult result = probe.result();
-            final ObjectNode copy = list.addObject().put(STATUS, result.status());
-            if (!result.text("role").isEmpty()) {
-                copy.put("role", result.text("role"));
-            }
-            if (result.isReachable() && result.number("sequence") >= 0) {
-                copy.put("sequence", result.number("sequence"));
-            }
-            if (!result.problem().isEmpty()) {
-                copy.put("problem", result.problem());
-            }
-            reachable += result.isReachable() ? 1 : 0;
-        }
-        if (reachable < probes.size() && "UP".equals(json.path(STATUS).asText())) {
-            json.put(STATUS, "DEGRADED");
-            json.put("problem", reachable + " of " + probes.size() + " instances respond: start the others");
-        }
+        return new GatewayHealth.Consumer(
+                condition,
+                sequence,
+                sequence == null ? null : Math.max(0, written - sequence),
+                hasCopies ? all.stream().map(this::instance).toList() : null,
+                null);
     }
 
-    private static int rank(final ProbeResult result) {
+    private GatewayHealth.Instance instance(final ProbeResult<T> result) {
+        final String role = result.field(InstanceHealth::role).orElse("");
+        return new GatewayHealth.Instance(result.condition(), role.isEmpty() ? null : role, sequenceOf(result));
+    }
+
+    private Long sequenceOf(final ProbeResult<T> result) {
+        final long sequence = result.field(InstanceHealth::sequence).orElse(-1L);
+        return result.isReachable() && sequence >= 0 ? sequence : null;
+    }
+
+    private int rank(final ProbeResult<T> result) {
         if (!result.isReachable()) {
             return 0;
         }
-        return (ACTIVE.equals(result.text("role")) ? 4 : 0) + (result.isUp() ? 2 : 1);
+        return (result.reports(InstanceHealth::isActive) ? 4 : 0) + (result.isUp() ? 2 : 1);
     }
 }

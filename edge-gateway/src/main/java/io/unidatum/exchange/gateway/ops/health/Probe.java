@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.ops.health;
 
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.net.ConnectException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -13,29 +14,29 @@ import org.slf4j.LoggerFactory;
  * immediately. Other failures must occur twice in a row, because the host may only be busy. Run by one thread; readable
  * from any.
  */
-final class Probe {
+final class Probe<T> {
     private static final Logger LOGGER = LoggerFactory.getLogger(Probe.class);
     private static final long TIMEOUT_MS = 1_500;
 
     private final String name;
-    private final Supplier<CompletionStage<ProbeResult>> check;
+    private final Supplier<CompletionStage<ProbeResult<T>>> check;
     private volatile boolean isInFlight;
     private volatile int consecutiveFailures;
-    private volatile ProbeResult result = ProbeResult.UNKNOWN;
+    private volatile ProbeResult<T> result = new ProbeResult<>(HealthStatus.UNKNOWN, null, "not probed yet");
 
-    Probe(final String name, final Supplier<CompletionStage<ProbeResult>> check) {
+    Probe(final String name, final Supplier<CompletionStage<ProbeResult<T>>> check) {
         this.name = name;
         this.check = check;
     }
 
     /** Creates a probe that always reports NOT_CONFIGURED. */
-    static Probe notConfigured(final String name) {
-        final Probe probe = new Probe(name, null);
-        probe.result = ProbeResult.NOT_CONFIGURED;
+    static <T> Probe<T> notConfigured(final String name) {
+        final Probe<T> probe = new Probe<>(name, null);
+        probe.result = ProbeResult.of(HealthStatus.NOT_CONFIGURED);
         return probe;
     }
 
-    ProbeResult result() {
+    ProbeResult<T> result() {
         return result;
     }
 
@@ -54,7 +55,7 @@ final class Probe {
         }
     }
 
-    private void onResponse(final ProbeResult response, final Throwable failure) {
+    private void onResponse(final ProbeResult<T> response, final Throwable failure) {
         if (failure == null) {
             consecutiveFailures = 0;
             update(response);
@@ -71,8 +72,8 @@ final class Probe {
         isInFlight = false;
     }
 
-    private void update(final ProbeResult now) {
-        if (!now.status().equals(result.status())) {
+    private void update(final ProbeResult<T> now) {
+        if (now.status() != result.status()) {
             LOGGER.info("event=component_health component={} status={} reason={}", name, now.status(), now.problem());
         }
         result = now;

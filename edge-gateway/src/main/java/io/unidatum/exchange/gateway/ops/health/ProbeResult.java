@@ -1,40 +1,51 @@
 package io.unidatum.exchange.gateway.ops.health;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.ops.health.GatewayHealth.Condition;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * The result of a health probe. The JSON node must not be modified.
+ * The result of a health probe.
  *
- * @param status {@code UP}, {@code DEGRADED}, {@code DOWN}, {@code NOT_CONFIGURED}, or {@code UNKNOWN} before the first
- *     response.
- * @param facts the component's response body; may be empty.
+ * @param status UNKNOWN before the first response.
+ * @param health the component's response; null if there is none.
  * @param problem a description of the failure; empty if the component is up.
+ * @param <T> the type of the response.
  */
-record ProbeResult(String status, ObjectNode facts, String problem) {
-    static final ProbeResult UNKNOWN = new ProbeResult("UNKNOWN", Json.object(), "not probed yet");
-    static final ProbeResult NOT_CONFIGURED = new ProbeResult("NOT_CONFIGURED", Json.object(), "");
-    static final ProbeResult UP = new ProbeResult("UP", Json.object(), "");
+record ProbeResult<T>(HealthStatus status, T health, String problem) {
+    static <T> ProbeResult<T> of(final HealthStatus status) {
+        return new ProbeResult<>(status, null, "");
+    }
 
-    static ProbeResult down(final String problem) {
-        return new ProbeResult("DOWN", Json.object(), problem);
+    static <T> ProbeResult<T> down(final String problem) {
+        return new ProbeResult<>(HealthStatus.DOWN, null, problem);
     }
 
     boolean isUp() {
-        return "UP".equals(status);
+        return status == HealthStatus.UP;
     }
 
     boolean isReachable() {
-        return isUp() || "DEGRADED".equals(status);
+        return isUp() || status == HealthStatus.DEGRADED;
     }
 
-    /** Returns a numeric field of the response, or -1 if absent. */
-    long number(final String name) {
-        return facts.path(name).asLong(-1);
+    boolean isConfigured() {
+        return status != HealthStatus.NOT_CONFIGURED;
     }
 
-    /** Returns a text field of the response, or an empty string if absent. */
-    String text(final String name) {
-        return facts.path(name).asText("");
+    /** Returns a field of the response, if there is a response and it has the field. */
+    <V> Optional<V> field(final Function<T, V> field) {
+        return Optional.ofNullable(health).map(field);
+    }
+
+    /** Whether there is a response and it meets the test. */
+    boolean reports(final Predicate<T> test) {
+        return health != null && test.test(health);
+    }
+
+    Condition condition() {
+        return new Condition(status, problem.isEmpty() ? null : problem);
     }
 }

@@ -8,6 +8,7 @@ import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.Delay;
 import io.unidatum.exchange.runtime.RedisAddress;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,7 +39,7 @@ final class RedisPing implements AutoCloseable {
                 .build());
     }
 
-    CompletionStage<ProbeResult> poll() {
+    CompletionStage<ProbeResult<Void>> poll() {
         // Allow one attempt at a time, because concurrent handshakes would slow each other down.
         if (connection == null || connection.isCompletedExceptionally()) {
             connection = client.connectAsync(StringCodec.UTF8, uri).toCompletableFuture();
@@ -52,7 +53,7 @@ final class RedisPing implements AutoCloseable {
         resources.shutdown();
     }
 
-    private static CompletionStage<ProbeResult> ping(final StatefulRedisConnection<String, String> open) {
-        return open.async().ping().thenApply(pong -> ProbeResult.UP);
+    private static CompletionStage<ProbeResult<Void>> ping(final StatefulRedisConnection<String, String> open) {
+        return open.async().ping().thenApply(pong -> ProbeResult.of(HealthStatus.UP));
     }
 }

@@ -1,7 +1,9 @@
 package io.unidatum.exchange.gateway.ops.status;
 
+import io.unidatum.exchange.gateway.ops.health.GatewayHealth;
 import io.unidatum.exchange.gateway.ops.health.HealthMonitor;
 import io.unidatum.exchange.gateway.ops.health.HealthReport;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -22,26 +24,27 @@ enum Service {
     /** Returns the services that are up, as seen by this gateway. */
     static Set<Service> working(final HealthMonitor monitor) {
         final HealthReport report = monitor.report();
+        final GatewayHealth.Components components = report.health().components();
+        final boolean isCoreUp = noneDown(components.cluster().condition(), components.postgres());
         final Set<Service> working = EnumSet.noneOf(Service.class);
         if (report.serving() && report.acceptingOrders()) {
             working.add(TRADING);
         }
-        if (noneDown(report, "market_data")) {
+        if (noneDown(components.marketData().condition())) {
             working.add(MARKET_DATA);
         }
-        if (noneDown(report, "cluster", "ledger", "postgres", "decoin")) {
+        if (isCoreUp
+                && noneDown(components.ledger().condition(), components.decoin().condition())) {
             working.add(FUNDS);
         }
-        if (monitor.isAccountsServiceUp() && noneDown(report, "cluster", "postgres")) {
+        if (monitor.isAccountsServiceUp() && isCoreUp) {
             working.add(LOG_IN);
         }
         return working;
     }
 
-    private static boolean noneDown(final HealthReport report, final String... components) {
-        return Stream.of(components)
-                .map(name -> report.json().at("/components/" + name + "/status").asText())
-                .noneMatch("DOWN"::equals);
+    private static boolean noneDown(final GatewayHealth.Condition... conditions) {
+        return Stream.of(conditions).noneMatch(condition -> condition.status() == HealthStatus.DOWN);
     }
 
     /** Returns the name used in the API and as the database column. */

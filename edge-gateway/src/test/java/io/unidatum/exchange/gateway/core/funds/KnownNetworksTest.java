@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.core.view.AssetNetworks;
 import io.unidatum.exchange.gateway.core.view.AssetNetworks.Target;
 import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,7 +23,7 @@ class KnownNetworksTest {
     void shouldLetEverybodyWaitForTheFirstAnswer() throws IOException {
         final CountDownLatch release = new CountDownLatch(1);
         final Vertx vertx = Vertx.vertx();
-        try (StatusServer ledger = StatusServer.launch("127.0.0.1", 0, "ledger", () -> Map.of("status", "UP"))) {
+        try (StatusServer ledger = StatusServer.launch("127.0.0.1", 0, "ledger", () -> Diagnosis.UP)) {
             ledger.serve("/internal/networks", request -> {
                 release.await();
                 return JsonResponse.ok(

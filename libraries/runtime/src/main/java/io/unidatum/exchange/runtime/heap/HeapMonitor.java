@@ -1,11 +1,9 @@
 package io.unidatum.exchange.runtime.heap;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.unidatum.exchange.runtime.health.HeapHealth;
 import java.lang.management.ManagementFactory;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +17,8 @@ public final class HeapMonitor implements AutoCloseable {
     private final String setting;
     private final long maxBytes;
     private final HeapPressure pressure;
-    private final Map<String, Object> details = new ConcurrentHashMap<>();
+    private volatile String profile;
+    private volatile Object model;
     private volatile long neededBytes;
     private boolean wasStarved;
 
@@ -50,9 +49,10 @@ public final class HeapMonitor implements AutoCloseable {
         return Optional.ofNullable(installed);
     }
 
-    /** Adds a field to the {@code heap} object of the health response. */
-    public void describe(final String name, final Object value) {
-        details.put(name, value);
+    /** Sets the capacity profile and the memory model that {@link #health()} reports. */
+    public void describe(final String newProfile, final Object newModel) {
+        profile = newProfile;
+        model = newModel;
     }
 
     /** Records the heap that the exchange's capacity needs, and logs a warning if this one is smaller. */
@@ -92,25 +92,11 @@ public final class HeapMonitor implements AutoCloseable {
                 + " MiB in use; " + remedy + " and restart the process");
     }
 
-    /** Adds the heap to a health response. A starved process is DEGRADED at best. */
-    public void addTo(final Map<String, Object> health) {
+    public HeapHealth health() {
         final Optional<String> starvation = starvation();
-        final Map<String, Object> heap = new LinkedHashMap<>();
-        heap.put("maxBytes", maxBytes);
-        heap.put("liveBytes", liveBytes());
-        heap.put("neededBytes", neededBytes);
-        heap.put("starved", starvation.isPresent());
-        heap.put("setting", setting);
-        if (starvation.isPresent()) {
-            heap.put("problem", starvation.get());
-            if (health.replace("status", "UP", "DEGRADED")) {
-                health.put("problem", starvation.get());
-            }
-        } else if (neededBytes > maxBytes) {
-            heap.put("problem", shortfall());
-        }
-        heap.putAll(details);
-        health.put("heap", heap);
+        final String problem = starvation.orElseGet(() -> neededBytes > maxBytes ? shortfall() : null);
+        return new HeapHealth(
+                maxBytes, liveBytes(), neededBytes, starvation.isPresent(), setting, problem, profile, model);
     }
 
     /** Removes the heap from later health responses. */

@@ -99,13 +99,8 @@ public final class LeaseGrantor {
         return record.state();
     }
 
-    /** Returns the grantor's health fields. {@code lastGrantMs} survives a restart, and is 0 before the first grant. */
-    public synchronized Map<String, Object> facts() {
-        return Map.of(
-                "leases", record.state(),
-                "sites", record.epochBySite(),
-                "lastGrantMs", record.lastGrantMs(),
-                "grantedAgoMs", grantedAgoMs());
+    public synchronized GrantorHealth health() {
+        return new GrantorHealth(record.state(), record.epochBySite(), record.lastGrantMs(), grantedAgoMs());
     }
 
     private synchronized JsonResponse grant(final LeaseRequest request) throws IOException {

@@ -2,10 +2,9 @@ package io.unidatum.exchange.runtime.site;
 
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.TreeMap;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 
@@ -34,10 +33,8 @@ public final class Witness implements AutoCloseable {
         return server.port();
     }
 
-    public Map<String, Object> health() {
-        final Map<String, Object> facts = new TreeMap<>(leases.facts());
-        facts.put("status", "UP");
-        return facts;
+    public WitnessHealth health() {
+        return new WitnessHealth(leases.health(), HealthStatus.UP);
     }
 
     @Override

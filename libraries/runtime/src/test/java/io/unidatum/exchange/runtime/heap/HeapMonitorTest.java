@@ -2,10 +2,12 @@ package io.unidatum.exchange.runtime.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.HealthJson;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,8 +90,6 @@ class HeapMonitorTest {
     }
 
     private Map<String, Object> health(final String status) {
-        final Map<String, Object> health = new HashMap<>(Map.of("status", status));
-        monitor.addTo(health);
-        return health;
+        return HealthJson.response("node", Diagnosis.of(HealthStatus.valueOf(status), null), monitor.health());
     }
 }

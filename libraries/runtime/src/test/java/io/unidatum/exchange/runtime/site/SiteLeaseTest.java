@@ -8,6 +8,7 @@ import io.unidatum.exchange.runtime.ErrorResponseException;
 import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.runtime.site.LeaseGrantor.State;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
@@ -66,8 +67,8 @@ class SiteLeaseTest {
 
         lease("node").await();
 
-        assertThat(grantors[WITNESS].facts()).containsEntry("sites", Map.of(LeaseHolder.siteOf(SITE_A), 1L));
-        assertThat((Long) grantors[WITNESS].facts().get("lastGrantMs")).isPositive();
+        assertThat(grantors[WITNESS].health().sites()).isEqualTo(Map.of(LeaseHolder.siteOf(SITE_A), 1L));
+        assertThat(grantors[WITNESS].health().lastGrantMs()).isPositive();
     }
 
     @Test
@@ -93,7 +94,7 @@ class SiteLeaseTest {
 
         assertThatThrownBy(() -> operator.enrol(endpoint(WITNESS))).hasMessageContaining("has taken over");
         assertThatThrownBy(() -> askAsOlderHolder(WITNESS)).hasMessageContaining("has taken over");
-        assertThat(grantors[WITNESS].facts()).containsEntry("lastGrantMs", 0L);
+        assertThat(grantors[WITNESS].health().lastGrantMs()).isEqualTo(0L);
     }
 
     @Test
@@ -221,7 +222,7 @@ class SiteLeaseTest {
         final long lastGrantMs = new OlderGrantor(file(WITNESS)).lastGrantMs();
 
         start(WITNESS);
-        assertThat(grantors[WITNESS].facts()).containsEntry("lastGrantMs", lastGrantMs);
+        assertThat(grantors[WITNESS].health().lastGrantMs()).isEqualTo(lastGrantMs);
         try (SiteLease lease = lease("node")) {
             lease.await();
         }
@@ -239,7 +240,7 @@ class SiteLeaseTest {
 
         operator.enrol(endpoint(WITNESS));
 
-        assertThat(grantors[WITNESS].facts()).containsEntry("lastGrantMs", 0L);
+        assertThat(grantors[WITNESS].health().lastGrantMs()).isEqualTo(0L);
         askAsOlderHolder(WITNESS);
     }
 
@@ -365,7 +366,7 @@ class SiteLeaseTest {
         for (final int grantor : some) {
             final int port = servers[grantor] == null ? 0 : servers[grantor].port();
             CloseHelper.close(servers[grantor]);
-            servers[grantor] = StatusServer.launch("127.0.0.1", port, "grantor", Map::of);
+            servers[grantor] = StatusServer.launch("127.0.0.1", port, "grantor", () -> Diagnosis.UP);
         }
     }
 

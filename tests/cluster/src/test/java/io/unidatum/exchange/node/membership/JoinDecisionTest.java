@@ -2,7 +2,10 @@ package io.unidatum.exchange.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.aeron.cluster.RecordingLog;
+import io.unidatum.exchange.runtime.health.HealthJson;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -72,7 +75,7 @@ class JoinDecisionTest {
     private static MemberState empty(final int memberId) {
         return MemberState.of(
                 memberId,
-                Map.of("status", "DEGRADED", "role", "FOLLOWER", "term", -1L, "commitPosition", 0L),
+                health(Map.of("status", "DEGRADED", "role", "FOLLOWER", "term", -1L, "commitPosition", 0L)),
                 List.of());
     }
 
@@ -87,7 +90,12 @@ class JoinDecisionTest {
     private static MemberState state(final int memberId, final String role, final int leaderId, final long term) {
         return MemberState.of(
                 memberId,
-                Map.of("status", "UP", "role", role, "leaderId", leaderId, "term", term, "commitPosition", 4_096L),
+                health(Map.of(
+                        "status", "UP", "role", role, "leaderId", leaderId, "term", term, "commitPosition", 4_096L)),
                 List.of(new RecordingLog.Entry(0, term, 0, -1, 1, -1, RecordingLog.ENTRY_TYPE_TERM, null, true, 0, 0)));
+    }
+
+    private static NodeHealth health(final Map<String, Object> fields) {
+        return HealthJson.readOrEmpty(new ObjectMapper().valueToTree(fields), NodeHealth.class);
     }
 }

@@ -76,8 +76,8 @@ public final class LedgerProgram {
             await(adapter, flow.lastSequence());
             final int commands = (int) (seconds * settings.count("COMMANDS_PER_SECOND", 40_000, 1));
             generate(journal, flow, commands);
-            final long rowsBefore = ((Number) adapter.health().get("rowsWritten")).longValue();
-            final long batchesBefore = ((Number) adapter.health().get("batchesWritten")).longValue();
+            final long rowsBefore = adapter.health().writer().rowsWritten();
+            final long batchesBefore = adapter.health().writer().batchesWritten();
             final long tradesBefore = Long.parseLong(postgres.one("written", "SELECT count(*) FROM trades"));
             postgres.execute("written", "CHECKPOINT");
             final Cpu cpu = Cpu.now(postgres.dataFolder());
@@ -91,8 +91,8 @@ public final class LedgerProgram {
             }
             final long ns = System.nanoTime() - start;
             final Cpu after = Cpu.now(postgres.dataFolder());
-            final long rows = ((Number) adapter.health().get("rowsWritten")).longValue() - rowsBefore;
-            final long batches = ((Number) adapter.health().get("batchesWritten")).longValue() - batchesBefore;
+            final long rows = adapter.health().writer().rowsWritten() - rowsBefore;
+            final long batches = adapter.health().writer().batchesWritten() - batchesBefore;
             final long trades = Long.parseLong(postgres.one("written", "SELECT count(*) FROM trades")) - tradesBefore;
             final double taken = ns / 1e9;
             System.out.println(String.format(

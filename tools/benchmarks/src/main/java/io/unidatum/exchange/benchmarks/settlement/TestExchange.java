@@ -15,6 +15,7 @@ import io.unidatum.exchange.ledger.LedgerContext;
 import io.unidatum.exchange.ledger.StepTimes;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.health.SettlementHealth;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.io.IOException;
 import java.net.URI;
@@ -23,7 +24,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -154,11 +154,11 @@ final class TestExchange implements AutoCloseable {
     }
 
     private boolean isSettled() {
-        final Map<String, Object> facts = adapter.health();
-        return facts.get("decoin") instanceof Map<?, ?> decoin
-                && Long.valueOf(flow.sequence()).equals(decoin.get("journalSequence"))
-                && Long.valueOf(0).equals(decoin.get("custodyDifference"))
-                && Integer.valueOf(0).equals(decoin.get("pendingTransfers"));
+        return adapter.health().sections().get(SettlementHealth.SECTION) instanceof SettlementHealth decoin
+                && decoin.progress() != null
+                && decoin.progress().journalSequence() == flow.sequence()
+                && decoin.progress().custodyDifference() == 0
+                && decoin.progress().pendingTransfers() == 0;
     }
 
     private Connection connect() throws SQLException {

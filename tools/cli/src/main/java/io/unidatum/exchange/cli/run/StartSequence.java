@@ -1,6 +1,5 @@
 package io.unidatum.exchange.cli.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.embedded.PostgresServer;
 import io.unidatum.exchange.cli.embedded.RedisServer;
@@ -8,13 +7,16 @@ import io.unidatum.exchange.cli.operator.admin.Bootstrap;
 import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.running.ProcessNames;
+import io.unidatum.exchange.gateway.ops.health.GatewayHealth;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -165,7 +167,7 @@ final class StartSequence {
 
     private void awaitLeader() throws InterruptedException {
         while (exchange.members().stream()
-                .noneMatch(member -> "LEADER".equals(Health.of(member.status()).text("role")))) {
+                .noneMatch(member -> Health.of(member.status()).node().isLeader())) {
             pause("the cluster has not elected a leader in time: see the logs of the nodes in " + folder.logs());
         }
     }
@@ -178,28 +180,32 @@ final class StartSequence {
         final long healthyByNs = System.nanoTime() + HEALTHY_TIMEOUT_NS;
         while (true) {
             final Health.Answer answer = Health.of(exchange.gatewayStatus(0));
-            if (answer.text("status").equals("healthy")) {
+            if (answer.summary().status().equals("healthy")) {
                 return;
             }
             if (answer.ok() && System.nanoTime() > healthyByNs) {
-                console.line("Warning: the exchange runs, but " + unhealthy(answer.body()));
+                console.line("Warning: the exchange runs, but " + unhealthy(answer));
                 return;
             }
-            pause("the exchange has not become healthy in time: " + unhealthy(answer.body()));
+            pause("the exchange has not become healthy in time: " + unhealthy(answer));
         }
     }
 
-    private static String unhealthy(final JsonNode health) {
+    private static String unhealthy(final Health.Answer health) {
         final List<String> names = new ArrayList<>();
-        health.path("components").properties().forEach(entry -> {
-            final String status = entry.getValue().path("status").asText();
-            if (!status.equals("UP")) {
-                final JsonNode fact = entry.getValue();
-                names.add(entry.getKey() + " is " + status + " "
-                        + fact.path("message").asText(fact.path("problem").asText("")));
+        health.components().ifPresent(components -> {
+            for (final String name : GatewayHealth.Components.NAMES) {
+                final GatewayHealth.Condition condition = components.condition(name);
+                if (condition.status() != HealthStatus.UP) {
+                    names.add(name + " is " + condition.status() + " " + Objects.toString(condition.problem(), ""));
+                }
             }
         });
-        return names.isEmpty() ? health.path("reason").asText("the gateway does not answer") : String.join(", ", names);
+        if (!names.isEmpty()) {
+            return String.join(", ", names);
+        }
+        final String reason = health.summary().reason();
+        return reason.isEmpty() ? "the gateway does not answer" : reason;
     }
 
     private void pause(final String late) throws InterruptedException {
@@ -226,10 +232,10 @@ final class StartSequence {
 
     private long replayedSequence() {
         return exchange.members().stream()
-                .map(member -> Health.of(member.status()).body())
-                .filter(health -> health.path("election").asBoolean()
-                        || !health.path("journalLive").asBoolean())
-                .mapToLong(health -> health.path("lastSequence").asLong())
+                .map(member -> Health.of(member.status()).node())
+                .filter(health ->
+                        health.consensus().election() || !health.journal().journalLive())
+                .mapToLong(health -> health.lastSequenceOr(0))
                 .max()
                 .orElse(0);
     }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -156,12 +157,10 @@ public final class Bootstrap {
     private void completeLimits(final OperatorClient client) {
         ProcessReport.ofNodes(members).stream()
                 .map(ProcessReport::health)
-                .filter(health -> health.path("role").asText().equals("LEADER")
-                        && !health.path("election").asBoolean())
-                .filter(health -> health.path("encodingVersion").asInt() >= EncodingVersions.CAPACITY)
+                .filter(health -> health.isLeader() && !health.consensus().election())
+                .filter(health -> Objects.requireNonNullElse(health.encodingVersion(), 0) >= EncodingVersions.CAPACITY)
                 .findAny()
-                .ifPresent(leader -> ClusterCapacity.setDefaults(
-                        client, members, leader.path("lastSequence").asLong()));
+                .ifPresent(leader -> ClusterCapacity.setDefaults(client, members, leader.lastSequenceOr(0)));
     }
 
     private Request genesis() {

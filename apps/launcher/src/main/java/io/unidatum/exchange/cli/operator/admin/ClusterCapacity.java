@@ -27,7 +27,7 @@ record ClusterCapacity(CapacityFacts facts, List<ProcessReport> nodes) {
         do {
             final List<ProcessReport> nodes = ProcessReport.ofNodes(members);
             final Optional<CapacityFacts> facts = ProcessReport.latestCapacity(nodes.stream()
-                    .filter(node -> node.health().path("lastSequence").asLong() >= minSequence)
+                    .filter(node -> node.health().lastSequenceOr(0) >= minSequence)
                     .toList());
             if (facts.isPresent()) {
                 return new ClusterCapacity(facts.get(), nodes);

@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.operator.admin;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -21,15 +22,15 @@ final class KnownVersions {
      */
     static void require(final List<MemberEndpoints> members, final int version) {
         for (final MemberEndpoints member : members) {
-            final Health.Answer health = fetchHealth(member);
-            final int known = health.body().path("knownEncodingVersion").asInt(-1);
-            if (health.code() == 0 || known < 0) {
+            final NodeHealth health = fetchHealth(member).node();
+            final Integer known = health.knownEncodingVersion();
+            if (known == null) {
                 throw new UserError("node " + member.memberId() + " (" + member.status() + ") does not say which"
                         + " encoding versions it knows: start it, on a build that knows version " + version
                         + ", then try again");
             }
             if (known < version) {
-                throw new UserError("node " + member.memberId() + " runs build " + health.text("version")
+                throw new UserError("node " + member.memberId() + " runs build " + health.version()
                         + ", which knows encoding versions 1 to " + known + ": upgrade it first");
             }
         }

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.client.view.RetentionView;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.ArgGroup;
@@ -144,8 +144,8 @@ final class RetentionActions {
                             + " SNAPSHOTS 10");
             final List<Integer> silent = new ArrayList<>();
             for (final MemberEndpoints member : cluster.members()) {
-                final JsonNode health = Health.of(member.status()).body();
-                if (health.has("diskUsedBytes")) {
+                final NodeHealth health = Health.of(member.status()).node();
+                if (health.disk().diskUsedBytes() != null) {
                     row(table, member.memberId(), health, view.scarce().contains(member.memberId()));
                 } else {
                     silent.add(member.memberId());
@@ -160,18 +160,18 @@ final class RetentionActions {
         }
 
         private static void row(
-                final Table table, final int memberId, final JsonNode health, final boolean isReported) {
-            final long used = health.path("diskUsedBytes").asLong();
-            final long limit = health.path("diskLimitBytes").asLong();
+                final Table table, final int memberId, final NodeHealth health, final boolean isReported) {
+            final long used = health.disk().diskUsedBytes();
+            final long limit = health.disk().diskLimitBytes();
             table.row(
                     memberId,
                     used / MIB,
                     limit / MIB,
                     Math.max(0, limit - used) / MIB,
                     isReported ? "scarce" : "ample",
-                    health.path("logStart").asLong(),
-                    health.path("journalStart").asLong(),
-                    health.path("snapshotsKept").asLong());
+                    health.logStartOr(0),
+                    health.disk().journalStart(),
+                    health.disk().snapshotsKept());
         }
     }
 }

@@ -16,9 +16,11 @@ import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Detail;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -127,13 +129,14 @@ final class ShowCommand extends ListingCommand {
         final Table table = new Table(out, "MEMBER -7, ADDRESS -22, ROLE -9, TERM 6, SEQUENCE 12, CHAIN HASH");
         for (final MemberEndpoints member : cluster.members()) {
             final Health.Answer response = Health.of(member.status());
+            final NodeHealth node = response.node();
             table.row(
                     member.memberId(),
                     member.ingress(),
-                    response.code() == 0 ? "no answer" : response.text("role"),
-                    response.text("term"),
-                    response.text("lastSequence"),
-                    response.text("chainHash"));
+                    response.code() == 0 ? "no answer" : Objects.toString(node.role(), ""),
+                    Objects.toString(node.consensus().term(), ""),
+                    Objects.toString(node.journal().lastSequence(), ""),
+                    Objects.toString(node.journal().chainHash(), ""));
         }
     }
 

@@ -1,8 +1,9 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.List;
+import java.util.Objects;
 
 /** Compares whole states by the checksums of the nodes' newest snapshots. */
 final class SnapshotHashes {
@@ -14,26 +15,30 @@ final class SnapshotHashes {
      * @param nodes the health of each node that has completed a snapshot.
      * @throws UserError if there is none, or if two snapshots of the same log position differ.
      */
-    static String compare(final List<JsonNode> nodes, final int members) {
+    static String compare(final List<NodeHealth> nodes, final int members) {
         if (nodes.isEmpty()) {
             throw new UserError("no node has completed the snapshot that the hash needs: check their logs");
         }
-        final JsonNode first = nodes.get(0);
-        final List<JsonNode> compared = nodes.stream()
-                .filter(node -> node.path("snapshotPosition").equals(first.path("snapshotPosition")))
+        final NodeHealth first = nodes.get(0);
+        final List<NodeHealth> compared = nodes.stream()
+                .filter(node -> Objects.equals(
+                        node.snapshot().snapshotPosition(), first.snapshot().snapshotPosition()))
                 .toList();
         if (compared.stream().anyMatch(node -> !hash(node).equals(hash(first)))) {
             throw new UserError("the nodes' states differ: "
                     + compared.stream()
-                            .map(node -> "node " + node.path("memberId") + " has " + hash(node))
+                            .map(node -> "node " + node.memberId() + " has " + hash(node))
                             .toList() + ". Keep their data folders, and replace the node that is in the minority");
         }
         return String.format(
                 "%s (sequence %d)%n  from a snapshot, the same on %d of %d nodes",
-                hash(first), first.path("snapshotSequence").asLong(), compared.size(), members);
+                hash(first),
+                Objects.requireNonNullElse(first.snapshot().snapshotSequence(), 0L),
+                compared.size(),
+                members);
     }
 
-    private static String hash(final JsonNode node) {
-        return node.path("snapshotHash").asText();
+    private static String hash(final NodeHealth node) {
+        return Objects.toString(node.snapshot().snapshotHash(), "");
     }
 }

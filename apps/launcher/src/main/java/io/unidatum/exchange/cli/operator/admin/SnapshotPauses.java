@@ -1,12 +1,13 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -27,7 +28,7 @@ final class SnapshotPauses {
         for (int i = 0; i < before.length; i++) {
             // A snapshot that is already under way must not be taken for the one that is about to be requested.
             final Health.Answer health = await(i, answer -> !isWriting(answer));
-            if (!health.body().path("snapshotRoom").asBoolean(true)) {
+            if (health.node().disk().lacksSnapshotRoom()) {
                 throw new UserError("no snapshot can be taken: the disk of node "
                         + members.get(i).memberId() + " has no room for it. Make room there first");
             }
@@ -59,12 +60,12 @@ final class SnapshotPauses {
     }
 
     /** Waits for each node to complete a new snapshot, and returns the health of those that have. */
-    List<JsonNode> completed() {
-        final List<JsonNode> nodes = new ArrayList<>();
+    List<NodeHealth> completed() {
+        final List<NodeHealth> nodes = new ArrayList<>();
         for (int i = 0; i < before.length; i++) {
             final Health.Answer health = awaitSnapshot(i);
             if (count(health) > Math.max(0, before[i])) {
-                nodes.add(health.body());
+                nodes.add(health.node());
             }
         }
         return nodes;
@@ -93,7 +94,7 @@ final class SnapshotPauses {
     }
 
     private static boolean isWriting(final Health.Answer health) {
-        return health.body().path("snapshotInProgress").asBoolean();
+        return health.node().snapshot().snapshotInProgress();
     }
 
     private static String text(final Health.Answer health, final long before) {
@@ -101,11 +102,11 @@ final class SnapshotPauses {
             return "does not answer";
         }
         return count(health) > before
-                ? "commands paused for " + health.text("snapshotPauseMs") + " ms"
+                ? "commands paused for " + health.node().snapshot().snapshotPauseMs() + " ms"
                 : "no snapshot yet: check its log";
     }
 
     private static long count(final Health.Answer health) {
-        return health.body().path("snapshots").asLong(-1);
+        return Objects.requireNonNullElse(health.node().snapshot().snapshots(), -1L);
     }
 }

@@ -1,12 +1,11 @@
 package io.unidatum.exchange.cli.operator.backup;
 
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -62,17 +61,14 @@ final class Backups implements AutoCloseable {
      * Returns the values for {@code /health} and the metrics. If there is no backup yet, the age is measured from
      * launch, so that the alert still fires.
      */
-    synchronized Map<String, Object> facts() {
-        final Map<String, Object> facts = new LinkedHashMap<>();
-        facts.put("status", problem.isEmpty() ? "UP" : "DEGRADED");
-        facts.put("newest", newest == null ? "none" : newest.toString());
+    synchronized BackupsHealth health() {
         final Duration age = Duration.between(newest == null ? launched : newest, clock.instant());
-        facts.put("ageSeconds", Math.max(0, age.toSeconds()));
-        facts.put("failures", failures);
-        if (!problem.isEmpty()) {
-            facts.put("problem", problem);
-        }
-        return facts;
+        return new BackupsHealth(
+                HealthStatus.upOrDegraded(problem.isEmpty()),
+                newest == null ? "none" : newest.toString(),
+                Math.max(0, age.toSeconds()),
+                failures,
+                problem.isEmpty() ? null : problem);
     }
 
     private void run() {

@@ -62,11 +62,11 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
                 () -> running.get().isStopped());
         running.set(new Backups(() -> take(nodes, folder), backup.interval(), newest(folder), Clock.systemUTC()));
         final Metrics metrics = new Metrics("backups");
-        new HealthMetrics(metrics, running.get()::facts)
-                .gauge("exchange_backup_age_seconds", "Age of the newest complete backup", "ageSeconds")
-                .counter("exchange_backup_failures_total", "Backups that could not be taken", "failures");
+        HealthMetrics.of(metrics, running.get()::health)
+                .gauge("exchange_backup_age_seconds", "Age of the newest complete backup", BackupsHealth::ageSeconds)
+                .counter("exchange_backup_failures_total", "Backups that could not be taken", BackupsHealth::failures);
         final StatusServer status =
-                StatusServer.launch(network.bindHost, backup.statusPort, "backups", running.get()::facts, metrics);
+                StatusServer.launch(network.bindHost, backup.statusPort, "backups", running.get()::health, metrics);
         running.get().start();
         return () -> {
             running.get().close();

@@ -17,6 +17,7 @@ import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.RedisAddress;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +122,7 @@ public final class ClassArchiveCommand implements Callable<Integer>, NeedsAllCom
         gateway.apiMasterSecret = new byte[32];
         launch(EdgeGateway.launch(gateway));
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
-        while (!"UP".equals(Health.of(members.get(0).status()).text("status"))
+        while (Health.of(members.get(0).status()).node().status() != HealthStatus.UP
                 || Health.of(HOST + ":" + (own + 5)).code() == 0) {
             if (System.nanoTime() > deadlineNs) {
                 return;

@@ -14,10 +14,11 @@ import io.unidatum.exchange.client.journal.JournalReader;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.Unchecked;
+import io.unidatum.exchange.runtime.health.ComponentHealth;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.DirectBuffer;
@@ -54,7 +55,7 @@ final class FollowCommand implements Callable<Integer>, UsesRunningSettings {
                 JournalReader reader = reader(driver, printer);
                 StatusServer status = statusPort == null
                         ? null
-                        : StatusServer.launch(network.bindHost, statusPort, "journal-follow", () -> facts(reader))) {
+                        : StatusServer.launch(network.bindHost, statusPort, "journal-follow", () -> health(reader))) {
             final IdleStrategy idle = network.idleStrategy().create();
             while (!stopped.get()) {
                 final int work = reader.doWork();
@@ -78,12 +79,12 @@ final class FollowCommand implements Callable<Integer>, UsesRunningSettings {
                 journal.readerContext(JournalPoint.ofSequence(lastSequence()), new EventsOnly(printer)));
     }
 
-    private static Map<String, Object> facts(final JournalReader reader) {
+    private record FollowerHealth(HealthStatus status, long sequence, String problem) implements ComponentHealth {}
+
+    private static FollowerHealth health(final JournalReader reader) {
         final JournalReaderStatus now = reader.status();
-        return Map.of(
-                "status", now.connected() ? "UP" : "DOWN",
-                "sequence", now.point().sequence(),
-                "problem", now.problem());
+        return new FollowerHealth(
+                HealthStatus.upOrDown(now.connected()), now.point().sequence(), now.problem());
     }
 
     private static void stop(final AtomicBoolean stopped, final Thread main) {
@@ -93,8 +94,7 @@ final class FollowCommand implements Callable<Integer>, UsesRunningSettings {
 
     private long lastSequence() {
         return cluster.members().stream()
-                .mapToLong(member ->
-                        Health.of(member.status()).body().path("lastSequence").asLong())
+                .mapToLong(member -> Health.of(member.status()).node().lastSequenceOr(0))
                 .max()
                 .orElse(0);
     }

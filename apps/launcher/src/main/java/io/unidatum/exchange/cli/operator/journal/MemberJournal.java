@@ -1,6 +1,5 @@
 package io.unidatum.exchange.cli.operator.journal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
@@ -13,6 +12,7 @@ import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.IdleStrategies;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
@@ -55,12 +55,12 @@ final class MemberJournal {
                 .findFirst()
                 .orElseThrow(() -> new UserError("there is no member " + memberId + ": CLUSTER_HOSTS names "
                         + cluster.members().size()));
-        final JsonNode health = Health.of(member.status()).body();
-        if (!health.has("lastSequence")) {
+        final NodeHealth health = Health.of(member.status()).node();
+        if (health.journal().lastSequence() == null) {
             throw new UserError("member " + memberId + " does not answer at " + member.status() + ": is it running?");
         }
         final long from = after == null ? first(health) : after;
-        final long to = until == null ? health.path("lastSequence").asLong() : until;
+        final long to = until == null ? health.lastSequenceOr(0) : until;
         if (to <= from) {
             return new Range(memberId, 0, JournalPoint.ofSequence(from));
         }
@@ -70,10 +70,8 @@ final class MemberJournal {
     }
 
     /** Returns the default start sequence. A trimmed journal is only guaranteed to exist from the retention floor. */
-    private static long first(final JsonNode health) {
-        return health.path("journalStart").asLong() > 0
-                ? health.path("floorSequence").asLong()
-                : 0;
+    private static long first(final NodeHealth health) {
+        return health.disk().journalStart() > 0 ? health.disk().floorSequence() : 0;
     }
 
     private JournalPoint read(

@@ -116,7 +116,7 @@ public final class MonitorCommand extends ClusterCommand implements UsesRunningS
     private static boolean isHealthy(final StatusSample status) {
         return status.facts().stream().allMatch(facts -> facts.health().ok())
                 && status.facts().stream()
-                        .anyMatch(facts -> facts.health().text("role").equals("LEADER"));
+                        .anyMatch(facts -> facts.health().node().isLeader());
     }
 
     private List<MonitoredProcess> processes() {

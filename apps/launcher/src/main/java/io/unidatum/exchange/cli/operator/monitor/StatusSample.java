@@ -60,7 +60,7 @@ public record StatusSample(long timeNs, List<Facts> facts) {
 
     private Map<String, Object> row(final Facts process) {
         final Map<String, Object> row = new LinkedHashMap<>();
-        final String role = process.health().text("role").toLowerCase(Locale.ROOT);
+        final String role = process.health().summary().role().toLowerCase(Locale.ROOT);
         // A standby does not follow the journal until it takes over.
         final boolean follows = !role.equals("standby");
         row.put("name", process.watched().name());
@@ -68,7 +68,7 @@ public record StatusSample(long timeNs, List<Facts> facts) {
                 "status",
                 process.health().code() == 0
                         ? "no answer"
-                        : process.health().text("status").toUpperCase(Locale.ROOT));
+                        : process.health().summary().status().toUpperCase(Locale.ROOT));
         row.put("role", role);
         row.put("sequence", follows ? number(process.sequence(), 0) : UNKNOWN);
         row.put("behind", follows ? number(Math.max(0, sequence() - process.sequence()), 0) : UNKNOWN);

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.preflight;
 
 import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.runtime.health.HealthSummary;
 import java.util.List;
 
 /**
@@ -10,15 +11,14 @@ record NeighboursCheck(Findings findings) {
     void run(final String what, final List<String> endpoints) {
         for (final String endpoint : endpoints) {
             final Health.Answer response = Health.of(endpoint);
-            final String problem =
-                    response.text("problem").isEmpty() ? response.text("message") : response.text("problem");
+            final HealthSummary health = response.summary();
+            final String problem = health.problem().isEmpty() ? health.message() : health.problem();
             if (response.code() == 0) {
                 findings.warn(what, endpoint + " does not answer: it is not running yet, or a firewall blocks it");
             } else if (!response.ok() || !problem.isEmpty()) {
-                findings.warn(
-                        what, endpoint + " is " + response.text("status") + (problem.isEmpty() ? "" : ": " + problem));
+                findings.warn(what, endpoint + " is " + health.status() + (problem.isEmpty() ? "" : ": " + problem));
             } else {
-                findings.ok(what, endpoint + " is " + response.text("status"));
+                findings.ok(what, endpoint + " is " + health.status());
             }
         }
     }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.operator.state;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,13 +20,8 @@ record NodeSurvey(List<MemberEndpoints> nodes, long lastSequence) {
 
     /** A node's progress. {@code leaderTerm} is {@link #UNKNOWN} unless it claims to be the leader. */
     private record Report(MemberEndpoints member, long leaderTerm, long lastSequence) {
-        static Report of(final MemberEndpoints member, final Health.Answer health) {
-            return new Report(
-                    member,
-                    health.text("role").equals("LEADER")
-                            ? health.body().path("term").asLong()
-                            : UNKNOWN,
-                    health.body().path("lastSequence").asLong(UNKNOWN));
+        static Report of(final MemberEndpoints member, final NodeHealth health) {
+            return new Report(member, health.isLeader() ? health.termOr(0) : UNKNOWN, health.lastSequenceOr(UNKNOWN));
         }
     }
 
@@ -38,7 +34,7 @@ record NodeSurvey(List<MemberEndpoints> nodes, long lastSequence) {
     static NodeSurvey take(final List<MemberEndpoints> members) {
         final List<CompletableFuture<Report>> pending = new ArrayList<>();
         for (final MemberEndpoints member : members) {
-            pending.add(Health.ofAsync(member.status()).thenApply(health -> Report.of(member, health)));
+            pending.add(Health.ofAsync(member.status()).thenApply(health -> Report.of(member, health.node())));
         }
         final List<Report> reports = new ArrayList<>();
         while (!pending.isEmpty() && !isSufficient(reports, members.size())) {

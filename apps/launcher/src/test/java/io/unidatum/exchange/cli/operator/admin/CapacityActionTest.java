@@ -8,6 +8,9 @@ import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.ComponentHealth;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.runtime.health.HeapHealth;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -56,17 +59,13 @@ class CapacityActionTest {
         }
     }
 
-    private Map<String, Object> health() {
-        final Map<String, Object> heap = Map.of(
-                "maxBytes",
-                256L << 20,
-                "starved",
-                isStarved,
-                "setting",
-                "MARKET_DATA_HEAP_MB",
-                "model",
-                HeapModels.marketData());
-        return Map.of("status", isStarved ? "DEGRADED" : "UP", "heap", heap);
+    private record OtherHealth(HealthStatus status, HeapHealth heap) implements ComponentHealth {}
+
+    private OtherHealth health() {
+        return new OtherHealth(
+                HealthStatus.upOrDegraded(!isStarved),
+                new HeapHealth(
+                        256L << 20, 0, 0, isStarved, "MARKET_DATA_HEAP_MB", null, null, HeapModels.marketData()));
     }
 
     private void configure(final ExchangeTestCluster cluster, final StatusServer others) throws IOException {

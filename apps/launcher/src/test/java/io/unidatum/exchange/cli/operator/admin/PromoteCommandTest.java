@@ -57,8 +57,8 @@ class PromoteCommandTest {
         askWitness = "--ask-witness=" + sites.witnessAddress();
         MEMBERS.forEach(PromoteCommandTest::follow);
         lease = sites.lease(folder.resolve("revoked"));
-        await("an enrolled witness", () -> sites.witness.health().get("leases") == State.GRANTING);
-        MEMBERS.forEach(member -> sites.awaitFact(member, "leases", State.GRANTING));
+        await("an enrolled witness", () -> sites.witness.health().grantor().leases() == State.GRANTING);
+        MEMBERS.forEach(member -> sites.awaitFact(member, "leases", State.GRANTING.name()));
     }
 
     @AfterAll
@@ -237,7 +237,7 @@ class PromoteCommandTest {
         returning.close();
         sites.ageLeases(SiteLease.LENGTH.plusSeconds(1));
         assertThat(promote(0, askWitness)).contains("The gateways take orders");
-        assertThat(sites.witness.health()).containsEntry("leases", State.REVOKED);
+        assertThat(sites.witness.health().grantor().leases()).isEqualTo(State.REVOKED);
     }
 
     private static void assertRefuses(final String reason, final String... options) {
@@ -249,9 +249,10 @@ class PromoteCommandTest {
     }
 
     private static void assertNothingRevoked() {
-        assertThat(sites.witness.health()).containsEntry("leases", State.GRANTING);
-        Stream.of(sites.standbys).filter(Objects::nonNull).forEach(standby -> assertThat(standby.health())
-                .containsEntry("leases", State.GRANTING));
+        assertThat(sites.witness.health().grantor().leases()).isEqualTo(State.GRANTING);
+        Stream.of(sites.standbys).filter(Objects::nonNull).forEach(standby -> assertThat(
+                        standby.health().grantor().leases())
+                .isEqualTo(State.GRANTING));
     }
 
     private static String promote(final int expectedExit, final String... options) {
@@ -268,7 +269,7 @@ class PromoteCommandTest {
     }
 
     private static long commitPosition() {
-        return (Long) sites.first.node(0).health().get("commitPosition");
+        return (Long) sites.first.node(0).health().toMap().get("commitPosition");
     }
 
     private static void follow(final int member) {

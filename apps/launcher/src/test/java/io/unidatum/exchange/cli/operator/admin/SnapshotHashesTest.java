@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.unidatum.exchange.runtime.health.HealthJson;
+import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -27,12 +29,13 @@ class SnapshotHashesTest {
         assertThatThrownBy(() -> SnapshotHashes.compare(List.of(), 3)).hasMessageContaining("no node has completed");
     }
 
-    private static JsonNode node(final int memberId, final long position, final String hash) {
-        return JsonNodeFactory.instance
+    private static NodeHealth node(final int memberId, final long position, final String hash) {
+        final JsonNode body = JsonNodeFactory.instance
                 .objectNode()
                 .put("memberId", memberId)
                 .put("snapshotPosition", position)
                 .put("snapshotSequence", 7)
                 .put("snapshotHash", hash);
+        return HealthJson.readOrEmpty(body, NodeHealth.class);
     }
 }

@@ -36,21 +36,21 @@ class StateHashCommandTest {
             cluster.bootstrap(1);
             cluster.operatorKey().save(folder.resolve("operator.key"));
             assertThat(stateHash(cluster)).matches("[0-9a-f]{16} \\(sequence \\d+\\)\\s*");
-            assertThat(cluster.node(0).health()).containsEntry("snapshots", 0L);
+            assertThat(cluster.node(0).health().toMap()).containsEntry("snapshots", 0L);
 
             fill(cluster);
 
             final String printed = stateHash(cluster);
             assertThat(printed)
-                    .startsWith((String) cluster.node(0).health().get("snapshotHash"))
+                    .startsWith((String) cluster.node(0).health().toMap().get("snapshotHash"))
                     .contains("from a snapshot, the same on 1 of 1 nodes");
 
             // A snapshot of this size has passed through the temporary file.
-            final Object orders = cluster.node(0).health().get("openOrders");
+            final Object orders = cluster.node(0).health().toMap().get("openOrders");
             cluster.stop(0);
             cluster.start(0);
             cluster.awaitSameJournals();
-            assertThat(cluster.node(0).health()).containsEntry("openOrders", orders);
+            assertThat(cluster.node(0).health().toMap()).containsEntry("openOrders", orders);
         }
     }
 

@@ -145,7 +145,7 @@ final class TwoSites implements AutoCloseable {
     void awaitFact(final int member, final String name, final Object value) {
         await(
                 name + "=" + value + " at standby " + member,
-                () -> value.equals(standbys[member].health().get(name)));
+                () -> value.equals(standbys[member].health().toMap().get(name)));
     }
 
     ExchangeNodeContext context(final int member) {

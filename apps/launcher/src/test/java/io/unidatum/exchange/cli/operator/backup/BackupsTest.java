@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -30,7 +31,7 @@ class BackupsTest {
         try (Backups backups = new Backups(task, INTERVAL, null, CLOCK).start()) {
             await().until(() -> tries.get() > 3);
 
-            assertThat(backups.facts())
+            assertThat(backups.health().toMap())
                     .containsEntry("status", "UP")
                     .containsEntry("failures", 2L)
                     .containsEntry("ageSeconds", 0L)
@@ -44,9 +45,11 @@ class BackupsTest {
             throw new IOException("no room");
         };
         try (Backups backups = new Backups(task, INTERVAL, NOW.minusSeconds(7200), CLOCK).start()) {
-            await().until(() -> "DEGRADED".equals(backups.facts().get("status")));
+            await().until(() -> backups.health().status() == HealthStatus.DEGRADED);
 
-            assertThat(backups.facts()).containsEntry("ageSeconds", 7200L).containsEntry("problem", "no room");
+            assertThat(backups.health().toMap())
+                    .containsEntry("ageSeconds", 7200L)
+                    .containsEntry("problem", "no room");
         }
     }
 }

@@ -18,12 +18,13 @@ import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.ComponentHealth;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -125,7 +126,8 @@ class StateSourceTest {
 
     /** The status port of a build without state queries. */
     private static StatusServer olderLeader() throws IOException {
-        final Map<String, Object> health = Map.of("role", "LEADER", "term", 99, "lastSequence", lastSequence());
+        record Leader(HealthStatus status, String role, long term, long lastSequence) implements ComponentHealth {}
+        final Leader health = new Leader(HealthStatus.UP, "LEADER", 99, lastSequence());
         return StatusServer.launch(HOST, FreePorts.basePort(1) + statusOffset(), "node", () -> health);
     }
 
@@ -138,7 +140,7 @@ class StateSourceTest {
     }
 
     private static long lastSequence() {
-        return (Long) cluster.node(0).health().get("lastSequence");
+        return (Long) cluster.node(0).health().toMap().get("lastSequence");
     }
 
     private static StateSource source(final List<MemberEndpoints> members, final Ed25519Key key, final LiveView view) {

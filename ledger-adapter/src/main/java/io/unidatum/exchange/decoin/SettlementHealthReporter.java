@@ -1,69 +1,68 @@
 package io.unidatum.exchange.decoin;
 
 import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.runtime.health.SettlementHealth;
 import java.util.Comparator;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** Builds settlement's section of {@code /health}. */
-final class SettlementHealth {
-    private static final String UP = "UP";
-    private static final String DEGRADED = "DEGRADED";
-    private static final String DOWN = "DOWN";
+final class SettlementHealthReporter {
 
-    private SettlementHealth() {}
+    private SettlementHealthReporter() {}
 
-    /** Returns a report that contains only the reason why settlement is waiting. */
-    static Map<String, Object> waiting(final String message) {
-        final Map<String, Object> facts = new LinkedHashMap<>();
-        facts.put("status", DOWN);
-        facts.put("state", "WAITING");
-        facts.put("message", "settlement waits, trading continues: " + message);
-        return facts;
-    }
-
-    static Map<String, Object> of(final SettlementContext context, final SettlementSession session) {
-        final Map<String, Object> facts = new LinkedHashMap<>();
+    static SettlementHealth report(final SettlementContext context, final SettlementSession session) {
         final ChainGuard guard = session.guard();
-        final WalletBook book = session.book();
+        final SettlementHealth.State state;
+        final Diagnosis diagnosis;
         if (guard.verdict() != null) {
-            put(
-                    facts,
-                    DOWN,
-                    "STOPPED",
-                    "settlement has stopped, trading continues: " + guard.verdict()
-                            + ". See 'exchange manual settlement#when-settlement-has-stopped'");
+            state = SettlementHealth.State.STOPPED;
+            diagnosis = Diagnosis.down("settlement has stopped, trading continues: " + guard.verdict()
+                    + ". See 'exchange manual settlement#when-settlement-has-stopped'");
         } else if (!guard.isTrusted()) {
-            put(facts, DOWN, "WAITING", "settlement waits, trading continues: " + guard.suspicion());
+            state = SettlementHealth.State.WAITING;
+            diagnosis = SettlementHealth.waiting(guard.suspicion()).diagnosis();
         } else {
             final String trouble = trouble(context, session);
-            put(facts, trouble == null ? UP : DEGRADED, "RUNNING", trouble == null ? activity(session) : trouble);
+            state = SettlementHealth.State.RUNNING;
+            diagnosis =
+                    trouble == null ? Diagnosis.of(HealthStatus.UP, activity(session)) : Diagnosis.degraded(trouble);
         }
-        facts.put("node", String.valueOf(context.nodeUrl));
-        facts.put("height", guard.nodeHeight());
-        facts.put("pendingTransfers", book.open().size());
-        facts.put("stuckTransfers", book.open(OpenTransfer.State.STUCK).size());
-        facts.put("custodyDifference", book.custodyDifference());
-        facts.put("unplannedDifference", book.unplannedDifference());
-        facts.put("shortage", Math.max(0, shortage(session)));
-        facts.put("journalSequence", session.sequence());
-        facts.put("developmentFunding", context.developmentFunding);
-        facts.put("custodyMode", context.custodyMode.code());
-        facts.put("windowMs", session.windowMs());
-        session.counts().addTo(facts);
         final Batch batch = session.lastBatch();
-        if (batch != null) {
-            final Map<String, Object> last = new LinkedHashMap<>();
-            last.put("id", batch.id());
-            last.put("journalSequence", batch.sequence());
-            last.put("trades", batch.trades());
-            last.put("transfers", batch.transfers().size());
-            last.put("amount", batch.amount());
-            last.put("merkleRoot", batch.root() == null ? "" : HexFormat.of().formatHex(batch.root()));
-            facts.put("lastBatch", last);
-        }
-        return facts;
+        return new SettlementHealth(
+                diagnosis,
+                state,
+                progress(context, session),
+                session.counts().health(),
+                batch == null ? null : describe(batch));
+    }
+
+    private static SettlementHealth.Progress progress(
+            final SettlementContext context, final SettlementSession session) {
+        final WalletBook book = session.book();
+        return new SettlementHealth.Progress(
+                String.valueOf(context.nodeUrl),
+                session.guard().nodeHeight(),
+                book.open().size(),
+                book.open(OpenTransfer.State.STUCK).size(),
+                book.custodyDifference(),
+                book.unplannedDifference(),
+                Math.max(0, shortage(session)),
+                session.sequence(),
+                context.developmentFunding,
+                context.custodyMode.code(),
+                session.windowMs());
+    }
+
+    private static SettlementHealth.LastBatch describe(final Batch batch) {
+        return new SettlementHealth.LastBatch(
+                batch.id(),
+                batch.sequence(),
+                batch.trades(),
+                batch.transfers().size(),
+                batch.amount(),
+                batch.root() == null ? "" : HexFormat.of().formatHex(batch.root()));
     }
 
     /** Returns the most severe problem of a running settlement; null if there is none. */
@@ -115,12 +114,5 @@ final class SettlementHealth {
                 .min(Comparator.comparing(Wallet::isOld))
                 .map(Wallet::address)
                 .orElseThrow();
-    }
-
-    private static void put(
-            final Map<String, Object> facts, final String status, final String state, final String message) {
-        facts.put("status", status);
-        facts.put("state", state);
-        facts.put("message", message);
     }
 }

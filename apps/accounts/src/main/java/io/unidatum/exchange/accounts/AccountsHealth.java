@@ -1,0 +1,7 @@
+package io.unidatum.exchange.accounts;
+
+import io.unidatum.exchange.runtime.health.ComponentHealth;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+
+/** The health of the accounts service. {@code mail} is null unless the mail server refuses messages. */
+record AccountsHealth(HealthStatus status, String cluster, String database, String mail) implements ComponentHealth {}

@@ -1,0 +1,7 @@
+package io.unidatum.exchange.cli.console;
+
+import io.unidatum.exchange.runtime.health.ComponentHealth;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+
+/** The health of the console. {@code cluster} is {@code connected}, or the reason why it is not. */
+record ConsoleHealth(String component, HealthStatus status, String cluster) implements ComponentHealth {}

@@ -1,0 +1,8 @@
+package io.unidatum.exchange.vault;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.unidatum.exchange.runtime.health.DiagnosedHealth;
+import io.unidatum.exchange.runtime.health.Diagnosis;
+
+/** The health of the second site's vault before a takeover. */
+record StandbyVaultHealth(@JsonUnwrapped Diagnosis diagnosis, String role) implements DiagnosedHealth {}

@@ -1,0 +1,13 @@
+package io.unidatum.exchange.vault;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.unidatum.exchange.runtime.health.DiagnosedHealth;
+import io.unidatum.exchange.runtime.health.Diagnosis;
+
+/**
+ * The health of the vault.
+ *
+ * @param sequence the last journal event that it has read.
+ * @param signed the number of payments that it remembers.
+ */
+public record VaultHealth(@JsonUnwrapped Diagnosis diagnosis, long sequence, int signed) implements DiagnosedHealth {}

@@ -1,0 +1,26 @@
+package io.unidatum.exchange.runtime.health;
+
+/**
+ * The {@code heap} object of a health response.
+ *
+ * @param liveBytes in use after the last garbage collection.
+ * @param neededBytes for the exchange's capacity; 0 if that is unknown or irrelevant.
+ * @param setting the name of the setting that sizes the heap.
+ * @param problem null if the heap is large enough.
+ * @param profile the capacity profile that the process was started with; may be null.
+ * @param model the process's memory model, which only the launcher interprets; may be null.
+ */
+public record HeapHealth(
+        long maxBytes,
+        long liveBytes,
+        long neededBytes,
+        boolean starved,
+        String setting,
+        String problem,
+        String profile,
+        Object model) {
+    /** Whether this heap lowers the given status: a starved process is DEGRADED at best. */
+    public boolean degrades(final HealthStatus status) {
+        return starved && status == HealthStatus.UP;
+    }
+}

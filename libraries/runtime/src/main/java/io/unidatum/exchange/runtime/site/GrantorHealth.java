@@ -1,0 +1,21 @@
+package io.unidatum.exchange.runtime.site;
+
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The lease fields in the health of a witness or a standby.
+ *
+ * @param sites the epoch of each enrolled site; empty for an older build.
+ * @param lastGrantMs in epoch ms. It survives a restart, and is 0 before the first grant.
+ * @param grantedAgoMs the minimum time since the last grant; 0 for an older build.
+ */
+public record GrantorHealth(LeaseGrantor.State leases, Map<String, Long> sites, long lastGrantMs, long grantedAgoMs) {
+    public GrantorHealth {
+        sites = Objects.requireNonNullElse(sites, Map.of());
+    }
+
+    public boolean isUnused() {
+        return leases == LeaseGrantor.State.UNUSED;
+    }
+}
