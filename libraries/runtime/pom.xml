@@ -52,6 +52,18 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- For PoolBuilder, whose users depend on HikariCP themselves. -->
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!-- For Migrations, whose users depend on Flyway themselves. -->
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-core</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-sdk-trace</artifactId>
     </dependency>

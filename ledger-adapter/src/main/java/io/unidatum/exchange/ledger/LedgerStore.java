@@ -1,6 +1,7 @@
 package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.client.journal.JournalPoint;
+import io.unidatum.exchange.runtime.postgres.Migrations;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.runtime.trace.Tracing;
 import java.sql.Connection;
@@ -11,7 +12,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,12 +116,7 @@ final class LedgerStore implements AutoCloseable {
      * @param onMigration called before each migration starts.
      */
     void open(final Consumer<String> onMigration) throws SQLException {
-        Flyway.configure()
-                .dataSource(migrations)
-                .outputQueryResults(false)
-                .callbacks(new MigrationWatch(onMigration))
-                .load()
-                .migrate();
+        Migrations.applyToLedger(migrations, new MigrationWatch(onMigration));
         connection = dataSource.getConnection();
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {

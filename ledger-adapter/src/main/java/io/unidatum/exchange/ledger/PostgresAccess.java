@@ -1,8 +1,8 @@
 package io.unidatum.exchange.ledger;
 
-import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.runtime.postgres.KeepAliveSocketFactory;
+import io.unidatum.exchange.runtime.postgres.PoolBuilder;
 import io.unidatum.exchange.runtime.postgres.PostgresOptions;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import java.util.Properties;
@@ -63,16 +63,8 @@ final class PostgresAccess {
 
     /** Creates the companions' connection pool. */
     static HikariDataSource pool(final LedgerContext context) {
-        final HikariConfig config = new HikariConfig();
-        config.setPoolName("ledger");
-        config.setDataSource(direct(context));
-        config.setMaximumPoolSize(context.poolSize);
-        // With a minimum idle size, the pool would reconnect in the background with a back-off of up to 5 s, and
-        // callers would wait for it. Without one, the first caller after an outage connects immediately.
-        config.setMinimumIdle(0);
-        config.setConnectionTimeout(CONNECTION_TIMEOUT_MS);
-        config.setValidationTimeout(VALIDATION_TIMEOUT_MS);
-        config.setInitializationFailTimeout(-1);
-        return new HikariDataSource(config);
+        return new PoolBuilder("ledger", direct(context), context.poolSize)
+                .timeouts(CONNECTION_TIMEOUT_MS, VALIDATION_TIMEOUT_MS)
+                .build();
     }
 }

@@ -1,15 +1,15 @@
 package io.unidatum.exchange.accounts;
 
-import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.postgres.Migrations;
+import io.unidatum.exchange.runtime.postgres.PoolBuilder;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,8 +21,6 @@ final class Database implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Database.class);
     private static final String SCHEMA = "people";
     private static final int CONNECTIONS = 8;
-    private static final long TIMEOUT_MS = 2_000;
-    private static final long VALIDATION_MS = 1_000;
     private static final long POLL_MS = TimeUnit.SECONDS.toMillis(1);
 
     private final DataSource direct;
@@ -38,19 +36,10 @@ final class Database implements AutoCloseable {
 
     Database(final DataSource direct) {
         this.direct = direct;
-        final HikariConfig config = new HikariConfig();
-        config.setPoolName("people");
-        config.setDataSource(direct);
-        // Set the search path in a separate transaction, or a rollback of the first one would reset it.
-        config.setConnectionInitSql("SET search_path TO " + SCHEMA);
-        config.setIsolateInternalQueries(true);
-        config.setAutoCommit(false);
-        config.setMaximumPoolSize(CONNECTIONS);
-        config.setMinimumIdle(0);
-        config.setConnectionTimeout(TIMEOUT_MS);
-        config.setValidationTimeout(VALIDATION_MS);
-        config.setInitializationFailTimeout(-1);
-        pool = new HikariDataSource(config);
+        pool = new PoolBuilder("people", direct, CONNECTIONS)
+                .sessionSql("SET search_path TO " + SCHEMA)
+                .manualCommit()
+                .build();
         migration = Daemons.start("people-migration", this::migrate);
     }
 
@@ -59,13 +48,7 @@ final class Database implements AutoCloseable {
         boolean isLogged = false;
         while (!isReady) {
             try {
-                Flyway.configure()
-                        .dataSource(direct)
-                        .schemas(SCHEMA)
-                        .locations("classpath:db/people")
-                        .javaMigrations(new EmailKeyMigration())
-                        .load()
-                        .migrate();
+                Migrations.apply(direct, SCHEMA, new EmailKeyMigration());
                 isReady = true;
             } catch (final RuntimeException ex) {
                 if (!isLogged) {

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.gateway.core.history;
 
-import com.zaxxer.hikari.HikariConfig;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import java.util.Properties;
 import javax.sql.DataSource;
@@ -19,19 +18,5 @@ public final class GatewayPostgres {
         connection.setProperty("loginTimeout", "2");
         connection.setProperty("socketTimeout", "5");
         return new PostgresServers(url, connection);
-    }
-
-    /**
-     * Configures a pool that can start without PostgreSQL. It has no minimum of idle connections: otherwise it would
-     * reconnect in the background with a backoff of up to 5 s, and queries would wait for that after an outage.
-     */
-    public static HikariConfig pool(final String name, final DataSource direct, final int size) {
-        final HikariConfig config = new HikariConfig();
-        config.setPoolName(name);
-        config.setDataSource(direct);
-        config.setMaximumPoolSize(size);
-        config.setMinimumIdle(0);
-        config.setInitializationFailTimeout(-1);
-        return config;
     }
 }

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.gateway.core.history;
 
-import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.client.view.OrderBackfill;
 import io.unidatum.exchange.gateway.api.ApiError;
@@ -14,6 +13,7 @@ import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.PagePlans;
+import io.unidatum.exchange.runtime.postgres.PoolBuilder;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -27,6 +27,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,14 +58,13 @@ public final class History implements AutoCloseable {
 
     public History(final String url, final String user, final String password, final InstrumentDirectory instruments) {
         this.orderRows = new OrderRows(instruments);
-        final HikariConfig config = GatewayPostgres.pool(
-                "gateway-history", GatewayPostgres.connectTo(url, user, password, "edge-gateway"), THREADS);
-        config.setReadOnly(true);
-        config.setConnectionInitSql(PagePlans.SETTINGS);
-        // Time out before the health probe does, so that it reports the actual connection error.
-        config.setConnectionTimeout(1_000);
-        config.setValidationTimeout(750);
-        this.dataSource = new HikariDataSource(config);
+        final DataSource direct = GatewayPostgres.connectTo(url, user, password, "edge-gateway");
+        this.dataSource = new PoolBuilder("gateway-history", direct, THREADS)
+                .readOnly()
+                .sessionSql(PagePlans.SETTINGS)
+                // Time out before the health probe does, so that it reports the actual connection error.
+                .timeouts(1_000, 750)
+                .build();
         this.executor = Daemons.pool("gateway-history", THREADS, MAX_WAITING);
     }
 

@@ -1,19 +1,19 @@
 package io.unidatum.exchange.gateway.core.webhook;
 
-import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.history.GatewayPostgres;
 import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.postgres.Migrations;
+import io.unidatum.exchange.runtime.postgres.PoolBuilder;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +23,6 @@ public final class WebhookDatabase implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(WebhookDatabase.class);
     private static final int THREADS = 3;
     private static final int MAX_WAITING = 128;
-    private static final long TIMEOUT_MS = 2_000;
 
     private final DataSource direct;
     private final HikariDataSource pool;
@@ -47,11 +46,9 @@ public final class WebhookDatabase implements AutoCloseable {
     public WebhookDatabase(final Neighbours where, final String name, final BooleanSupplier isHistoryLost) {
         this.isHistoryLost = isHistoryLost;
         direct = GatewayPostgres.connectTo(where.postgresUrl, where.postgresUser, where.postgresPassword, name);
-        final HikariConfig config = GatewayPostgres.pool(name, direct, THREADS);
-        config.setConnectionInitSql("SET plan_cache_mode = force_custom_plan; SET statement_timeout = '3s'");
-        config.setConnectionTimeout(TIMEOUT_MS);
-        config.setValidationTimeout(TIMEOUT_MS / 2);
-        pool = new HikariDataSource(config);
+        pool = new PoolBuilder(name, direct, THREADS)
+                .sessionSql("SET plan_cache_mode = force_custom_plan; SET statement_timeout = '3s'")
+                .build();
         threads = Daemons.pool(name, THREADS, MAX_WAITING);
         threads.setRejectedExecutionHandler((task, full) -> {
             throw ApiError.unavailable("OVERLOADED", "too many requests about webhooks at once: try again");
@@ -81,12 +78,7 @@ public final class WebhookDatabase implements AutoCloseable {
 
     /** Synchronised within the process, because Flyway can lock only once the schema exists. */
     private static synchronized void migrate(final DataSource direct) {
-        Flyway.configure()
-                .dataSource(direct)
-                .schemas("webhooks")
-                .locations("classpath:db/webhooks")
-                .load()
-                .migrate();
+        Migrations.apply(direct, "webhooks");
     }
 
     private ApiException unavailable(final Exception cause) {

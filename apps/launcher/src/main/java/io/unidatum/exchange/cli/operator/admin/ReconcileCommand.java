@@ -11,6 +11,7 @@ import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
+import io.unidatum.exchange.runtime.postgres.PoolBuilder;
 import java.io.PrintWriter;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -65,9 +66,6 @@ public final class ReconcileCommand extends ClusterCommand implements UsesRunnin
 
     /** Keeps one connection open, since a large exchange is read in thousands of transactions. */
     private HikariDataSource pool() {
-        final HikariDataSource pool = new HikariDataSource();
-        pool.setDataSource(postgres.connections(data, "exchange-reconcile"));
-        pool.setMaximumPoolSize(1);
-        return pool;
+        return PoolBuilder.singleConnection(postgres.connections(data, "exchange-reconcile"));
     }
 }

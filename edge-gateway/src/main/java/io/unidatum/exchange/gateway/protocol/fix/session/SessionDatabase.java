@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
-import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import io.unidatum.exchange.gateway.core.history.GatewayPostgres;
+import io.unidatum.exchange.runtime.postgres.Migrations;
+import io.unidatum.exchange.runtime.postgres.PoolBuilder;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,7 +15,6 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
 
 /**
  * Accesses the PostgreSQL schema {@code fix}, through which all gateways share sessions. Each takeover increments the
@@ -25,8 +24,6 @@ import org.flywaydb.core.Flyway;
 final class SessionDatabase implements AutoCloseable {
     private static final String SCHEMA = "fix";
     private static final int CONNECTIONS = 3;
-    private static final long TIMEOUT_MS = 2_000;
-    private static final long VALIDATION_MS = 1_000;
 
     private static final String TAKE_OVER = """
             UPDATE fix.session SET term = term + 1, used_at = now()
@@ -87,22 +84,15 @@ final class SessionDatabase implements AutoCloseable {
 
     SessionDatabase(final DataSource direct) {
         this.direct = direct;
-        final HikariConfig config = GatewayPostgres.pool("fix", direct, CONNECTIONS);
         // The statements are key lookups, so planning each execution would cost more than running it.
-        config.setConnectionInitSql("SET plan_cache_mode = force_generic_plan");
-        config.setConnectionTimeout(TIMEOUT_MS);
-        config.setValidationTimeout(VALIDATION_MS);
-        pool = new HikariDataSource(config);
+        pool = new PoolBuilder("fix", direct, CONNECTIONS)
+                .sessionSql("SET plan_cache_mode = force_generic_plan")
+                .build();
     }
 
     /** Creates or migrates the tables. Fails if the database is unavailable. */
     void migrate() {
-        Flyway.configure()
-                .dataSource(direct)
-                .schemas(SCHEMA)
-                .locations("classpath:db/fix")
-                .load()
-                .migrate();
+        Migrations.apply(direct, SCHEMA);
     }
 
     /** Takes a session over from its current owner, or returns null if it does not exist. */
