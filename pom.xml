@@ -146,7 +146,6 @@
     <logback.version>1.6.8</logback.version>
     <uplot.version>1.6.30</uplot.version>
     <bucket4j.version>8.18.0</bucket4j.version>
-    <failsafe.lib.version>3.3.2</failsafe.lib.version>
     <sqlline.version>1.12.0</sqlline.version>
     <jline.version>3.30.17</jline.version>
     <reactor.version>3.8.9</reactor.version>
@@ -545,11 +544,6 @@
         <groupId>com.bucket4j</groupId>
         <artifactId>bucket4j_jdk17-core</artifactId>
         <version>${bucket4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.failsafe</groupId>
-        <artifactId>failsafe</artifactId>
-        <version>${failsafe.lib.version}</version>
       </dependency>
       <dependency>
         <groupId>sqlline</groupId>

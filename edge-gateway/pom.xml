@@ -17,6 +17,11 @@
       <artifactId>cluster-client</artifactId>
     </dependency>
     <dependency>
+      <!-- This module queries the ledger's tables. -->
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>ledger-schema</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>web-pages</artifactId>
     </dependency>

@@ -18,6 +18,11 @@
       <artifactId>cluster-client</artifactId>
     </dependency>
     <dependency>
+      <!-- This module queries the ledger's tables. -->
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>ledger-schema</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>

@@ -18,6 +18,11 @@
       <artifactId>launcher</artifactId>
     </dependency>
     <dependency>
+      <!-- This module queries the ledger's tables. -->
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>ledger-schema</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>cluster-service</artifactId>
     </dependency>
