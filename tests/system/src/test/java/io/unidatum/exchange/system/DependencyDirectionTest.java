@@ -1,5 +1,7 @@
 package io.unidatum.exchange.system;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
@@ -9,6 +11,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.unidatum.exchange.cli.process.Serving;
+import java.util.stream.Stream;
 
 /** Dependencies run one way: schemas, then client and cluster service, then gateway and adapters, then the launcher. */
 @AnalyzeClasses(
@@ -146,6 +150,64 @@ class DependencyDirectionTest {
             .dependOnClassesThat(resideInAPackage("io.unidatum.exchange..")
                     .and(resideOutsideOfPackage(ROOT + "webhooks.."))
                     .and(resideOutsideOfPackage(ROOT + "runtime..")));
+
+    @ArchTest
+    static final ArchRule WEB_PAGES_USE_ONLY_THE_RUNTIME = usesOnly("web", "runtime");
+
+    @ArchTest
+    static final ArchRule RUNTIME_USES_NO_OTHER_MODULE = usesOnly("runtime");
+
+    @ArchTest
+    static final ArchRule SCHEMAS_USE_NO_OTHER_MODULE = usesOnly("protocol", "sbe");
+
+    @ArchTest
+    static final ArchRule CLIENT_LIBRARIES_USE_NO_APPLICATION = usesOnly("client", "runtime", "protocol", "sbe");
+
+    @ArchTest
+    static final ArchRule ONLY_THE_ROOT_COMMAND_USES_THE_CONSOLE = noClasses()
+            .that()
+            .resideOutsideOfPackages(ROOT + "cli", ROOT + "cli.console..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(ROOT + "cli.console..");
+
+    @ArchTest
+    static final ArchRule PROCESSES_START_WITHOUT_OPERATORS_COMMANDS = noClasses()
+            .that()
+            .resideInAnyPackage(packages("cli.process", "cli.base", "cli.settings", "cli.memory", "cli.running"))
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(ROOT + "cli.operator..");
+
+    /** Scheduled backups and the console also run until they are stopped, so they share that life cycle. */
+    @ArchTest
+    static final ArchRule OPERATORS_TOOLS_USE_NO_PROCESS_COMMAND = noClasses()
+            .that()
+            .resideInAnyPackage(packages("cli.operator", "cli.console"))
+            .should()
+            .dependOnClassesThat(resideInAPackage(ROOT + "cli.process..").and(not(belongToAnyOf(Serving.class))));
+
+    @ArchTest
+    static final ArchRule GATEWAY_MONITORING_USES_NO_PROTOCOL = noClasses()
+            .that()
+            .resideInAPackage(ROOT + "gateway.ops..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(ROOT + "gateway.protocol..");
+
+    /** Lists what is allowed, so that the rule also covers modules that are added later. */
+    private static ArchRule usesOnly(final String name, final String... allowed) {
+        return noClasses()
+                .that()
+                .resideInAPackage(ROOT + name + "..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.unidatum.exchange..")
+                        .and(not(resideInAnyPackage(packages(concat(allowed, name))))));
+    }
+
+    private static String[] packages(final String... names) {
+        return Stream.of(names).map(name -> ROOT + name + "..").toArray(String[]::new);
+    }
 
     private static ArchRule nobodyButLauncherUses(final String name, final String... users) {
         return noClasses()
