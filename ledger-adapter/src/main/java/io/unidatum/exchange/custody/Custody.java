@@ -5,7 +5,6 @@ import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Terms;
-import io.unidatum.exchange.ledger.held.WithdrawalPauses.Pause;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
@@ -206,7 +205,7 @@ public final class Custody implements LedgerCompanion {
     @Override
     public CustodyHealth health() {
         final CustodyHealth paused = pauses == null ? CustodyHealth.INITIAL : pauses.health();
-Diagnosis diagnosis = paused.diagnosis();
+        Diagnosis diagnosis = paused.diagnosis();
         final Map<String, NetworkHealth> networks = new LinkedHashMap<>();
         for (final NetworkWatch watch : watches) {
             final NetworkHealth reported = watch.health();
@@ -218,9 +217,7 @@ Diagnosis diagnosis = paused.diagnosis();
             diagnosis = diagnosis.unlessStuck(network);
         }
         return new CustodyHealth(
-                screening.check(counting.check(pausePolling.check(diagnosis))),
-                paused.pausedAssets(),
-                networks);
+                screening.check(counting.check(pausePolling.check(diagnosis))), paused.pausedAssets(), networks);
     }
 
     @Override

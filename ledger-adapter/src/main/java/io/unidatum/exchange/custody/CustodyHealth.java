@@ -16,5 +16,5 @@ public record CustodyHealth(
         @JsonUnwrapped Diagnosis diagnosis,
         Integer pausedAssets,
         @JsonAnyGetter Map<String, NetworkHealth> networks) implements DiagnosedHealth {
-static final CustodyHealth INITIAL = new CustodyHealth(Diagnosis.UP, null, Map.of());
+    static final CustodyHealth INITIAL = new CustodyHealth(Diagnosis.UP, null, Map.of());
 }

@@ -1,14 +1,14 @@
 package io.unidatum.exchange.custody;
 
-import io.unidatum.exchange.runtime.health.Diagnosis;
-import java.util.Map;
-import java.util.stream.Collectors;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses.Pause;
+import io.unidatum.exchange.runtime.health.Diagnosis;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.agrona.concurrent.Agent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -13,7 +13,6 @@ import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -206,6 +205,6 @@ class ShortfallTest extends SolvencyHarness {
     private Map<String, Object> shownToOperators() {
         final PauseWatch pauses = new PauseWatch(new Database(dataSource), 0);
         pauses.doWork();
-return pauses.health().toMap();
+        return pauses.health().toMap();
     }
 }
