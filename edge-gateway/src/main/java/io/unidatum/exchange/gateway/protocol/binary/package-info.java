@@ -5,8 +5,7 @@
  * {@link io.unidatum.exchange.gateway.protocol.binary.BinaryVerticle}.
  *
  * <p>Threads: sessions run on the verticle's event loop. Outcomes come from the cluster client's thread through
- * {@link io.unidatum.exchange.gateway.protocol.binary.ResponseQueue}, private events from the read model's
- * thread in one task
- * per journal frame. Per-command objects are pooled, but Vert.x and Netty still allocate for I/O.
+ * {@link io.unidatum.exchange.gateway.protocol.binary.ResponseQueue}, private events from the read model's thread in
+ * one task per journal frame. Per-command objects are pooled, but Vert.x and Netty still allocate for I/O.
  */
 package io.unidatum.exchange.gateway.protocol.binary;
