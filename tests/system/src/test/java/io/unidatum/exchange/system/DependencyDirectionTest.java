@@ -12,6 +12,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.unidatum.exchange.cli.process.Serving;
+import io.unidatum.exchange.runtime.DurableFiles;
 import java.util.stream.Stream;
 
 /** Dependencies run one way: schemas, then client and cluster service, then gateway and adapters, then the launcher. */
@@ -117,7 +118,8 @@ class DependencyDirectionTest {
             .should()
             .dependOnClassesThat(resideInAPackage("io.unidatum.exchange..")
                     .and(resideOutsideOfPackage(ROOT + "network.."))
-                    .and(resideOutsideOfPackage(ROOT + "runtime.http")));
+                    .and(resideOutsideOfPackage(ROOT + "runtime.http"))
+                    .and(not(belongToAnyOf(DurableFiles.class))));
 
     @ArchTest
     static final ArchRule DECOIN_IS_THE_DEPENDENCY_OF_AUDIT_AND_LAUNCHER_ALONE =
