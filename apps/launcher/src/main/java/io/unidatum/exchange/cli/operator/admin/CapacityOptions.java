@@ -54,8 +54,8 @@ final class CapacityOptions {
      *
      * @throws UserError if a limit is out of range.
      */
-    Capacity changes(final Capacity usage) {
-        final Capacity defaults = profile == null ? Capacity.NONE : profile.limitsFor(usage);
+    Capacity changes(final ClusterCapacity present) {
+        final Capacity defaults = defaults(present);
         return Capacity.of(resource -> {
             final Long limit = given(resource);
             if (limit != null && (limit < 1 || limit > resource.maximum())) {
@@ -64,6 +64,17 @@ final class CapacityOptions {
             }
             return limit == null ? defaults.get(resource) : limit;
         });
+    }
+
+    private Capacity defaults(final ClusterCapacity present) {
+        final Capacity usage = present.facts().usage();
+        if (profile != null) {
+            return profile.limitsFor(usage);
+        }
+        // The first limits must be complete, because no usual heap holds the maxima of those that were not named.
+        return isEmpty() || present.facts().isLimited()
+                ? Capacity.NONE
+                : present.profile().limitsFor(usage);
     }
 
     private Long given(final Resource resource) {

@@ -39,6 +39,11 @@ class CapacityActionTest {
             cluster.bootstrap(1, EncodingVersions.LASTING_STOPS);
             configure(cluster, others);
             assertThat(exchange(0, "admin capacity")).contains("No limits are set");
+            assertThat(exchange(0, "admin capacity --orders 7 --dry-run"))
+                    .containsPattern("orders +0 +7 ")
+                    .containsPattern("positions +0 +50000 ");
+            assertThat(exchange(1, "admin capacity --orders 7"))
+                    .contains("first run 'exchange admin encoding-version 10'");
 
             assertThat(exchange(0, "admin encoding-version 10")).containsPattern("orders +0 +200000 ");
             assertThat(exchange(1, "admin capacity --orders 4000000"))
