@@ -183,6 +183,14 @@ final class LocalExchange {
         return host + ":" + (options.tls.healthPort(options.gateway) + copy);
     }
 
+    String marketDataStatus(final int copy) {
+        return host + ":" + (options.marketData.get().statusPort + copy);
+    }
+
+    String ledgerStatus(final int copy) {
+        return host + ":" + (options.ledger.adapter.statusPort + copy);
+    }
+
     boolean isTls() {
         return options.tls.files(options.data).isPresent();
     }
@@ -309,7 +317,7 @@ final class LocalExchange {
             specs.add(gateway);
         }
         for (int copy = 0; copy < options.copies.marketDataPublishers; copy++) {
-            final String status = host + ":" + (options.marketData.get().statusPort + copy);
+            final String status = marketDataStatus(copy);
             specs.add(copy(
                     ProcessNames.MARKET_DATA,
                     STOP_CONSUMERS,
@@ -319,7 +327,7 @@ final class LocalExchange {
                     "MARKET_DATA_STATUS_PORT"));
         }
         for (int copy = 0; copy < options.copies.ledgers; copy++) {
-            final String status = host + ":" + (options.ledger.adapter.statusPort + copy);
+            final String status = ledgerStatus(copy);
             specs.add(copy(
                     ProcessNames.LEDGER,
                     STOP_CONSUMERS,

@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.run;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.embedded.PostgresServer;
 import io.unidatum.exchange.cli.embedded.RedisServer;
+import io.unidatum.exchange.cli.memory.ProcessReport;
 import io.unidatum.exchange.cli.operator.admin.Bootstrap;
 import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.running.Health;
@@ -101,6 +102,7 @@ final class StartSequence {
                 awaitReady(copy.name());
             }
             awaitHealthy();
+            warnOfCapacity();
         } finally {
             executor.shutdownNow();
         }
@@ -189,6 +191,15 @@ final class StartSequence {
             }
             pause("the exchange has not become healthy in time: " + unhealthy(answer));
         }
+    }
+
+    /** All instances of a process have the same heap, so the first stands for the others. */
+    private void warnOfCapacity() {
+        final List<ProcessReport> readers = List.of(
+                ProcessReport.fetch(ProcessNames.GATEWAY, exchange.gatewayStatus(0)),
+                ProcessReport.fetch(ProcessNames.MARKET_DATA, exchange.marketDataStatus(0)),
+                ProcessReport.fetch(ProcessNames.LEDGER, exchange.ledgerStatus(0)));
+        CapacityWarnings.of(ProcessReport.ofNodes(exchange.members()), readers).forEach(console::line);
     }
 
     private static String unhealthy(final Health.Answer health) {

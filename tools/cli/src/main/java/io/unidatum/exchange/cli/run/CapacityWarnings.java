@@ -1,0 +1,33 @@
+package io.unidatum.exchange.cli.run;
+
+import io.unidatum.exchange.cli.memory.ProcessReport;
+import io.unidatum.exchange.node.service.CapacityFacts;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Tells the user of {@code run}, who does not see the processes' logs, that load could exhaust a heap. */
+final class CapacityWarnings {
+    private CapacityWarnings() {}
+
+    /** Returns the lines to print. Processes that do not respond are left to the health check. */
+    static List<String> of(final List<ProcessReport> nodes, final List<ProcessReport> readers) {
+        final Optional<CapacityFacts> reported = ProcessReport.latestCapacity(nodes);
+        if (reported.isEmpty()) {
+            return List.of();
+        }
+        final CapacityFacts facts = reported.get();
+        final List<String> lines = new ArrayList<>();
+        if (!facts.isLimited()) {
+            lines.add("Warning: no limits protect the heaps yet. 'exchange admin encoding-version "
+                    + EncodingVersions.CAPACITY + "' sets them: see 'exchange manual upgrade'");
+        }
+        Stream.concat(nodes.stream(), readers.stream())
+                .filter(process -> process.isHeapKnown() && !process.canHold(facts))
+                .forEach(process -> lines.add("Warning: " + process.name() + " has a heap of " + process.maxMb()
+                        + " MiB, but " + process.problem(facts) + ": see 'exchange admin capacity'"));
+        return lines;
+    }
+}
