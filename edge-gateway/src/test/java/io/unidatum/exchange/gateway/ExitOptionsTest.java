@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The options of exits reach the cluster over each protocol, and linked exits can be moved. */
 class ExitOptionsTest {
     @RegisterExtension
-    static final Sandbox SANDBOX = new Sandbox(87);
+    static final Sandbox SANDBOX = new Sandbox(88);
 
     private static final String ORDERS = "/api/v1/orders";
 
@@ -17,7 +17,7 @@ class ExitOptionsTest {
     void shouldMoveAndShrinkAPersistentStopLoss() {
         final RestClient trader = SANDBOX.rest();
         final RestClient.Answer placed = trader.post(ORDERS, """
-                {"symbol":"DEC87/USD","side":"buy","type":"limit","quantity":5,"price":100,
+                {"symbol":"DEC88/USD","side":"buy","type":"limit","quantity":5,"price":100,
                 "take_profit":{"price":110,"self_trade_prevention":"cancel_both"},
                 "stop_loss":{"stop_price":95,"persistent":true,"keep_on_disconnect":true}}""");
         assertThat(new ApiDescription().differences("POST", ORDERS, placed.status(), placed.json()))
@@ -29,8 +29,8 @@ class ExitOptionsTest {
 
         assertThat(trader.put(stop, "{\"stop_price\":96}").text("waiting_for_entry"))
                 .isEqualTo("true");
-        trader.as(87002).order("sell", "5", "100");
-        trader.as(87002).order("buy", "2", "110");
+        trader.as(88002).order("sell", "5", "100");
+        trader.as(88002).order("buy", "2", "110");
         assertThat(trader.put(stop, "{\"quantity\":1}").json().toString()).contains("only the prices of exits");
         assertThat(trader.put(stop, "{\"stop_price\":101}").text("remaining_quantity"))
                 .isEqualTo("3");
@@ -43,7 +43,7 @@ class ExitOptionsTest {
     void shouldProtectAHoldingWithAPersistentPair() {
         final RestClient trader = SANDBOX.rest();
         final RestClient.Answer placed = trader.post(ORDERS + "/oco", """
-                {"symbol":"DEC87/USD","side":"sell","quantity":5,"price":150,"stop_price":50,"persistent":true}""");
+                {"symbol":"DEC88/USD","side":"sell","quantity":5,"price":150,"stop_price":50,"persistent":true}""");
         final JsonNode legs = placed.json().path("orders");
 
         assertThat(trader.put(path(legs.get(1)), "{\"stop_price\":60}").text("persistent"))
@@ -55,11 +55,11 @@ class ExitOptionsTest {
 
     @Test
     void shouldPassRejectIfTriggeredOnToExits() {
-        final RestClient seller = SANDBOX.rest().as(87002);
+        final RestClient seller = SANDBOX.rest().as(88002);
         final JsonNode ask = seller.order("sell", "1", "100").json();
 
         final RestClient.Answer refused = SANDBOX.rest().post(ORDERS, """
-                {"symbol":"DEC87/USD","side":"buy","type":"limit","quantity":1,"price":106,
+                {"symbol":"DEC88/USD","side":"buy","type":"limit","quantity":1,"price":106,
                 "stop_loss":{"stop_price":102},"reject_if_triggered":true}""");
 
         seller.delete(path(ask));
@@ -69,20 +69,20 @@ class ExitOptionsTest {
     @Test
     void shouldPlaceAndCancelAPersistentPairOverTheSpotApi() {
         final SpotApiClient spot = new SpotApiClient(
-                SANDBOX.sharedGateway().restPort(), SANDBOX.exchange().createApiKey(87003, true, true));
+                SANDBOX.sharedGateway().restPort(), SANDBOX.exchange().createApiKey(88003, true, true));
         SANDBOX.awaitSeen();
         final long listId = spot.send(
                         "POST",
                         "orderList/oco",
-                        "symbol=DEC87USD&side=SELL&quantity=1&aboveType=LIMIT_MAKER&abovePrice=150"
+                        "symbol=DEC88USD&side=SELL&quantity=1&aboveType=LIMIT_MAKER&abovePrice=150"
                                 + "&belowType=STOP_LOSS&belowStopPrice=50&persistent=true")
                 .json()
                 .path("orderListId")
                 .asLong();
-        assertThat(SANDBOX.rest().as(87003).get(ORDERS + "/" + (listId + 1)).text("persistent"))
+        assertThat(SANDBOX.rest().as(88003).get(ORDERS + "/" + (listId + 1)).text("persistent"))
                 .isEqualTo("true");
 
-        final JsonNode cancelled = spot.send("DELETE", "orderList", "symbol=DEC87USD&orderListId=" + listId)
+        final JsonNode cancelled = spot.send("DELETE", "orderList", "symbol=DEC88USD&orderListId=" + listId)
                 .json();
 
         assertThat(cancelled.findValuesAsText("status")).containsExactly("CANCELED", "CANCELED");
