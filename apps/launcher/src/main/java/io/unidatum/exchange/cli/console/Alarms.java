@@ -72,24 +72,26 @@ final class Alarms {
         final List<Alarm> alarms = new ArrayList<>();
         final Map<String, Long> before = new HashMap<>(since);
         since.clear();
-        conditions.forEach((name, condition) -> condition.holds(status).forEach((process, value) -> {
+        conditions.forEach((name, condition) -> condition.holds(status).forEach((subject, value) -> {
             final AlarmRule rule = rules.get(name);
-            final String key = name + " " + process;
+            final String key = name + " " + subject;
             since.put(key, before.getOrDefault(key, status.timeNs()));
             if (status.timeNs() - since.get(key) >= rule.holdsFor().toNanos()) {
                 alarms.add(
-                        new Alarm(name, rule.severity(), summary(rule, process, value), rule.advice(), rule.command()));
+                        new Alarm(name, rule.severity(), summary(rule, subject, value), rule.advice(), rule.command()));
             }
         }));
         return alarms;
     }
 
-    private static String summary(final AlarmRule rule, final String process, final double value) {
+    private static String summary(final AlarmRule rule, final String subject, final double value) {
         final String number = rule.summary().contains("humanizeDuration")
                 ? TimeUnit.SECONDS.toMinutes((long) value) + " min"
                 : String.format(Locale.ROOT, "%,.0f", value);
         return rule.summary()
-                .replace("{{ $labels.instance }}", process)
+                .replace("{{ $labels.instance }}", subject)
+                .replace("{{ $labels.resource }}", subject)
+                .replace("{{ $value | humanizePercentage }}", Math.round(value * 100) + "%")
                 .replace("{{ $labels.job }}", "process")
                 .replaceAll("\\{\\{ \\$value[^}]*}}", number);
     }

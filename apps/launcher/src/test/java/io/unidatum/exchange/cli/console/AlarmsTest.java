@@ -82,6 +82,24 @@ class AlarmsTest {
     }
 
     @Test
+    void shouldNameAResourceThatIsNearlyFull() {
+        final Alarms alarms = new Alarms(null);
+        final String metrics = """
+                exchange_capacity_used{resource="orders"} 80
+                exchange_capacity_limit{resource="orders"} 100
+                exchange_capacity_used{resource="accounts"} 79
+                exchange_capacity_limit{resource="accounts"} 100
+                exchange_capacity_used{resource="deposit_ids"} 100
+                exchange_capacity_limit{resource="deposit_ids"} 100
+                """;
+        alarms.evaluate(look(0, 200, metrics));
+        assertThat(alarms.evaluate(look(61, 200, metrics)).alarms())
+                .filteredOn(alarm -> alarm.name().equals("CapacityNearlyFull"))
+                .extracting(Alarms.Alarm::summary)
+                .containsExactly("The exchange uses 80% of its limit of orders");
+    }
+
+    @Test
     void shouldLeaveToPrometheusWhatNeedsHistory() {
         assertThat(Condition.parse("increase(exchange_node_egress_dropped_total[5m]) > 0"))
                 .isNull();
