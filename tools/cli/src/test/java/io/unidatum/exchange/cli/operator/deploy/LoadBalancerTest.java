@@ -8,6 +8,7 @@ import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -30,7 +31,7 @@ class LoadBalancerTest {
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
 
     @TempDir
-    private static Path folder;
+    private Path folder;
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final AtomicReference<String> fullGateway = new AtomicReference<>();
@@ -70,7 +71,7 @@ class LoadBalancerTest {
                 .redirectOutput(folder.resolve("log").toFile());
         builder.environment().putAll(Map.of("INNER", "127.0.0", "TLS", "", "CONNECTIONS_PER_ADDRESS", "100"));
         balancer = builder.start();
-        await().until(() -> !balancer.isAlive() || Files.exists(folder.resolve("8404")));
+        await().ignoreException(ConnectException.class).until(() -> !balancer.isAlive() || ask("/health") == 200);
         assertThat(balancer.isAlive())
                 .as(Files.readString(folder.resolve("log")))
                 .isTrue();
