@@ -4,7 +4,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.benchmarks.Cleanup;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
-import io.unidatum.exchange.ledger.PostgresBinaries;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,10 +57,10 @@ public final class RetentionProgram {
         try (Cleanup cleanup = new Cleanup()) {
             final Path folder = cleanup.folder(settings, "bench-retention");
             final DiskWatch disk = cleanup.add(new DiskWatch(folder));
-            final EmbeddedPostgres server = cleanup.add(PostgresBinaries.start(builder -> {
-                SERVER.forEach(builder::setServerConfig);
-                return builder.setDataDirectory(folder.resolve("data")).setCleanDataDirectory(false);
-            }));
+            final EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder();
+            builder.setDataDirectory(folder.resolve("data")).setCleanDataDirectory(false);
+            SERVER.forEach(builder::setServerConfig);
+            final EmbeddedPostgres server = cleanup.add(builder.start());
             final DataSource source = server.getPostgresDatabase();
             Flyway.configure()
                     .dataSource(source)
