@@ -11,7 +11,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 
-/** The removal of expired devices, which is part of every log-in. */
+/** Tests the removal of expired devices, which runs at every log-in. */
 class DeviceExpiryTest {
     private static final String DEVICES = """
             INSERT INTO device SELECT sha256(int4send(n)), 1, now() - n % 2 * interval '401 days'

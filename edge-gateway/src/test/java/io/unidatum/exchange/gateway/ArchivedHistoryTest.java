@@ -58,7 +58,7 @@ class ArchivedHistoryTest {
                         .path("sequence")
                         .asLong());
             }
-            // A gateway that starts from an image has closed orders only from PostgreSQL.
+            // A gateway that starts from a state image must read closed orders from PostgreSQL.
             exchange.cluster().takeSnapshot();
             final PGSimpleDataSource source = new PGSimpleDataSource();
             source.setUrl(books.postgresUrl());

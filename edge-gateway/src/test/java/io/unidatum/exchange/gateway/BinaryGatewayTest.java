@@ -182,7 +182,7 @@ class BinaryGatewayTest {
                     .isEqualTo("new");
             maker.close();
             SANDBOX.awaitSeen();
-            // A logout cancels at once.
+            // A logout cancels the session's orders immediately.
             assertThat(trader.get("/api/v1/orders/" + placed.orderId()).text("cancel_reason"))
                     .isEqualTo("disconnect");
         } finally {

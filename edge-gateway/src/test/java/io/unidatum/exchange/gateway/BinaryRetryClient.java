@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Repeats the same bytes over the binary port. */
+/** A retry client for the binary port, which resends a command with identical bytes. */
 final class BinaryRetryClient implements RetryClient {
     private static final long ONE = BinaryTrader.ONE;
     private static final long MARKET = ExchangeTestCluster.DEC_USD;

@@ -63,7 +63,8 @@ class CancelReplaceTest {
         trader.send("POST", REPLACE, bid(11) + STOP + SAME_NAME);
         trader.send("POST", REPLACE, bid(12) + STOP + SAME_NAME);
 
-        // The request is rejected for as long as its signature could be that of the earlier one.
+        // The request is rejected until its timestamp is late enough to rule out a replay of the earlier, identical
+        // request.
         await().until(() ->
                 trader.send("POST", REPLACE, bid(11) + STOP + SAME_NAME).status() == 200);
 

@@ -24,7 +24,7 @@ class DrainTest {
     /** The amount by which the gateway's clock advances on each read. */
     private volatile long stepNs;
 
-    /** A gateway with a frozen clock would never finish closing. */
+    /** Lets the clock advance, because a gateway with a frozen clock would never finish closing. */
     @AfterEach
     void letTimePass() {
         stepNs = QUIET.toNanos() / 20;

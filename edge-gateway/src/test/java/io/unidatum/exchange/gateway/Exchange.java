@@ -86,7 +86,8 @@ final class Exchange implements AutoCloseable {
             context.members = cluster.members();
             context.feedPort = feedPort;
             context.statusPort = feedPort + 1;
-            // Without Redis, the publisher retries a port in its own block, which no other test can be given.
+            // Without Redis, point the publisher at an unused port in its own reserved range, so that it cannot connect
+            // to another test's server.
             context.redis = RedisAddress.of("127.0.0.1", redisPort == NO_REDIS ? feedPort + 2 : redisPort);
             publisher = MarketDataPublisher.launch(context);
         } catch (final IOException ex) {

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The options of exits reach the cluster over each protocol, and linked exits can be moved. */
+/**
+ * Checks that the options of exit orders reach the cluster over each protocol, and that linked exits can be amended.
+ */
 class ExitOptionsTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(88);

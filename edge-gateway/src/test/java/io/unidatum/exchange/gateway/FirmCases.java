@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quickfix.Message;
 
-/** Firms, fees and maker protection, on an exchange with a ledger whose other tests trade only DEC/USD. */
+/**
+ * Tests firms, fees and market-maker protection. The exchange must have a ledger, and other tests that share it may
+ * trade only DEC/USD.
+ */
 abstract class FirmCases {
     private static final ApiDescription API = new ApiDescription();
     private static final long ONE = BinaryTrader.ONE;

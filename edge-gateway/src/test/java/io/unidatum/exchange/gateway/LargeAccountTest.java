@@ -15,7 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An account with more open orders than a page, a backfill batch, or its share of the history cache. */
+/** Tests an account with more open orders than fit in a page, a backfill batch, or its share of the history cache. */
 @Slow
 class LargeAccountTest {
     private static final int ORDERS = 3_000;

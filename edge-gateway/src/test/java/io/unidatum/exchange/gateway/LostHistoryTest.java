@@ -13,7 +13,7 @@ import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The cluster loses an acknowledged order while a gateway, the ledger and the market data publisher run. */
+/** Tests how a running gateway, ledger and market data publisher react when the cluster loses an acknowledged order. */
 class LostHistoryTest {
     private static final String REASON = "is ahead of the leader's history";
     private static final String CODE = "HISTORY_LOST";

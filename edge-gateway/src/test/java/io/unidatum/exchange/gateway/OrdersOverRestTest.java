@@ -86,7 +86,7 @@ class OrdersOverRestTest {
         assertThat(taking.text("status")).isEqualTo("filled");
         assertThat(taking.text("filled_quantity")).isEqualTo("4");
         assertThat(taking.text("remaining_quantity")).isEqualTo("0");
-        // (2 x 100 + 2 x 101.25) / 4
+        // The average price is (2 * 100 + 2 * 101.25) / 4.
         assertThat(taking.text("average_price")).isEqualTo("100.625");
         // The taker fee is 0.2 % of 402.5.
         assertThat(taking.text("fee")).isEqualTo("0.805");
@@ -108,7 +108,7 @@ class OrdersOverRestTest {
 
         final JsonNode sellerAfter = seller.get("/api/v1/account/balance").json();
         final BigDecimal earned = total(sellerAfter, "USD").subtract(total(sellerBefore, "USD"));
-        // 402.5 less 0.1 % maker fee
+        // The seller receives 402.5 less the maker fee of 0.1 %.
         assertThat(earned).isEqualByComparingTo("402.0975");
         assertThat(total(sellerBefore, "DEC16").subtract(total(sellerAfter, "DEC16")))
                 .isEqualByComparingTo("4");

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.node.TestCommands;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A new market on the exchange of {@link PageCases}, so that a case decides all of its prices and positions. */
+/** A new market on the exchange of {@link PageCases}, which gives one test full control of prices and positions. */
 record PageMarket(String coin, String tradeSize) {
     static final long TRADER = 1012;
     static final long MAKER = 1013;

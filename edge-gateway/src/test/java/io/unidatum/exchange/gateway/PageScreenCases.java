@@ -8,7 +8,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The page in the viewports of two laptops and a phone, with a coin whose prices and quantities are very long. */
+/**
+ * Tests the page at two laptop screen sizes and one phone size, with a coin whose prices and quantities have many
+ * digits.
+ */
 abstract class PageScreenCases extends PageCases {
     private static final String IS_BUTTON_IN_SIGHT = """
             document.querySelector('#ticket').scrollTop = 0;

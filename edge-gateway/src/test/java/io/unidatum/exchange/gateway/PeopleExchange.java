@@ -183,7 +183,7 @@ abstract class PeopleExchange {
     }
 
     record App(byte[] secret, List<String> recoveryCodes) {
-        /** The current code was used to turn the app on. */
+        /** Returns the code for the next 30-second period, because enrolment has already used the current one. */
         String nextCode() {
             return OneTimeCodes.codeAt(secret, Instant.now().plusSeconds(30));
         }

@@ -166,7 +166,7 @@ abstract class PeopleFirmPageCases extends PeopleExchange {
         browser.click(item);
     }
 
-    /** The dialog on top must be accessible and fit a phone. */
+    /** Checks that the topmost dialog is accessible and fits a phone screen. */
     private void look(final String name) {
         browser.size(390, 800);
         assertThat(browser.findings("dialog:last-of-type")).as(name).isEmpty();

@@ -82,7 +82,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
     @Test
     void shouldMailFromTheDatabaseAndEraseAgainWhomARestoreBroughtBack() throws IOException, SQLException {
         final Person pia = signUp("pia@example.com");
-        // The ledger would read this from the journal if pia's account had been closed after the backup.
+        // Disable pia's key, as the ledger's journal replay would if her account had been closed after the backup.
         await().until(() -> number("SELECT count(*) FROM api_keys WHERE account_id = " + pia.account()) == 1);
         execute("UPDATE api_keys SET permissions = 0, enabled = false WHERE account_id = " + pia.account());
         // Store a non-ASCII address as an earlier build did.
@@ -120,7 +120,8 @@ abstract class PeopleSupportCases extends PeopleExchange {
             final String body = "{\"token\":\"" + link.replaceAll("(?s).*#choose-password=([\\w-]+).*", "$1")
                     + "\",\"password\":\"" + PASSWORD + "\"}";
             await().until(() -> support.list("").isEmpty());
-            // After a restore, the owner may have cancelled this request as well.
+            // Simulate a restore. The link must stop working, because the owner may have cancelled the request after
+            // the backup.
             execute("UPDATE people.support_request SET told_in = 'another'");
             assertThat(new RestClient(PORT).put("/api/v1/people/password", body).code())
                     .isEqualTo("LINK_EXPIRED");

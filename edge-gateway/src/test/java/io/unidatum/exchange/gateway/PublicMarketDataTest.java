@@ -170,7 +170,7 @@ class PublicMarketDataTest {
             try (RawBinaryClient slow = new RawBinaryClient(other.binaryPort())) {
                 assertThat(result(slow.write(subscribe(SYMBOL, DataChannel.LEVEL3, 0))))
                         .isEqualTo(SubscriptionResult.SUBSCRIBED);
-                // 25 MB of snapshots: more than the sockets' buffers hold.
+                // Request 25 MB of snapshots, which is more than the socket buffers hold.
                 for (int i = 0; i < 1_000; i++) {
                     slow.write(subscribe(SYMBOL, DataChannel.LEVEL3, 0));
                 }

@@ -17,7 +17,7 @@ final class RandomFixMessages {
         "1", "2", "3", "5", "9", "95", "98", "100", "102", "105", "0.1", "0", "-5", "99999999999", "1e3"
     };
     private static final String[] TEXTS = {"a", "b", "c1", "c2", "c3", "x y", "54001", "7", "padded\0", "\u00fc"};
-    /** Mostly the markets of {@link FixRandomMessagesTest}. */
+    /** The symbols to choose from. Most are valid markets of {@link FixRandomMessagesTest}. */
     private static final String[] SYMBOLS = {
         "DEC54USD", "DEC54USD", "DEC54USD", "DEC54/USD", "BTC54USD", "NOTHING", "DEC54USD\0", "LONG-".repeat(9)
     };

@@ -42,7 +42,10 @@ final class RawBinaryClient implements Closeable {
                 .getBytes(MessageHeaderDecoder.ENCODED_LENGTH + ChallengeDecoder.serverNonceEncodingOffset(), nonce);
     }
 
-    /** A Logon for this connection, signed with the secret, or for a test account if that is null. */
+    /**
+     * Encodes a Logon for this connection, signed with the secret. If the secret is null, the Logon is for a test
+     * account.
+     */
     byte[] logon(final long apiKeyId, final byte[] secret, final long account) {
         final byte[] frame = new byte[HEADERS + LogonEncoder.BLOCK_LENGTH];
         final UnsafeBuffer buffer = new UnsafeBuffer(frame);
@@ -112,7 +115,7 @@ final class RawBinaryClient implements Closeable {
         return code(next());
     }
 
-    /** The code of a message that must be a Reject. */
+    /** Returns the code of a Reject, and fails for any other message. */
     static RejectCode code(final Message message) {
         if (message == null || message.templateId() != RejectDecoder.TEMPLATE_ID) {
             throw new AssertionError("no Reject but " + message);

@@ -31,7 +31,7 @@ class RestartsUnderLoadTest {
     private static final int QUESTIONS = 40;
     private static final int STORED = 200;
 
-    /** Longer than a view may stall before it is considered stale. */
+    /** The length of a gateway pause. It is long enough for the gateway's view to be considered stale. */
     private static final int PAUSE_MS = 1_200;
 
     private static Exchange exchange;

@@ -9,7 +9,7 @@ interface RetryClient extends AutoCloseable {
     /** The client order id of the resting order that cancels and amendments refer to. */
     String TARGET = "target";
 
-    /** All orders buy DEC/USD, which is offered at 100. */
+    /** The kinds of write that are retried. All orders buy DEC/USD, whose best ask is 100. */
     enum Write {
         RESTING_ORDER("orders"),
         FILLED_ORDER("orders"),
@@ -62,7 +62,7 @@ interface RetryClient extends AutoCloseable {
     /** An account, with a sub-account if its write needs one. */
     record Trader(long account, String subAccount, long createdMs) {}
 
-    /** Sends a write without waiting. The result reads its response. */
+    /** Sends a write without waiting, and returns a supplier that waits for its response. */
     Supplier<Response> send(Write write, Attempt attempt);
 
     @Override

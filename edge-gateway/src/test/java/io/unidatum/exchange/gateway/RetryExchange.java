@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.CloseHelper;
 
-/** An exchange whose clock can pass the retry window, with gateways that speak every protocol. */
+/** An exchange whose clock can be advanced past the retry window, with gateways that serve every protocol. */
 final class RetryExchange implements AutoCloseable {
     private static final long API_KEY_OFFSET = 7_000_000;
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** Well below the cluster's session timeout. */
+    /** The clock advances in steps of this size, which is well below the cluster's session timeout. */
     private static final Duration CLOCK_STEP = Duration.ofSeconds(2);
 
     /** The fields that writes change, without ids and times, so that two accounts can be compared. */
@@ -92,7 +92,7 @@ final class RetryExchange implements AutoCloseable {
         return new Trader(account, subAccount, System.currentTimeMillis());
     }
 
-    /** Opening an operator session takes longer than a test case, so one serves many accounts. */
+    /** Creates many accounts in one operator session, because opening a session takes longer than a test case. */
     private void createAccounts(final Deque<Long> accounts, final boolean needsApiKeys) {
         final List<TestCommands.Command> commands = new ArrayList<>();
         while (accounts.size() < 25) {
@@ -137,7 +137,7 @@ final class RetryExchange implements AutoCloseable {
         return new RestClient(first.restPort()).as(account);
     }
 
-    /** The part of an account that a write changes, including all that the cluster has done so far. */
+    /** Returns the account state that a write affects, after the gateway has caught up with the cluster. */
     String state(final Trader trader, final Write write) {
         catchUp(first);
         final RestClient.Answer answer = rest(trader.account()).get(write.path);

@@ -65,7 +65,10 @@ class RetryRuleTest {
         CloseHelper.quietClose(exchange);
     }
 
-    /** One factory, because the cluster's clock cannot go back: the late cases must come last. */
+    /**
+     * All cases come from one factory so that the late retries run last, because the cluster's clock cannot be set
+     * back.
+     */
     @TestFactory
     List<DynamicTest> shouldKeepEachProtocolsRetryRule() {
         final List<Row> rows =
@@ -99,7 +102,7 @@ class RetryRuleTest {
             try {
                 response = client.send(Write.OCO, Attempt.FIRST);
                 client.flush();
-                // Once a later order has timed out, so has the list.
+                // Wait for a later order to time out, which implies that the order list has timed out too.
                 assertThat(new RestClient(impatient.restPort())
                                 .order("buy", "1", "50")
                                 .code())
@@ -197,7 +200,7 @@ class RetryRuleTest {
                 final Trader trader, final EdgeGateway gateway, final Attempt attempt, final Status expected)
                 throws IOException {
             if (write == Write.MASS_CANCEL) {
-                // Without a new order, a second execution would not show.
+                // Place a new order, so that a second execution of the mass cancel would have a visible effect.
                 assertThat(exchange.rest(trader.account())
                                 .order("buy", "1", "50")
                                 .status())

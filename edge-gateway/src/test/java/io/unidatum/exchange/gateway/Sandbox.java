@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * <p>Whatever a class starts through its sandbox is closed when the class ends. Not thread safe.
  */
 final class Sandbox implements BeforeAllCallback, AfterAllCallback {
-    /** The sandbox with the accounts from 1001 and the markets without a number, such as DEC/USD. */
+    /** The number of the sandbox whose accounts start at 1001 and whose markets have plain names, such as DEC/USD. */
     static final int STANDARD = 1;
 
     private static final long ONE = 100_000_000L;
@@ -81,7 +81,7 @@ final class Sandbox implements BeforeAllCallback, AfterAllCallback {
         CloseHelper.closeAll(started);
         started.clear();
         books = null;
-        // The publisher would keep sending snapshots of the orders left behind.
+        // Cancel the remaining orders, or the publisher would keep including them in its snapshots.
         for (int i = 0; i < Exchange.ACCOUNTS; i++) {
             rest().as(firstAccount() + i).delete("/api/v1/orders?all=true");
         }

@@ -28,7 +28,9 @@ final class Transcript {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)\n(.*?)\n```$");
     private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|\\b\\d{13}\\b");
 
-    /** Matches neither quotes nor null, so a value that changes its type is still a difference. */
+    /**
+     * Matches generated values such as ids. Quotes and null are not masked, so a change of JSON type is still detected.
+     */
     private static final Pattern GENERATED = Pattern.compile("(\"(?:\\w*sequence|next_before|secret|api_key"
             + "|version|orderId"
             + "|(?:order|trade|request|connection|webhook|deposit|withdrawal|transfer|transaction)_id)\":\"?"
@@ -54,7 +56,7 @@ final class Transcript {
         }
     }
 
-    /** Takes the peer for each language of code blocks. */
+    /** Creates a transcript runner. {@code peers} maps the language of a code block to the client that replays it. */
     Transcript(final Map<String, Peer> peers) {
         this.peers = peers;
     }

@@ -10,7 +10,7 @@ final class TranscriptWebhook implements Transcript.Peer {
     private final WebhookReceiver receiver;
     private final Runnable deposit;
 
-    /** Takes an action that credits a deposit, since no request of a customer causes one. */
+    /** {@code deposit} credits a deposit. It is needed because no customer request can trigger one. */
     TranscriptWebhook(final WebhookReceiver receiver, final Runnable deposit) {
         this.receiver = receiver;
         this.deposit = deposit;

@@ -27,7 +27,7 @@ final class WebhookReceiver implements AutoCloseable {
 
     final List<Message> messages = new CopyOnWriteArrayList<>();
 
-    /** The status for the nth request, from 1. */
+    /** Maps a request's number, starting at 1, to the HTTP status of its response. */
     volatile IntUnaryOperator status = nth -> 204;
 
     volatile Map<String, List<String>> responseHeaders = Map.of();

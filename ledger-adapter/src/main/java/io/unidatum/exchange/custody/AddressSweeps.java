@@ -21,13 +21,19 @@ import java.util.concurrent.TimeUnit;
  * first funded with ether for gas. Not thread safe.
  */
 final class AddressSweeps {
-    /** The coin is swept once it is worth this many times the maximum fee. */
+    /** The native coin is swept once an address's balance is at least this multiple of the sweep's maximum fee. */
     private static final BigInteger MIN_FEES = BigInteger.TEN;
 
-    /** The back-off starts at one round and doubles at most this many times, to about five minutes. */
+    /**
+     * The delay before a sweep is retried starts at one round and doubles after each failure, at most this many times.
+     * The longest delay is about five minutes.
+     */
     private static final int MAX_DOUBLINGS = 5;
 
-    /** The limit on doublings after a sweep that cost gas but moved nothing: about a day. */
+    /**
+     * The maximum number of times that the retry delay doubles for sweeps that cost gas but moved nothing. The longest
+     * delay is about a day.
+     */
     private static final int MAX_COSTLY_DOUBLINGS = 13;
 
     /** Rollups charge a fee that gas estimates omit. {@code fee_limit} divided by this number is reserved for it. */
@@ -77,7 +83,9 @@ final class AddressSweeps {
         return queue.isUnderWay();
     }
 
-    /** Requests sweeps of small deposits too, to cover the amount that a withdrawal lacks. */
+    /**
+     * Records the amount that the hot wallets lack for a withdrawal, so that small deposits are also swept to cover it.
+     */
     void need(final NetworkAsset asset, final BigInteger units) {
         queue.need(asset, units);
     }
@@ -113,8 +121,8 @@ final class AddressSweeps {
             if (isEmpty(deposits, sweep.fee(), head)) {
                 markSwept(deposits, head);
             } else {
-                // If a new deposit is the cause, the unswept sum changes, and this back-off does not apply to the new
-                // sum.
+                // Funds remain, so back off. A new deposit is not delayed by this, because the back-off is keyed by the
+                // unswept amount, which that deposit changes.
                 backOff(
                         deposits,
                         backoffs.containsKey(deposits) ? "the sweep did not move it" : null,
@@ -205,7 +213,10 @@ final class AddressSweeps {
         return asset.contract() == null ? fee(request) : BigInteger.ZERO;
     }
 
-    /** A token's worth in the coin is not known here, so {@link SweepQueue} alone decides on tokens. */
+    /**
+     * Whether the amount justifies the sweep's fee. A token's value cannot be compared with a fee in the native coin,
+     * so any positive amount that {@link SweepQueue} has selected is accepted.
+     */
     private static boolean isWorthItsFee(
             final PaymentRequest request, final NetworkAsset asset, final boolean isNeeded) {
         final BigInteger minimum = request.price.total().multiply(isNeeded ? BigInteger.ONE : MIN_FEES);

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
  * compared, since node implementations may report others differently.
  *
  * @param block the first node's version.
- * @param accounts by deposit address.
- * @param changes that every node reports, and those that make up the disputed deposits.
- * @param deposits that every node reports.
+ * @param accounts the account id of each deposit address.
+ * @param changes the balance changes that every node reports, plus those of the disputed deposits.
+ * @param deposits the deposits that every node reports.
  * @param disputed deposits on which the nodes disagree, each with the lowest reported amount. They are recorded so that
  *     customers and operators can see them, but are held.
  * @param doubts the reason for each transaction that is set aside, by id.
@@ -105,7 +105,10 @@ record AgreedBlock(
                 remaining);
     }
 
-    /** The wallets' fees by transaction. A node that cannot serve a large receipt gives only an upper bound. */
+    /**
+     * Returns the lowest fee that any node reports for each of the wallets' transactions, by transaction id. A node
+     * that cannot serve a large receipt reports only an upper bound.
+     */
     private static Map<String, Change> lowestFees(final List<Block> versions, final List<String> wallets) {
         return versions.stream()
                 .flatMap(version -> version.changes().stream())

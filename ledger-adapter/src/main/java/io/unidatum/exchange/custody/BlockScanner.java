@@ -64,7 +64,8 @@ final class BlockScanner {
             begin(chain);
         }
         final String known = session.list(SCAN, row -> row.getString(1)).get(0);
-        // Nodes that have pruned the first block name only the chain's id, which cannot be compared with a hash.
+        // Nodes that have pruned the genesis block report only the chain id, which cannot be compared with a genesis
+        // hash.
         final String id = session.settings().id();
         final boolean isComparable = !known.equals(id) && (!chain.equals(id) || known.contains(":"));
         if (isComparable && !chain.equals(known)) {

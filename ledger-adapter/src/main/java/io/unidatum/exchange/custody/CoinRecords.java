@@ -31,7 +31,7 @@ final class CoinRecords {
      * Records the coins that a block creates and spends. Adds the spent amounts to the flows, since the block itself
      * does not contain them.
      *
-     * @param accounts by deposit address.
+     * @param accounts the account id of each deposit address.
      */
     static void record(
             final Connection connection,

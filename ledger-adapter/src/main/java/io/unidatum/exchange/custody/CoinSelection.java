@@ -48,7 +48,10 @@ final class CoinSelection {
         return rate * (REST + (long) OUTPUT * outputs + (long) INPUT * inputs);
     }
 
-    /** The fewest coins that cover an amount and its fee, the last as small as possible; empty if none do. */
+    /**
+     * Returns the fewest coins that cover an amount and its fee, choosing the smallest sufficient coin last. The list
+     * is empty if the available coins are not enough.
+     */
     List<Spent> cover(final long units, final int outputs) {
         final List<Spent> chosen = new ArrayList<>();
         long missing = units + fee(0, outputs);
@@ -67,7 +70,10 @@ final class CoinSelection {
         return List.of();
     }
 
-    /** Adds the smallest coins while fees are low, as far as a limit for the fee allows. */
+    /**
+     * Adds the smallest coins as extra inputs to consolidate them, if the fee rate is low and the fee stays within the
+     * limit.
+     */
     List<Spent> withSmallCoins(final List<Spent> chosen, final int outputs, final long feeLimit) {
         final List<Spent> all = new ArrayList<>(chosen);
         final long maxInputs = rate <= LOW_RATE ? Math.min(MAX_MERGED, maxInputs(outputs, feeLimit)) : 0;

@@ -33,7 +33,10 @@ final class CoinWallet implements Wallets {
     /** The dust limit in satoshis. Nodes do not relay smaller outputs, which cost more to spend than they are worth. */
     private static final long DUST_LIMIT = 546;
 
-    /** The maximum number of versions tried, one per round, to find a mempool's unreported minimum fee rate. */
+    /**
+     * If the node does not report its minimum fee rate, a rejected payment is replaced with a higher fee once per
+     * round, until the payment has this many versions.
+     */
     private static final int MAX_PROBES = 8;
 
     /** Selects the unspent coins of the hot wallet and of credited deposits. */
@@ -53,7 +56,7 @@ final class CoinWallet implements Wallets {
     private final DueWithdrawals due;
     private final BitcoinPayments node;
 
-    /** Coins that the node does not confirm, by id. They are left out until it does. */
+    /** Recorded coins that the node does not confirm, by id. They are not spent until the node confirms them. */
     private final Map<String, Spent> doubted = new HashMap<>();
 
     private long nextMs;
@@ -71,7 +74,7 @@ final class CoinWallet implements Wallets {
         return BATCH;
     }
 
-    /** A recipient cannot make a Bitcoin payment fail. */
+    /** There is no limit on Bitcoin, because a recipient cannot make a payment fail. */
     @Override
     public int maxInFlight() {
         return Integer.MAX_VALUE;

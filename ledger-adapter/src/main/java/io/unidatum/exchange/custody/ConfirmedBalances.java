@@ -30,11 +30,12 @@ final class ConfirmedBalances {
     /** Early readings by deposit id, oldest first. */
     private final Map<String, Reading> readings = new LinkedHashMap<>();
 
-    /** The lowest balance that any node reports after a block. */
+    /** The lowest balance that any node reports as of the block at {@code height}. */
     record Balance(long height, BigInteger units) {}
 
     /**
-     * An early reading. {@code isAwaited} means that the nodes lack confirmed state, so only this reading can be used.
+     * A balance read before its block was confirmed. {@code isAwaited} is true if the nodes have pruned the state of
+     * confirmed blocks, so that the deposit must wait for this reading's block to be confirmed.
      */
     private record Reading(Balance balance, String blockHash, boolean isAwaited) {}
 
@@ -68,7 +69,8 @@ final class ConfirmedBalances {
         if (isPending && early.isAwaited()) {
             return Optional.empty();
         }
-        // The deposit's own block best separates it from later deposits. A retry uses a later block, to see changes.
+        // Prefer the balance at the deposit's own block, which excludes later deposits. A held deposit is rechecked at
+        // a later block, because the balance may have changed.
         Optional<Balance> balance = deposit.hold() == null ? ifKept(deposit, deposit.height()) : Optional.empty();
         if (balance.isEmpty() && early != null && !isPending && isValid(early, deposit)) {
             balance = Optional.of(early.balance());
@@ -96,7 +98,8 @@ final class ConfirmedBalances {
         try {
             return Optional.of(at(deposit, height));
         } catch (final NodeException ex) {
-            // Clients and providers refuse old state in many ways, also with an HTTP error or an empty result.
+            // Nodes report pruned state in many ways, including HTTP errors and empty results, so only timeouts and
+            // rate limits are treated as failures.
             if (ex.kind() == NodeException.Kind.TIMEOUT || ex.kind() == NodeException.Kind.RATE_LIMITED) {
                 throw ex;
             }

@@ -67,7 +67,10 @@ public final class CustodyContext {
         sealKey = adapterKey.sign("key of deposit seals".getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Without the adapter's key, seals last only as long as this process. */
+    /**
+     * Returns the key for deposit seals. If none was derived from the adapter's key, a random key is used, and seals
+     * are valid only until this process ends.
+     */
     synchronized byte[] sealKey() {
         if (sealKey == null) {
             sealWith(Ed25519Key.generate());

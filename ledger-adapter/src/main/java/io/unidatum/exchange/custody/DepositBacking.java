@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Measures a reported deposit against its address's balance on an EVM network. Neither traces nor third-party events
- * can raise the result: it follows from balances and from the exchange's own transactions.
+ * Determines how much of a reported deposit is backed by its address's balance on an EVM network. The backing is
+ * computed only from balances and the exchange's own transactions, so false traces or token events cannot inflate it.
  */
 final class DepositBacking {
     private final NetworkSession session;
@@ -24,7 +24,7 @@ final class DepositBacking {
      * The on-chain funds that back a deposit.
      *
      * @param units the backed amount, at most the reported amount.
-     * @param blocker why they cannot be moved; null if they can.
+     * @param blocker the reason why the funds cannot be moved, or null if they can.
      */
     record Backing(BigInteger units, String blocker) {}
 
@@ -48,7 +48,8 @@ final class DepositBacking {
         final ConfirmedBalances.Balance confirmed = found.get();
         final BigInteger share = share(deposit, asset, confirmed, inFlight);
 
-        // Since then, later deposits may have been credited, and a token may have been rebased or confiscated.
+        // Check the balance at the tip too. Since the confirmed block, other deposits may have been credited, and
+        // tokens may have been rebased or confiscated.
         final BigInteger balance = confirmed.height() == head.height()
                 ? confirmed.units()
                 : balances.at(deposit, head.height()).units();
@@ -92,7 +93,8 @@ final class DepositBacking {
             return null;
         }
         final List<String> wallets = session.own().wallets();
-        // With manual payouts there is no hot wallet. There is no account 0, so that address is ours and unused.
+        // With manual payouts there is no hot wallet, so simulate a transfer to the deposit address of account 0. That
+        // account does not exist, so the address is ours and unused.
         final String recipient =
                 wallets.isEmpty() ? session.own().deposit(0) : wallets.get((int) (deposit.account() % wallets.size()));
         final List<Optional<String>> obstacles = AsyncRequest.each(

@@ -20,7 +20,10 @@ final class DepositRecords {
     /** Arrivals below the minimum deposit divided by this number are ignored, so that dust cannot flood the table. */
     private static final int DUST_DIVISOR = 100;
 
-    /** A credited deposit that reappears with the same amount after a reorg is due until it is found in the ledger. */
+    /**
+     * Inserts or updates a deposit. If a credited deposit was lost in a reorg and reappears with the same amount, it
+     * returns to the state {@code due} until its credit is found in the ledger.
+     */
     private static final String FOUND = """
             INSERT INTO network_deposits AS d (deposit_id, network, transaction_id, address, account_id, asset, units,
               amount, is_mined, block_height, state, reason) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?::bigint, ?, ?)

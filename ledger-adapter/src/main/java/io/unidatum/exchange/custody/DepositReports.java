@@ -28,7 +28,8 @@ final class DepositReports {
         }
         final Predicate<Block> hasIt = block -> block.arrivals().contains(deposit);
         try {
-            // Tracing a transaction that was set aside can take a minute, and is retried in the background.
+            // Do not trace a transaction that was set aside. That can take a minute, and is already retried in the
+            // background.
             return nodes.confirm(height, true, hasIt)
                     || session.settings().hasTraces()
                             && !DoubtRecords.contains(session, height, deposit.transaction())

@@ -12,8 +12,9 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * Authenticates the rows of deposits that a node has reported. Operators can release a deposit that the nodes no longer
- * confirm, and their decision is a row too: without a seal, write access to PostgreSQL would be enough to create money.
+ * Authenticates the database rows of deposits that a node has reported. Operators can release a deposit that the nodes
+ * no longer confirm, and their decision is also stored in PostgreSQL. Without a seal, write access to the database
+ * would therefore be enough to create money.
  */
 final class DepositSeals {
     private static final String SEAL = "UPDATE network_deposits SET seal = ? WHERE deposit_id = ? AND units = ?";

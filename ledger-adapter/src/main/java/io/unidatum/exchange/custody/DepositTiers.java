@@ -13,7 +13,10 @@ final class DepositTiers {
     private static final String TOGETHER = "together with other recent deposits, it needs more confirmations";
     private static final String SEEN = OpenDeposit.SELECT + "AND d.state = 'seen' ORDER BY d.block_height";
 
-    /** Sub-accounts cost nothing, so a firm's accounts count as one. */
+    /**
+     * Sums recent deposits across all accounts of a firm, because a customer could otherwise split a deposit among
+     * sub-accounts at no cost.
+     */
     private static final String RECENT = """
             SELECT coalesce(sum(d.amount), 0) >= t.threshold
             FROM (SELECT ?::text AS network, ?::bigint AS threshold) t

@@ -32,7 +32,7 @@ final class DepositVerifier {
      *
      * @param missing the reported units that the chain does not back.
      * @param reason why the deposit is held, for the customer; null if the other units may be credited.
-     * @param detail for operators.
+     * @param detail the explanation for operators.
      */
     record Verdict(BigInteger missing, String reason, String detail) {
         boolean isDoubtful() {
@@ -101,7 +101,7 @@ final class DepositVerifier {
             final OpenDeposit deposit, final NetworkAsset asset, final DepositBacking.Backing found) {
         final BigInteger missing = deposit.units().subtract(found.units());
         final long amount = asset.amount(found.units()).orElse(0L);
-        // A credit is final, so it must not be less than the operators were shown.
+        // A credit is final, so a release applies only if the backed amount is at least what the operators were shown.
         final boolean isReleased =
                 deposit.hold() == State.RELEASED && amount > 0 && missing.compareTo(deposit.missing()) <= 0;
         if (amount < deposit.amountIn(asset) && !isReleased) {

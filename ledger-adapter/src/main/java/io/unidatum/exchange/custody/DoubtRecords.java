@@ -38,7 +38,7 @@ final class DoubtRecords {
     /**
      * Replaces the list of a block's transactions that are set aside.
      *
-     * @param doubts reasons by transaction.
+     * @param doubts the reason why each transaction was set aside, by transaction id.
      */
     static void record(
             final Connection connection, final String network, final Block block, final Map<String, String> doubts)

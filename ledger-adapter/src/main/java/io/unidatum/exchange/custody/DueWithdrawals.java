@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /** Selects the withdrawals that a network must pay. A delayed withdrawal does not block others. Not thread safe. */
 final class DueWithdrawals {
-    /** A held withdrawal waits one round longer after each attempt, up to this many. */
+    /** The retry delay of a held withdrawal grows by one round after each attempt, up to this number of rounds. */
     private static final int MAX_HELD_ROUNDS = 30;
 
     private static final String UNPAID = """

@@ -130,8 +130,9 @@ final class EthereumTrial {
     }
 
     /**
-     * An address without code that sends nothing must gain at least the reported amount. The last arrivals are sampled
-     * too, since validators' withdrawals are there.
+     * Checks a sample of a block's reported transfers against balances. An address that is not a contract and sent
+     * nothing must have gained at least the reported amount. The sample includes the end of the block, where
+     * validators' withdrawals are listed.
      */
     private void compareWithBalances(final Block block) throws NodeException {
         final NetworkAsset coin = settings.coin();
@@ -168,7 +169,8 @@ final class EthereumTrial {
                     Verdict.OK,
                     transactions + " transactions were understood" + (isTraced() ? " with their traces" : ""));
         } else {
-            // Failed transactions need no trace, so even a useless tracer does not leave all of them in doubt.
+            // Fail if more than a quarter were set aside. Even a broken tracer does not affect all transactions,
+            // because failed ones need no trace.
             report(
                     4 * setAside > transactions ? Verdict.FAILED : Verdict.BEWARE,
                     setAside + " of " + transactions + " transactions would be set aside, such as "

@@ -63,7 +63,7 @@ final class FlowRecords {
     /**
      * Adds the changes that affect the exchange's addresses.
      *
-     * @param accounts by deposit address.
+     * @param accounts the account id of each deposit address.
      */
     void add(final List<Change> changes, final Map<String, Long> accounts) {
         final List<String> wallets = session.own().all();

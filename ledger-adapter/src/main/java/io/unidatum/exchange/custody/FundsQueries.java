@@ -84,8 +84,9 @@ final class FundsQueries {
             ORDER BY account_id DESC, withdrawal_id DESC LIMIT ?""";
 
     /**
-     * Reads a page for each state and asset that matches. Only other tables tell pending from sent, so all open
-     * withdrawals are candidates. NULLS LAST selects the index withdrawals_account_state.
+     * Reads one page of withdrawals for each matching state and asset. Open withdrawals are read without a limit,
+     * because this table does not distinguish pending from sent. NULLS LAST makes the planner use the index
+     * withdrawals_account_state.
      */
     private static final String FILTERED = """
             SELECT w.* FROM (VALUES (1, '{pending,sent}'::text[]), (2, '{completed}'), (3, '{failed}')) s (state, names)
@@ -226,8 +227,8 @@ final class FundsQueries {
      *
      * @param after only ids above this one.
      * @param before only ids below this one.
-     * @param asset by name; null for all.
-     * @param status null for all.
+     * @param asset the asset's name, or null for all assets.
+     * @param status the required status, or null for any status.
      */
     record WithdrawalFilter(long account, long after, long before, String asset, String status, int limit) {}
 }

@@ -30,7 +30,10 @@ final class HotWallets implements Wallets {
     /** The maximum number of withdrawals per step, so that deposit processing is not delayed for long. */
     private static final int PAGE = 16;
 
-    /** This many of an account's payouts can fail before {@link FailedPayouts} sees the first. */
+    /**
+     * The maximum number of unmined payouts per account. It bounds how many can fail before {@link FailedPayouts} sees
+     * the first failure.
+     */
     private static final int MAX_IN_FLIGHT = 8;
 
     private static final int MAX_FILLED = 16;
@@ -110,7 +113,7 @@ final class HotWallets implements Wallets {
         if (offered.covers(now)
                 && (cause == Cause.REJECTED
                         || cause == Cause.OVERDUE && payment.nonce() > nonce(payment.wallet(), head))) {
-            // The price is not the cause of the delay.
+            // The offered gas price is still sufficient, so raising it would not help.
             return null;
         }
         final Price affordable = now.within(settings.feeLimitUnits());
@@ -208,7 +211,10 @@ final class HotWallets implements Wallets {
         }
     }
 
-    /** The price from the first node that has one. The failure is a refusal only if every node refuses. */
+    /**
+     * Returns a payout's gas price from the first node that can estimate it. If none can, the exception is a refusal
+     * only if every node refused.
+     */
     private Price payoutPrice(final String sender, final Due withdrawal) throws NodeException {
         NodeException failure = null;
         for (final EthereumPayments each : nodes) {
@@ -229,7 +235,7 @@ final class HotWallets implements Wallets {
         return price.total().compareTo(settings.feeLimitUnits()) > 0;
     }
 
-    /** The first of {@link #payers}; -1 if there is none. */
+    /** Returns the first wallet from {@link #payers}, or -1 if no wallet can pay. */
     private int choose(final NetworkAsset asset, final BigInteger units, final Head head) throws NodeException {
         return payers(asset, units, head).stream().findFirst().orElse(-1);
     }

@@ -8,7 +8,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Skips an item for a while after its request fails, so that it does not block later items. Not thread safe. */
 final class ItemFailures {
-    /** Must exceed one, or a failing item that is tried once per round would never be skipped. */
+    /**
+     * The number of rounds for which a failed item is skipped. It must exceed one, or an item that is tried once per
+     * round would never be skipped.
+     */
     private static final int PAUSE_ROUNDS = 2;
 
     private final NetworkSession session;

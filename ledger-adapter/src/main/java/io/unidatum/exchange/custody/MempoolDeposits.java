@@ -44,7 +44,7 @@ final class MempoolDeposits {
     private final NetworkSession session;
     private final Deque<String> unread = new ArrayDeque<>();
 
-    /** The first 8 bytes of the ids that were in the pool. */
+    /** The first 8 bytes of each transaction id already seen in the mempool. */
     private LongHashSet known = new LongHashSet();
 
     private long nextMs = Long.MIN_VALUE;
@@ -62,7 +62,7 @@ final class MempoolDeposits {
             }
             readSome();
         } catch (final NodeException ex) {
-            // Some providers do not serve the pool. Nothing is credited from it, so nothing else needs to wait.
+            // Some providers do not expose the mempool. Credits do not depend on it, so log the failure and continue.
             LOGGER.warn("event=pool_unavailable network={} message=\"{}\"", session.name(), ex.getMessage());
         }
     }

@@ -16,13 +16,16 @@ import java.util.concurrent.TimeUnit;
  * before it is shown or credited, so write access to PostgreSQL cannot redirect a deposit. Thread safe.
  */
 final class NetworkAddresses {
-    /** The row is corrected immediately, so the alarm is kept long enough for an alert to fire. */
+    /**
+     * How long the alarm about a wrong row stays active. The row is corrected immediately, so the alarm must outlast it
+     * for monitoring to notice.
+     */
     private static final long ALARM_MS = TimeUnit.MINUTES.toMillis(15);
 
     /** The number of accounts that one call of {@link #complete} looks at. */
     private static final int WINDOW = 10_000;
 
-    /** The number of addresses that one such call derives. */
+    /** The maximum number of addresses that one call of {@code complete} derives. */
     private static final int MAX_DERIVED = 500;
 
     private static final String RECORD = """

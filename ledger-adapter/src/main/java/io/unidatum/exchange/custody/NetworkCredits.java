@@ -35,7 +35,7 @@ final class NetworkCredits {
     private static final Logger LOGGER = LoggerFactory.getLogger(NetworkCredits.class);
     private static final String LOST = "lost";
 
-    /** Payouts share the thread, so a step takes up no further deposit after this time. */
+    /** A step stops processing deposits after this time, because payouts run on the same thread. */
     private static final long MAX_STEP_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** Held deposits come last, so that they cannot delay the others. */
@@ -176,7 +176,8 @@ final class NetworkCredits {
             return 0;
         }
         if (!inFlight.containsKey(deposit.id())) {
-            // This precedes the operator's checks, so that they see the true amount, and is repeated after them.
+            // Verify the deposit before screening, so that the operator's program sees the true amount. It is verified
+            // again once the program has responded.
             final Optional<BigInteger> units = verify(deposit, asset, head, nowMs);
             if (units.isEmpty()) {
                 return 0;

@@ -103,7 +103,8 @@ final class NetworkPayouts {
                             + " signs with the vault's keys, or earlier blocks have to be read");
             return;
         }
-        // A replacement would omit all ended withdrawals, including those that this payment completed before a reorg.
+        // Do not replace a payment that completed a withdrawal before a reorg. A replacement omits all ended
+        // withdrawals, so that one would never be paid.
         final boolean isBooked = ends.isBooked(payment);
         final boolean isUrgent = !isBooked
                 && payment.outputs().stream()

@@ -30,7 +30,7 @@ final class Nodes {
     private final List<EthereumBalances> balances;
     private final Map<Long, List<Optional<String>>> hashes = new HashMap<>();
 
-    /** The hash of the block in which all nodes have reported a deposit, the oldest first. */
+    /** Maps each deposit that all nodes have reported to the hash of its block, oldest first. */
     private final Map<Arrival, String> agreed = new LinkedHashMap<>();
 
     private final Map<List<Object>, List<Block>> read = new HashMap<>();
@@ -69,7 +69,10 @@ final class Nodes {
         return AsyncRequest.each(balances, node -> node.at(address, asset, height));
     }
 
-    /** Consecutive blocks that all nodes have, each in every node's version. May be called from any thread. */
+    /**
+     * Reads consecutive blocks that all nodes have, and returns every node's version of each. May be called from any
+     * thread.
+     */
     List<List<Block>> run(final long from, final int maximum) throws NodeException {
         final List<List<Block>> byNode = AsyncRequest.each(all, node -> node.blocks(from, maximum));
         return IntStream.range(0, byNode.stream().mapToInt(List::size).min().orElseThrow())
@@ -78,7 +81,10 @@ final class Nodes {
                 .toList();
     }
 
-    /** Remembers a deposit that all nodes have reported: once it is confirmed, they may have pruned its trace. */
+    /**
+     * Remembers a deposit that all nodes have reported, because they may have pruned its trace by the time it is
+     * confirmed.
+     */
     void onAgreed(final Arrival deposit, final String blockHash) {
         agreed.put(deposit, blockHash);
         if (agreed.size() > MAX_AGREED) {

@@ -11,10 +11,10 @@ import java.sql.SQLException;
 /**
  * A recorded deposit that is not credited yet.
  *
- * @param amount as reported, in units of 10<sup>-8</sup>.
+ * @param amount the reported amount, in units of 10<sup>-8</sup>.
  * @param decision the result of the operator's checks; null until they respond.
  * @param missing the units that the balance did not back at the last check.
- * @param hold null if it is not held.
+ * @param hold the state of the deposit's hold, or null if it is not held.
  */
 record OpenDeposit(
         String id,

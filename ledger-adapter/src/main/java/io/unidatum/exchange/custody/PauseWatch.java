@@ -27,7 +27,7 @@ final class PauseWatch implements Agent {
         intervalNs = TimeUnit.MILLISECONDS.toNanos(intervalMs);
     }
 
-    /** Returns custody's health as far as the pauses determine it. Thread safe. */
+    /** Returns a health report that is degraded if withdrawals of any asset are paused. Thread safe. */
     CustodyHealth health() {
         final List<Pause> known = pauses;
         if (known == null) {
@@ -47,7 +47,8 @@ final class PauseWatch implements Agent {
             try {
                 pauses = database.transact(WithdrawalPauses::open);
             } catch (final SQLException ex) {
-                // The last result stays, so that an outage does not end the alert. The ledger reports the outage.
+                // Keep the last result, so that a database outage does not clear the alert. The ledger reports the
+                // outage itself.
                 LOGGER.debug("event=pauses_not_read reason=\"{}\"", ex.getMessage());
             }
         }

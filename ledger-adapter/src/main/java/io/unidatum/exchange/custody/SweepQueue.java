@@ -10,13 +10,16 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Lists the deposit addresses that are worth sweeping, a page at a time. The exchange pays for sweeps and customers
- * choose their deposits, so small ones stay until they add up or a withdrawal needs them. Not thread safe.
+ * Lists the deposit addresses that are worth sweeping, a page at a time. The exchange pays the fee for each sweep, so
+ * small deposits are left in place until they add up or a withdrawal needs them. Not thread safe.
  */
 final class SweepQueue {
     private static final int PAGE = 8;
 
-    /** A token's default {@code sweep_minimum}, in minimum deposits: its sweep takes two transactions. */
+    /**
+     * A token's default {@code sweep_minimum}, as a multiple of its minimum deposit. It is high because a token sweep
+     * takes two transactions: the gas funding and the transfer.
+     */
     private static final BigDecimal TOKEN_MINIMUMS = BigDecimal.valueOf(20);
 
     /**
@@ -41,7 +44,10 @@ final class SweepQueue {
 
     private static final Unswept FIRST = new Unswept(0, "", BigInteger.ZERO, false);
 
-    /** The rounds after which a need expires. Withdrawals renew it every round, but on a different schedule. */
+    /**
+     * The number of rounds after which a recorded shortfall expires. A waiting withdrawal renews it once per round, but
+     * not in step with this queue.
+     */
     private static final int NEED_ROUNDS = 3;
 
     private final NetworkSession session;

@@ -8,7 +8,7 @@ import java.util.List;
  * @param trades the number of DEC trades covered.
  * @param root their Merkle root; null if there are none.
  * @param oldestTradeMs the time of the earliest trade; 0 if there are none.
- * @param transfers to post; empty if everything netted out.
+ * @param transfers the transfers to post; empty if everything netted out.
  */
 record Batch(
         long id,

@@ -14,7 +14,10 @@ final class BatchRecords {
               merkle_root, transfers, amount, state, created_at, finished_at, oldest_trade_at)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
-    /** Does not filter transfers by state: PostgreSQL would assume the index of open ones is empty, and scan it. */
+    /**
+     * The query deliberately does not filter transfers by state. With such a filter, PostgreSQL would assume that the
+     * index of open transfers is empty, and scan all of it.
+     */
     private static final String ADVANCE = """
             UPDATE settlement_batches b SET
               state = CASE WHEN t.is_open THEN 'pending' WHEN t.has_failed THEN 'failed' ELSE 'confirmed' END,

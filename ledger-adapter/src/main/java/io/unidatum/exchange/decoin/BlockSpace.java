@@ -103,7 +103,8 @@ final class BlockSpace {
     }
 
     /**
-     * Returns the limit for an indivisible transfer, in base units. It may fill the block if no other of ours is open.
+     * Returns the maximum amount of a transfer that cannot be split, in base units. It may fill the block if the
+     * exchange has no other open transfer.
      */
     long forOneTransfer() {
         return book.openCount() == 0 ? Math.max(0, free() - othersPending) : forTransfers();

@@ -88,7 +88,7 @@ record Bookings(List<Credit> credits, List<End> ends) {
      * A credited deposit.
      *
      * @param address the deposit address that holds it.
-     * @param amount base units.
+     * @param amount the amount in base units.
      */
     record Credit(long account, String address, long amount) {}
 

@@ -10,7 +10,7 @@ public interface CrashPoints<S extends Enum<S>> {
     /** Called at each step; may throw to simulate a crash. */
     void at(S step);
 
-    /** Does nothing. */
+    /** Returns hooks that do nothing. */
     static <S extends Enum<S>> CrashPoints<S> none() {
         return step -> {};
     }

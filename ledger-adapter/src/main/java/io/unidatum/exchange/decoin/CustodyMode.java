@@ -15,9 +15,9 @@ public enum CustodyMode {
     }
 
     /**
-     * Reads a mode.
+     * Parses a custody mode.
      *
-     * @param code as {@link #code} gives it.
+     * @param code the name returned by {@link #code}.
      * @throws IllegalArgumentException if there is no such mode.
      */
     public static CustodyMode of(final String code) {

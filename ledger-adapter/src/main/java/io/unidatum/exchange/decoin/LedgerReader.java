@@ -75,7 +75,7 @@ final class LedgerReader {
      * Passes DEC trades to the listener in id order. A trade's text is its id, instrument, price, quantity, taker's
      * side, maker's and taker's account and journal sequence, as decimal numbers separated by {@code |}.
      *
-     * @return id of the last one, or the given one if there is none.
+     * @return the id of the last trade, or {@code afterTradeId} if there were no trades.
      */
     static long trades(
             final Connection connection, final long afterTradeId, final long upToTradeId, final TradeListener listener)

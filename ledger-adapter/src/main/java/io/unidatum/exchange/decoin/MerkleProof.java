@@ -19,7 +19,7 @@ public final class MerkleProof {
         return digest.digest(trade.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** The siblings on the way from a leaf, counted from 0, up to the root. */
+    /** Returns the sibling hashes on the path from a leaf to the root. The leaf's index is zero-based. */
     public static List<byte[]> path(final List<byte[]> leaves, final int index) {
         final List<byte[]> path = new ArrayList<>();
         collect(leaves, index, path);

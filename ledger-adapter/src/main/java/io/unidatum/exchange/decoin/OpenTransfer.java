@@ -5,9 +5,9 @@ import java.util.Locale;
 /** A recorded transfer that is neither confirmed nor failed. Confined to the settlement thread. */
 final class OpenTransfer {
     enum Kind {
-        /** Part of a netting window's batch. */
+        /** A transfer in a netting window's batch. */
         SETTLEMENT,
-        /** From a deposit address into its custody wallet. */
+        /** A transfer from a deposit address into its custody wallet. */
         SWEEP,
         /** A withdrawal's payment to an external address. */
         PAYOUT,
@@ -59,7 +59,7 @@ final class OpenTransfer {
         this(Kind.SETTLEMENT, id, batchId, sender, recipient, amount, nonce, txId, body, state, acceptedAtMs, 0, 0);
     }
 
-    /** A transfer of any kind; {@code batchId} and {@code withdrawalId} are 0 where there is none. */
+    /** Creates a transfer of any kind. {@code batchId} and {@code withdrawalId} are 0 if they do not apply. */
     OpenTransfer(
             final Kind kind,
             final long id,
@@ -128,7 +128,7 @@ final class OpenTransfer {
         return amount + networkFee;
     }
 
-    /** The withdrawal that a payout is for, else 0. */
+    /** Returns the id of the withdrawal that this transfer pays, or 0 if it is not a payout. */
     long withdrawalId() {
         return withdrawalId;
     }

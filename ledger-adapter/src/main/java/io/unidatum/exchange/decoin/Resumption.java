@@ -56,7 +56,7 @@ record Resumption(DecoinNodeClient client, Database database, Control control, W
 
     /**
      * Classifies the open transfers that the node lacks. They are posted again, unless the node has a later nonce from
-     * the same sender, in which case posting would jam it.
+     * the same sender, in which case posting would jam the node.
      */
     private void sort(final List<OpenTransfer> again, final List<OpenTransfer> lost) {
         final Set<Wallet> later = new HashSet<>();

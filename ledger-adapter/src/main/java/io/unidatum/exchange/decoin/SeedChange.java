@@ -53,7 +53,10 @@ final class SeedChange {
         this.keys = keys;
     }
 
-    /** Draining starts only once the transit wallet is on the current seed. It may remain from an earlier migration. */
+    /**
+     * Returns the current phase. Retired wallets are drained only once the transit wallet uses the current seed,
+     * because it may still have its address from an earlier migration.
+     */
     static Phase phase(final WalletBook book) {
         return book.oldWallets() > 0 && !book.wallet(WalletLayout.TRANSIT).isOld() ? Phase.MOVING : Phase.REST;
     }

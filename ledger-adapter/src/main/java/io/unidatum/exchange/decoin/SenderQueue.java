@@ -62,7 +62,7 @@ final class SenderQueue {
         this.sender = sender;
     }
 
-    /** Queues a transfer that is in the records and was never posted; its nonce is above those before it. */
+    /** Queues a recorded transfer that has never been posted. Its nonce must be higher than those already queued. */
     void add(final OpenTransfer transfer) {
         if (queue.isEmpty()) {
             reset(false);
@@ -88,10 +88,7 @@ final class SenderQueue {
         doubtPeriodStartMs = nowMs;
     }
 
-    /**
-     * The wallet id of the deposit address that the queue is for; empty if it is for another wallet. Deposit addresses
-     * are many, and rarely send.
-     */
+    /** Returns the sender's wallet id if the sender is a deposit address, and otherwise empty. */
     Optional<Integer> deposit() {
         return sender != null && sender.isDeposit() ? Optional.of(sender.id()) : Optional.empty();
     }
@@ -260,7 +257,7 @@ final class SenderQueue {
         uncovered++;
         if (uncovered >= MAX_UNCOVERED && sender.isOld()) {
             // The retired seed may have been stolen, so fail this transfer and let other wallets pay. Treat it as
-            // refused, which looks it up first, so that nothing is paid twice.
+            // refused: a refused transfer is looked up before it is failed, so nothing is paid twice.
             inDoubt = true;
             refusal = "its wallet " + what;
         } else if (uncovered >= MAX_UNCOVERED) {

@@ -54,7 +54,8 @@ public final class SettlementAgent implements Agent {
     /**
      * Creates the agent without connecting.
      *
-     * @param dataSource of the migrated database; one connection is kept, others are borrowed for a transaction each.
+     * @param dataSource the migrated database. The agent keeps one connection open, and borrows another for each
+     *     transaction.
      * @param terms the adapter's terms. Nothing is written or posted without a current term.
      */
     public SettlementAgent(final SettlementContext context, final DataSource dataSource, final Terms terms) {

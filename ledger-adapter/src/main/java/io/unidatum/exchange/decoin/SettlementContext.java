@@ -43,7 +43,7 @@ public final class SettlementContext {
             text = "Number of pooled custody wallets. Cannot be changed once the exchange has settled")
     public int custodyWallets = 8;
 
-    /** The clearing wallets' float covers funds that are not yet confirmed. */
+    /** Clearing wallets advance DEC to custody wallets whose incoming funds are not yet confirmed. */
     @Setting(
             name = "CLEARING_WALLETS",
             max = 256,
@@ -67,7 +67,7 @@ public final class SettlementContext {
                     + "of its validator allows")
     public Long blockCap;
 
-    /** Without this, as in production, a shortage raises an alert. */
+    /** If this is disabled, as in production, a shortage of DEC raises an alert instead. */
     @Setting(
             name = "DECOIN_DEVELOPMENT_FUNDING",
             text = "Development only: missing DEC is created on the node by unsigned transfers. `run` switches it on "

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Merkle tree hash of RFC 6962 over a batch's trades, built leaf by leaf in logarithmic memory: a leaf is SHA-256 of a
- * zero byte and the trade's text, a node SHA-256 of a one byte and its two children.
+ * Computes the RFC 6962 Merkle tree hash of a batch's trades incrementally, in logarithmic memory. A leaf's hash is the
+ * SHA-256 of the byte 0x00 and the trade's text. An inner node's hash is the SHA-256 of the byte 0x01 and its two
+ * children's hashes.
  */
 final class TradeMerkleTree {
 

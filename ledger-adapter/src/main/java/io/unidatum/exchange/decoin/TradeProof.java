@@ -12,9 +12,9 @@ import java.util.List;
  * @param state unsettled (in no batch yet), netted (its batch needed no transfers), or the batch's state: prepared,
  *     pending, confirmed or failed (a later batch makes up for the failed transfer).
  * @param batchId the batch's id. This and all later fields are null while the trade is unsettled.
- * @param merkleRoot hex.
+ * @param merkleRoot the batch's Merkle root, in hex.
  * @param leafIndex the trade's zero-based index in the batch.
- * @param path siblings on the way to the root, hex, the lowest first.
+ * @param path the sibling hashes from the leaf up to the root, in hex.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -69,8 +69,8 @@ public record TradeProof(
     /**
      * A transfer of the batch.
      *
-     * @param sender address; "system" for development funding.
-     * @param amount DEC, decimal.
+     * @param sender the sending address, or "system" for development funding.
+     * @param amount the amount in DEC, as a decimal string.
      * @param state prepared, pending, stuck, confirmed or failed.
      * @param blockHeight the height of its block; null until it is confirmed.
      */

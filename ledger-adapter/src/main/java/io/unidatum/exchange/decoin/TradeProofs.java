@@ -34,7 +34,10 @@ final class TradeProofs implements JsonEndpoint {
             + " JOIN settlement_wallets r ON r.wallet_id = t.recipient_wallet"
             + " WHERE t.batch_id = ? ORDER BY t.transfer_id";
 
-    /** A proof needs all trades of its batch, which may begin or end in another period. */
+    /**
+     * Tests whether any trade in a trade's batch is archived. A proof needs the whole batch, which can span archive
+     * periods.
+     */
     private static final String IS_ARCHIVED = """
             SELECT EXISTS (
               SELECT FROM (SELECT ?::bigint AS id) trade

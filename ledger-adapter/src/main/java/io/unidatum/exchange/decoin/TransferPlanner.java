@@ -33,7 +33,7 @@ final class TransferPlanner {
      * @param clearingTarget the target total of the clearing wallets, in base units.
      * @param budget the maximum total to move, in base units.
      * @param funding whether missing DEC may be created.
-     * @return transfers; each sender's sum is within what it may spend, and all together within the budget.
+     * @return the transfers. No sender exceeds its spendable balance, and the total does not exceed the budget.
      */
     static List<Move> plan(
             final List<Position> positions, final long clearingTarget, final long budget, final boolean funding) {
@@ -128,7 +128,7 @@ final class TransferPlanner {
     /** A wallet's target and projected balance, in base units. {@code spendable} is its confirmed, unspent part. */
     record Position(int walletId, boolean clearing, long target, long have, long spendable) {}
 
-    /** A transfer to make, in base units, from a wallet's id or {@link #SYSTEM}. */
+    /** A planned transfer. {@code from} is a wallet id or {@link #SYSTEM}, and the amount is in base units. */
     record Move(int from, int to, long amount) {}
 
     private static final class Slot {

@@ -76,7 +76,7 @@ final class TransferRecords {
         return transfers.stream().map(value).toArray(constructor);
     }
 
-    /** Records a transfer; {@code recipientAddress} is that of a payout, else null. */
+    /** Records a transfer. {@code recipientAddress} is the destination of a payout, and null for other transfers. */
     static void insert(
             final Connection connection,
             final int chain,

@@ -56,10 +56,11 @@ public interface TransferService {
     long notBeforeMs();
 
     /**
-     * A wallet that can pay now: the account's own, if its confirmed balance covers the amount; else another one.
+     * Selects a wallet that can pay now, preferring the account's custody wallet if its confirmed balance is
+     * sufficient.
      *
-     * @param spend amount and network fee, base units.
-     * @return its id; empty if none can.
+     * @param spend the amount plus the network fee, in base units.
+     * @return the wallet's id, or empty if no wallet can pay.
      */
     OptionalInt payer(long account, long spend);
 

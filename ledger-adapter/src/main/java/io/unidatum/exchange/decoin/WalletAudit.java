@@ -38,7 +38,7 @@ final class WalletAudit {
 
     private static final int MAX_CONCURRENT_REQUESTS = 32;
 
-    /** The number of inactive wallets in each round after the initial audit. */
+    /** After the initial audit, each round checks this many wallets in rotation, in addition to the active ones. */
     private static final int WALLETS_PER_ROUND = 2_048;
 
     /** Mismatches are tolerated for a few rounds, while a previous process's transfers are looked up by id. */

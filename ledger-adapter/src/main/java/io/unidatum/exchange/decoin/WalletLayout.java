@@ -46,8 +46,8 @@ record WalletLayout(CustodyMode mode, int wallets) {
     }
 
     /**
-     * The id of the one wallet that holds what is paid to an account; for the clearing account, that of a clearing
-     * wallet.
+     * Returns the id of the wallet that receives an account's funds. For the clearing account, this is the first
+     * clearing wallet.
      */
     int custodianOf(final long account) {
         final int id = walletOf(account);

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Settings of a REST or WebSocket server.
  *
- * @param port to bind, 0 for any.
+ * @param port the port to bind, or 0 for an ephemeral port.
  * @param origins the allowed CORS origins.
  * @param simulatedTraders whether clients are told that the markets are simulated.
  */

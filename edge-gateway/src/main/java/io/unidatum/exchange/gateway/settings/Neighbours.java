@@ -14,7 +14,7 @@ public final class Neighbours {
     /** The address at which the md-publisher reaches this machine. */
     public String feedLocalHost = "127.0.0.1";
 
-    /** The JDBC URL of PostgreSQL, which has the history of old orders; empty for no history. */
+    /** The JDBC URL of the PostgreSQL database with the order history. An empty string disables history. */
     public String postgresUrl = "";
 
     public String postgresUser = "";
@@ -24,10 +24,10 @@ public final class Neighbours {
     /** The Redis address probed for {@code /health}; null disables the probe. */
     public RedisAddress redis;
 
-    /** The status URLs of the md-publishers, http://host:9051/health; empty if they are not watched. */
+    /** The status URLs of the md-publishers, such as http://host:9051/health; empty if they are not watched. */
     public List<String> marketDataStatusUrls = List.of();
 
-    /** The status URLs of the ledger-adapters, http://host:9061/health; empty if they are not watched. */
+    /** The status URLs of the ledger-adapters, such as http://host:9061/health; empty if they are not watched. */
     public List<String> ledgerStatusUrls = List.of();
 
     /** The host:port of each accounts service instance. An empty list disables browser login. */

@@ -28,7 +28,7 @@ final class LiabilitiesBuilder {
             FROM balances b WHERE (b.asset_id, b.account_id) > (?, ?) AND b.asset_id <= ?
             ORDER BY b.asset_id, b.account_id LIMIT ?""";
 
-    /** The peak heap use per balance: the published trees, the new trees and their input. */
+    /** The peak heap use per balance in bytes, including the published trees, the new trees and their input. */
     private static final int HEAP_PER_BALANCE = 144;
 
     private static final long HEAP_FOR_LEDGER = 64L << 20;

@@ -123,7 +123,8 @@ public final class Proofs implements LedgerCompanion {
         if (term != null && beganNs - dueNs >= 0) {
             final long pauseNs = publish(beganNs) ? context.interval.toNanos() : retryNs;
             retryNs = problem.isEmpty() ? TICK_NS : Math.min(2 * retryNs, context.interval.toNanos());
-            // However short the interval, this takes at most half a core.
+            // Wait at least as long as publishing took, so that it uses at most half a core however short the interval
+            // is.
             dueNs = beganNs + Math.max(pauseNs - TICK_NS / 2, 2 * (System.nanoTime() - beganNs));
         }
     }

@@ -42,11 +42,11 @@ final class Publisher {
 
     private static final int SLICE_ROWS = 20_000;
 
-    /** An older build is abandoned, since the vault signs only for the last five minutes. */
+    /** A build older than this is abandoned, because the vault signs only statements from the last five minutes. */
     private static final Duration MAX_BUILD_AGE = Duration.ofMinutes(2);
 
     private final ProofContext context;
-    /** Unfenced, so that a long read does not delay another adapter's promotion. */
+    /** Reads are not fenced by the adapter's term, so that a long read does not delay another adapter's promotion. */
     private final Database reading;
 
     private final Database writing;
@@ -97,7 +97,8 @@ final class Publisher {
             builder = new LiabilitiesBuilder(reading, SLICE_ROWS);
         }
         if (builder.sequence() != liabilities.sequence()) {
-            // If these trees were never signed, they must not stay in memory beside the published and the new ones.
+            // Release the previous trees first. If they were never published, three sets of trees would otherwise be in
+            // memory at once.
             liabilities = Liabilities.NONE;
             liabilities = builder.build();
         }
@@ -153,7 +154,10 @@ final class Publisher {
         return new Signatures(key, HEX.formatHex(signature), Collections.nCopies(holders.size(), null));
     }
 
-    /** Signs the reserves message, which is not JSON and so cannot be a transfer. Retired wallets stay unsigned. */
+    /**
+     * Signs the reserves message with a DeCoin wallet's key. The message is not JSON, so the signature cannot be reused
+     * for a transfer. Wallets of a retired seed are listed without a signature.
+     */
     private Map<String, Object> signedOnDecoin(final Reserve reserve, final String statement) {
         final byte[] key = decoin.publicKey(reserve.decoinKey());
         if (!DecoinAddress.of(key).equals(reserve.holder().address())) {

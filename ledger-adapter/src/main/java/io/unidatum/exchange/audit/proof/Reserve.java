@@ -49,7 +49,7 @@ record Reserve(Holder holder, String asset, BigDecimal amount, long height, KeyP
                 MAX_ADDRESSES));
     }
 
-    /** Includes deposit addresses, since Bitcoin deposits are not swept. */
+    /** Reads the reserves on Bitcoin. Deposit addresses are included, because Bitcoin deposits are not swept. */
     static List<Reserve> onBitcoin(final NetworkSettings network, final Database database) throws SQLException {
         return database.transact(connection -> Sql.list(
                 connection,

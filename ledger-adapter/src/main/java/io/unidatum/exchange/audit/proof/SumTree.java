@@ -40,7 +40,7 @@ final class SumTree {
 
     /** The positions of the leaves, ordered by account and part. */
     private final int[] positions;
-    /** The root is at 1, and the children of n are at 2n and 2n + 1. */
+    /** The cached nodes of the tree. The root is at index 1, and the children of node n are at 2n and 2n + 1. */
     private final Node[] kept;
 
     private final Node root;
@@ -56,9 +56,9 @@ final class SumTree {
     /**
      * Builds the tree.
      *
-     * @param owners in ascending order.
-     * @param balances above 0, in base units, one for each owner; at least one.
-     * @throws ArithmeticException if their sum overflows.
+     * @param owners the account ids, in ascending order; must not be empty.
+     * @param balances each owner's balance in base units, which must be positive.
+     * @throws ArithmeticException if the sum of the balances overflows.
      */
     SumTree(final String asset, final long sequence, final long[] owners, final long[] balances) {
         this.asset = asset.getBytes(StandardCharsets.US_ASCII);

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 /**
  * Selects the accounts of a {@link BalanceScan}'s next slice, as ranges that each fit in one response of the cluster.
  *
- * <p>It walks the table {@code balances} in windows. A full pass takes every window whole, including the ids that
- * PostgreSQL does not know. A quick pass takes the accounts whose rows differ from their checkpoints, and one whole
- * window, which moves on with each pass.
+ * <p>It walks the table {@code balances} in windows. A full pass selects every account id in each window, including ids
+ * that have no row in PostgreSQL. A quick pass selects the accounts whose rows differ from their checkpoints, plus all
+ * accounts of one window, which advances with each pass.
  */
 final class AccountSelection {
     /** The cluster's page size. A wrong value only causes additional requests. */
@@ -22,7 +22,10 @@ final class AccountSelection {
 
     private static final int MAX_WINDOWS = 50;
 
-    /** The checkpoints also limit a window, since rows may be missing from {@code balances}. */
+    /**
+     * Finds the last account id of a window. The number of checkpoints is bounded too, because they may cover accounts
+     * that are missing from {@code balances}.
+     */
     private static final String WINDOW_END = """
             SELECT least(9223372036854775807,
               (SELECT account_id FROM balances WHERE account_id >= ? ORDER BY account_id OFFSET ? LIMIT 1),
@@ -69,7 +72,7 @@ final class AccountSelection {
         return last;
     }
 
-    /** An id in the window that the next quick pass takes whole. */
+    /** Returns an account id in the window that the next quick pass checks completely. */
     long nextMark() {
         return nextMark;
     }

@@ -48,7 +48,10 @@ record AddressRecord(
             ON CONFLICT (network, asset, account_id)
             DO UPDATE SET units = excluded.units, block_height = excluded.block_height""";
 
-    /** Reads those of the accounts' addresses that have had a deposit or a balance, by account. */
+    /**
+     * Reads the records of the given accounts' deposit addresses, keyed by account. Addresses that never had a deposit
+     * or a balance are omitted.
+     */
     static Map<Integer, AddressRecord> used(
             final Connection connection,
             final String network,
@@ -86,7 +89,10 @@ record AddressRecord(
         });
     }
 
-    /** Stores balances with a height that no chain has, so that the next survey queries their addresses again. */
+    /**
+     * Stores balances with {@code Long.MAX_VALUE} as their block height, which makes the next survey query their
+     * addresses again.
+     */
     static void markChanged(
             final Connection connection,
             final String network,

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Finds the deposit addresses whose balance differs from the one that quick runs assume, among those that were issued
- * or used. Each page is queried at the block that was read last, so a long pass needs no archive node. The results are
- * only hints: the next {@link AssetSurvey} queries these addresses again. The cursor is the last account.
+ * Finds issued or used deposit addresses whose on-chain balance differs from the stored balance that quick runs rely
+ * on. Each page is queried at the last scanned block, so a long pass needs no archive node. The results are only hints:
+ * the next {@link AssetSurvey} queries these addresses again. The cursor is the last account checked.
  */
 final class AddressScan implements Scan {
     private static final int PAGE = 200;
@@ -38,7 +38,9 @@ final class AddressScan implements Scan {
     private final NetworkAsset asset;
     private final Consumer<Set<Integer>> onChanged;
 
-    /** An address and its assumed balance. The text is null if it is not recorded. */
+    /**
+     * A deposit address and its stored balance. {@code text} is the address itself, or null if the database lacks it.
+     */
     private record Address(int account, String text, BigInteger units) {}
 
     /** Creates a scan that passes the accounts of each page's changed addresses to a listener. */

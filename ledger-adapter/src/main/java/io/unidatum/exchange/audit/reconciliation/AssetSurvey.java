@@ -124,8 +124,8 @@ final class AssetSurvey {
         final BigDecimal deficit = owned.byCustomers().subtract(sum(NetworkComparison::backing));
         final BigDecimal fees = sum(each -> each.books().scaled(each.books().costs()));
         final BigDecimal loss = sum(NetworkComparison::loss);
-        // A deficit caused by network fees is tolerated, since a low reserve has its own alert. Fees must not mask a
-        // loss.
+        // Tolerate a deficit caused by network fees, because a low fee reserve has its own alert. A deficit caused by
+        // lost funds always counts.
         final BigDecimal shortfall = deficit.subtract(fees).max(deficit.min(loss));
         return Optional.of(new Coverage(asset, shortfall, loss, scans));
     }

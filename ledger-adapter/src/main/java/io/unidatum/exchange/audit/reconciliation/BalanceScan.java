@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Compares the state machine's balances with the ledger, in the order of accounts. The cursor is the next account, and
- * the mark lies in the window that a quick pass compares even if it is unchanged.
+ * Compares the state machine's balances with the ledger, in the order of accounts. The cursor is the next account to
+ * compare. The mark is an account id that selects one window of accounts, which a quick pass compares even if they are
+ * unchanged.
  */
 record BalanceScan(RunScope scope, ClusterBalances cluster) implements Scan {
     private static final long LEDGER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);

@@ -30,7 +30,10 @@ final class ClusterBalances {
         this.source = source;
     }
 
-    /** Returns the ranges' pages in order. They end early if a range is much larger than expected. */
+    /**
+     * Returns the pages of the given ranges in order. The result stops early if a range has far more balances than
+     * expected.
+     */
     List<Page> read(final List<AccountRange> ranges) throws InterruptedException {
         final List<Page> pages = new ArrayList<>();
         final Deque<Future<List<Page>>> inFlight = new ArrayDeque<>();
@@ -46,7 +49,7 @@ final class ClusterBalances {
                     break;
                 }
             }
-            // The pool must be free for the next call.
+            // Wait for the remaining requests, so that the thread pool is free for the next call.
             for (final Future<List<Page>> unused : inFlight) {
                 unused.get();
             }

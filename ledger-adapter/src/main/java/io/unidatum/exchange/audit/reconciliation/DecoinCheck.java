@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Compares the ledger's DEC with settlement's records, and those with the node, if there is one. */
+/**
+ * Compares the ledger's DEC balances with settlement's records. If a DeCoin node is configured, also compares those
+ * records with the chain.
+ */
 record DecoinCheck(RunScope scope, DecoinNodeClient node) {
     static final String NETWORK = "decoin";
 

@@ -27,7 +27,10 @@ record EventScan(RunScope scope) implements Scan {
             SELECT sequence FROM deposits WHERE sequence > ? AND sequence <= ?
             EXCEPT SELECT sequence FROM ledger_entries WHERE sequence > ? AND sequence <= ? LIMIT ?""";
 
-    /** The first quick pass starts after what an earlier version or a full pass has found correct. */
+    /**
+     * Selects the sequence after which the first quick pass starts: the last event verified by a full pass or by an
+     * earlier software version.
+     */
     private static final String VERIFIED = """
             SELECT greatest(0,
               (SELECT sequence FROM reconciliation_runs WHERE problem IS NULL AND differences = 0
@@ -85,7 +88,7 @@ record EventScan(RunScope scope) implements Scan {
         }
     }
 
-    /** Operators empty the checkpoints to have everything checked again. */
+    /** Whether any checkpoints exist. Operators delete them to force a check of all history. */
     private static boolean hasCheckpoints(final Connection connection) throws SQLException {
         return Sql.is(connection, "SELECT EXISTS (SELECT FROM reconciliation_checkpoints)");
     }

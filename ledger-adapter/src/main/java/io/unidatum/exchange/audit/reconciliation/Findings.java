@@ -20,7 +20,7 @@ final class Findings {
     long transfers;
     long sequence;
 
-    /** The DEC that wallets lack on chain, in base units. */
+    /** The amount of DEC that is missing from the wallets on chain, in base units. */
     BigDecimal loss = BigDecimal.ZERO;
 
     void add(final Difference difference) {

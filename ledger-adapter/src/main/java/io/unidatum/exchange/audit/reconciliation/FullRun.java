@@ -50,7 +50,7 @@ final class FullRun {
         boolean hasWorked = false;
         report.attempt(() -> scope.read(LedgerSums::sequence));
         if (!report.end("").isClean()) {
-            // PostgreSQL is unavailable, and each scan would wait for it in turn.
+            // PostgreSQL is unavailable. End the turn, or each remaining scan would time out as well.
             report.inherit(lastReport);
             return new Turn(report, false, false);
         }

@@ -86,7 +86,10 @@ final class LedgerSums {
         }
     }
 
-    /** Replaces sums that end in the archived history by opening balances. Archiving can happen between any steps. */
+    /**
+     * Replaces each sum whose position is in archived history with the opening balance. History can be archived between
+     * any two steps.
+     */
     private static List<PartialSum> skipArchived(final Connection connection, final List<PartialSum> sums)
             throws SQLException {
         final long opening = openingSequence(connection);

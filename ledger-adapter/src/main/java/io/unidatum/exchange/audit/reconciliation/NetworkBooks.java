@@ -16,7 +16,7 @@ import java.util.Set;
 /**
  * The records of an asset on a network as of the last block that was read, in the asset's smallest units there.
  *
- * @param hash of that block; null if reading has only just begun.
+ * @param hash the hash of that block, or null if scanning has only just begun.
  * @param atAddresses the net amount that transactions have left at deposit addresses.
  * @param ledger customers' deposits less their payouts.
  * @param inFlight payments that are in a block, while their amounts are still in customers' balances.
@@ -25,7 +25,7 @@ import java.util.Set;
  * @param addresses the active deposit addresses that have been used, by account.
  * @param dormant the sum of the stored balances of all other deposit addresses.
  * @param coins the unspent outputs of the wallets and the active addresses, on Bitcoin.
- * @param hasWrongCheckpoint whether all history was summed, with a result that the latest checkpoint contradicts.
+ * @param hasWrongCheckpoint true if the full history was summed and the result differs from the latest checkpoint.
  */
 record NetworkBooks(
         NetworkSettings network,
@@ -65,7 +65,7 @@ record NetworkBooks(
             SELECT coalesce(sum(units), 0) FROM reconciliation_addresses
             WHERE network = ? AND asset = ? AND account_id <> ALL (?)""";
 
-    /** The accounts under which the coins of the hot wallet and the cold address are recorded. */
+    /** The pseudo account ids under which coins are recorded for the hot wallet (0) and the cold address (-1). */
     private static final List<Integer> WALLETS = List.of(0, -1);
 
     private static final String LOST = """
@@ -93,7 +93,7 @@ record NetworkBooks(
             final Set<Integer> extra,
             final boolean isExact)
             throws SQLException {
-        // A plan that was cached while a table was small would read all of it.
+        // Force a new query plan, because one that was cached while a table was small would scan the whole table.
         Sql.execute(connection, "SET LOCAL plan_cache_mode = force_custom_plan");
         final String name = network.name();
         final long height = scannedHeight(connection, name);

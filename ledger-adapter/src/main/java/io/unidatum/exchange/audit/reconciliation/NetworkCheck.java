@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Compares each asset's records with its networks, and what all of them hold with what customers own. */
+/**
+ * Compares each asset's records with the balances on its networks, and its total on-chain holdings with customers'
+ * balances.
+ */
 final class NetworkCheck {
     private static final int ATTEMPTS = 3;
 

@@ -23,7 +23,10 @@ final class NetworkComparison {
     private final BigInteger frozen;
     private final BigInteger frozenOwned;
 
-    /** Negative if the deposit addresses have more than their transactions explain. */
+    /**
+     * The recorded total at deposit addresses less their actual balances. It is negative if they hold more than
+     * recorded.
+     */
     private final BigInteger missingAtAddresses;
 
     /** Deposits that a trace or an event overstated, and that were not credited. The exchange does not owe them. */
@@ -60,7 +63,7 @@ final class NetworkComparison {
         return missingAtAddresses.compareTo(overstated) > 0;
     }
 
-    /** The funds that can pay balances in the ledger, in its units. */
+    /** Returns the on-chain funds that are available to pay out ledger balances, in the ledger's units. */
     BigDecimal backing() {
         final BigInteger frozenUncredited = frozen.subtract(frozenOwned);
         final BigInteger uncredited = books.uncredited()
@@ -70,7 +73,7 @@ final class NetworkComparison {
         return books.scaled(found.subtract(frozen).subtract(uncredited).add(books.inFlight()));
     }
 
-    /** The funds that the exchange had and can no longer pay with, in the ledger's units. */
+    /** Returns the funds that are missing, frozen or removed by a reorg, in the ledger's units. */
     BigDecimal loss() {
 
         return books.scaled(expected().subtract(found).add(frozenOwned).add(books.lost()));

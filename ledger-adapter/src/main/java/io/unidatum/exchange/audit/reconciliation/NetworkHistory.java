@@ -9,10 +9,12 @@ import java.sql.SQLException;
  * {@link Scan}, it recomputes the checkpoints and discards wrong ones; the cursor is the last one that was verified.
  */
 record NetworkHistory(RunScope scope, String network, String asset) implements Scan {
-    /** The block scanner accepts no deeper reorg. */
+    /** Blocks at this depth are final, because the block scanner does not accept a deeper reorg. */
     private static final int FINAL_DEPTH = 1_000;
 
-    /** Each row needs a lookup in another table, so slices are smaller than those of the ledger. */
+    /**
+     * The factor by which these slices are smaller than the ledger's, because each row needs a lookup in another table.
+     */
     private static final int COST_PER_ROW = 10;
 
     private static final String SLICE_END = """
@@ -38,7 +40,10 @@ record NetworkHistory(RunScope scope, String network, String asset) implements S
                 WHERE network = ? AND asset = ? AND block_height > ? AND block_height <= ? AND %s) d
             """.formatted(NetworkBooks.ON_CHAIN);
 
-    /** The first block whose sums may still change: by a reorg, or by a deposit, payout or doubt that is open. */
+    /**
+     * Selects the first block whose sums may still change, because it is within reorg depth or contains an unfinished
+     * deposit, an unfinished payout or a transaction that was set aside.
+     */
     private static final String FIRST_OPEN = """
             SELECT least(s.next_height - ?,
               (SELECT min(block_height + 0) FROM network_deposits
@@ -63,7 +68,9 @@ record NetworkHistory(RunScope scope, String network, String asset) implements S
         return totals;
     }
 
-    /** Stores a checkpoint for each new slice of final blocks, and discards those of blocks that are open again. */
+    /**
+     * Stores a checkpoint for each new slice of final blocks, and discards those of blocks that are no longer final.
+     */
     void checkpoint(final Runnable onProgress) throws SQLException {
         if (scope.isReadOnly()) {
             return;

@@ -51,7 +51,7 @@ final class NetworkHoldings {
     /**
      * Queries the wallets, the cold address, and every deposit address that has changed.
      *
-     * @param accounts whose addresses are queried even if they have not changed.
+     * @param accounts the accounts whose addresses are queried even if they have not changed.
      * @throws NodeException if a request fails, or the node's chain lacks the last scanned block.
      */
     static NetworkHoldings read(
@@ -127,9 +127,13 @@ final class NetworkHoldings {
         }
     }
 
-    /** An address is frozen if it cannot send while others can. If none can, the token is only paused. */
+    /**
+     * Finds the addresses that the token's issuer has frozen: those that cannot send while others can. If no address
+     * can send, the token is paused and none counts as frozen.
+     */
     private void findFrozen(final List<Holding> funded, final Addresses own) throws NodeException {
-        // The issuer has no reason to block addresses that were never used.
+        // Use two addresses that were never issued as a control, because the token's issuer has no reason to block
+        // them.
         final String recipient = own.deposit(Integer.MAX_VALUE);
         final String bystander = own.deposit(Integer.MAX_VALUE - 1);
 

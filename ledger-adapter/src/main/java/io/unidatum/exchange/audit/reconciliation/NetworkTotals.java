@@ -30,7 +30,10 @@ record NetworkTotals(
             BigDecimal.ZERO,
             BigDecimal.ZERO);
 
-    /** Adds a row that has the columns of {@code network_totals}, and takes its height. */
+    /**
+     * Returns these totals plus a row with the columns of {@code network_totals}. The result has the row's block
+     * height.
+     */
     NetworkTotals plus(final ResultSet row) throws SQLException {
         return new NetworkTotals(
                 row.getLong("block_height"),

@@ -9,7 +9,7 @@ import java.sql.SQLException;
 /**
  * The sum of an asset's balances in the ledger, in units of 10<sup>-8</sup>.
  *
- * @param byCustomers leaves out the exchange's own accounts, such as the one that collects fees.
+ * @param byCustomers the total without the exchange's own accounts, such as the fee account.
  */
 record OwnedAmounts(BigDecimal total, BigDecimal byCustomers) {
     private static final String SUMS = """

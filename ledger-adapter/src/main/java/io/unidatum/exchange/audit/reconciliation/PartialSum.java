@@ -21,8 +21,9 @@ record PartialSum(long owner, int group, long position, BigDecimal amount, boole
     private static final int STATEMENTS_PER_STEP = 4;
 
     /**
-     * The row comparison and the order leave the index on (owner, group, position) as the only plan without a sort.
-     * Given two equalities, the planner may instead filter the whole table in the order of its primary key.
+     * The row comparison and ORDER BY make a scan of the index on (owner, group, position) the only plan without a
+     * sort. With equality conditions on both owner and group, the planner could instead scan the whole table in primary
+     * key order.
      */
     private static final String QUERY = """
             SELECT k.place, s.* FROM unnest(?::bigint[], ?::integer[], ?::bigint[]) WITH ORDINALITY

@@ -27,9 +27,9 @@ public final class Reconciler {
     /**
      * Creates a reconciler.
      *
-     * @param dataSource should be a pool, since each slice has its own transactions.
-     * @param node null without DeCoin.
-     * @param networks the networks of the other assets.
+     * @param dataSource the ledger's database. It should be pooled, because each slice uses its own transactions.
+     * @param node the DeCoin node's client, or null if there is no DeCoin node.
+     * @param networks the Bitcoin and EVM networks to reconcile.
      */
     public Reconciler(
             final BalanceSource source,
@@ -59,7 +59,8 @@ public final class Reconciler {
         final Report report = new Report(scope.isFull(), onProgress);
         final Run run = new Run(scope, limitPerScan, report);
         try {
-            // Every part needs PostgreSQL, so an outage ends the run here instead of timing out in each.
+            // Check that PostgreSQL is available, so that an outage ends the run here instead of causing a timeout in
+            // every part.
             scope.read(LedgerSums::sequence);
             for (final Scan scan : ledgerScans(scope)) {
                 run.scan(scan);

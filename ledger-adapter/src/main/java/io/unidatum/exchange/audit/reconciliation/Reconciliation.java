@@ -43,17 +43,26 @@ public final class Reconciliation implements LedgerCompanion {
             VALUES (?, ?, ?, ?, ?, ?, ?, ?)""";
     private static final long MAX_PAUSE_MS = 15_000;
 
-    /** The pause is this many times as long as a turn of the full run, which leaves PostgreSQL time for the ledger. */
+    /**
+     * The ratio of pause time to working time in a full run. The pauses leave PostgreSQL capacity for the ledger's
+     * writes.
+     */
     private static final int PAUSE_PER_TURN = 3;
 
-    /** A quick run postpones the rest of a scan after this time, so that a backlog does not delay the networks. */
+    /**
+     * A quick run postpones the rest of a scan after this time, so that a backlog does not delay the checks of the
+     * blockchains.
+     */
     private static final Duration QUICK_SCAN_LIMIT = Duration.ofSeconds(20);
 
     private static final long PAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(5);
     private static final long CLOSE_SECONDS = 5;
 
-    /** The limit is long because a mismatch on a network is verified against all of its history. */
+    /**
+     * The time without progress after which a run is considered stuck. It is long because a mismatch on a network is
+     * verified against that network's entire history.
+     */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(30);
 
     private final Duration interval;
@@ -79,10 +88,11 @@ public final class Reconciliation implements LedgerCompanion {
     /**
      * Creates the component without starting it.
      *
-     * @param interval between the end of a run and the next; zero for none.
-     * @param nodeUrl of the DeCoin node; null for none.
-     * @param networks the networks of the other assets.
-     * @param recoveredNetworks names the networks, DeCoin included, whose records have all payments that were signed.
+     * @param interval the delay between the end of one run and the start of the next; zero disables reconciliation.
+     * @param nodeUrl the URL of the DeCoin node, or null if there is no DeCoin node.
+     * @param networks the Bitcoin and EVM networks to reconcile.
+     * @param recoveredNetworks supplies the names of the networks, including DeCoin, for which the database is known to
+     *     contain every signed payment. A restored database may lack some until they are recovered.
      * @param hasDemoBalances whether this is a development exchange, whose balances need not be on a chain.
      */
     public Reconciliation(
@@ -247,7 +257,10 @@ public final class Reconciliation implements LedgerCompanion {
         return lastTurn.hasEnded();
     }
 
-    /** A quick run also concludes a full one: it compares the networks, using the values that the full run verified. */
+    /**
+     * Runs a quick reconciliation. This is also the last step of a full run, because it compares the blockchains with
+     * the stored values that the full run has verified.
+     */
     private void runQuick(final Reconciler reconciler, final boolean hasFullRunEnded) throws SQLException {
         final Set<String> recovered = recoveredNetworks.get();
         final Report report = reconciler.run(quickScope, QUICK_SCAN_LIMIT, watchdog::progress);

@@ -128,7 +128,10 @@ public final class Report {
         findings.addAll(part);
     }
 
-    /** Adds the differences that the full run has found, unless this run has its own, which may be the same. */
+    /**
+     * Copies the full run's differences into this report. Does nothing if this report already has differences, because
+     * they could be duplicates.
+     */
     void inherit(final Report full) {
         if (differenceCount() == 0 && full.differenceCount() > 0) {
             note("the differences are those of the last full run");
@@ -155,7 +158,10 @@ public final class Report {
         return hasBacklog;
     }
 
-    /** Moves the start back to that of a resumed scan. */
+    /**
+     * Sets the report's start time to the given time if that is earlier, as it is for a scan resumed from a previous
+     * run.
+     */
     void startedBy(final Instant time) {
         if (time.isBefore(started)) {
             started = time;

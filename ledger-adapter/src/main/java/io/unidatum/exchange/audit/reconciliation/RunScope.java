@@ -8,13 +8,14 @@ import java.sql.SQLException;
  * The kind of a run, and its access to PostgreSQL.
  *
  * @param isFull whether checkpoints are ignored.
- * @param reading unfenced, so that a slow query does not delay another adapter's promotion.
- * @param writing null if the run must not write.
+ * @param reading the database for reads. It is not fenced, so that a slow query does not delay another adapter's
+ *     promotion.
+ * @param writing the database for writes, or null if the run is read-only.
  */
 record RunScope(boolean isFull, Database reading, Database writing, SliceSize size) {
     /**
-     * A bitmap scan cannot stop at a limit, compiling a slice's query takes longer than running it, and a cached plan
-     * does not know how small the slice is.
+     * Planner settings for slice queries. Bitmap scans are disabled because they cannot stop early at a LIMIT, JIT
+     * because compiling takes longer than the query, and generic plans because they ignore the slice's size.
      */
     private static final String PLANNER =
             "SET LOCAL enable_bitmapscan = off; SET LOCAL jit = off; SET LOCAL plan_cache_mode = force_custom_plan";

@@ -23,7 +23,10 @@ final class SolvencyGuard {
     private final boolean hasDemoBalances;
     private final Map<String, Suspicion> suspicions = new HashMap<>();
 
-    /** Demo balances were never on a chain, so with them a shortfall counts only as far as funds were lost. */
+    /**
+     * Creates the guard. Demo balances have no on-chain backing, so if {@code hasDemoBalances} is set, a shortfall
+     * counts only up to the amount that was actually lost.
+     */
     SolvencyGuard(final Database database, final boolean hasDemoBalances) {
         this.database = database;
         this.hasDemoBalances = hasDemoBalances;
@@ -36,10 +39,11 @@ final class SolvencyGuard {
     }
 
     /**
-     * Takes the result of a run. An asset that it could not assess is neither confirmed nor cleared.
+     * Processes the result of a run. A suspected shortfall in an asset that the run could not assess is neither
+     * confirmed nor cleared.
      *
-     * @param recovered the networks whose records had all signed payments before the run began. On any other, a
-     *     payment that a restored database lacks would look like theft.
+     * @param recovered the networks for which the database contained every signed payment before the run began. On
+     *     other networks, a payment missing from a restored database would look like theft.
      */
     void onRun(final List<Coverage> assets, final Set<String> recovered) throws SQLException {
         suspicions.values().forEach(suspicion -> suspicion.runs++);
@@ -77,7 +81,10 @@ final class SolvencyGuard {
         private long confirmations;
         private long runs;
 
-        /** Keeps the earliest targets: on a fast chain, reading is always a few blocks behind the current ones. */
+        /**
+         * Whether each network has been scanned up to its target height. The lowest target seen so far is used, because
+         * on a fast chain the scanner always trails the latest target by a few blocks.
+         */
         boolean hasCaughtUp(final Map<String, Coverage.Scan> scans) {
             scans.forEach((network, scan) -> targets.merge(network, scan.target(), Math::min));
             return scans.entrySet().stream().allMatch(scan -> scan.getValue().height() >= targets.get(scan.getKey()));

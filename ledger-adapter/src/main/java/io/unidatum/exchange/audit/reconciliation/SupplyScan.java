@@ -16,7 +16,10 @@ record SupplyScan(RunScope scope) implements Scan {
     private static final List<AccountRange> CONTRA_ACCOUNTS = List.of(new AccountRange(Long.MIN_VALUE, -1));
     private static final String KEYS = "SELECT account_id, asset_id FROM counter_accounts CROSS JOIN assets";
 
-    /** Totals need a single snapshot. The table grows with the exchange's capacity, and not with its history. */
+    /**
+     * Sums all balances in one query, because the totals must come from a single snapshot. The cost is bounded, because
+     * the table does not grow with trading history.
+     */
     private static final String TOTALS =
             "SELECT asset_id, sum(b.available) + sum(b.held) FROM balances b GROUP BY asset_id";
 

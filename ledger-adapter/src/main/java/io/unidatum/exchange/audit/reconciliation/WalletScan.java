@@ -24,7 +24,10 @@ record WalletScan(RunScope scope, DecoinNodeClient node) implements Scan {
 
     private static final long PAUSE_MS = 400;
 
-    /** The margin covers changes that are timestamped but not yet committed. */
+    /**
+     * Selects the time one minute ago, in epoch ms. The margin covers changes that are timestamped but not yet
+     * committed.
+     */
     private static final String NOW = "SELECT floor(extract(epoch FROM now() - interval '1 minute') * 1000)";
 
     private static final String LATEST = """

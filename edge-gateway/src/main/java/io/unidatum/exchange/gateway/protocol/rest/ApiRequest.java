@@ -77,7 +77,7 @@ final class ApiRequest {
         return new CommandOrigin(caller, id, connectionId());
     }
 
-    /** The id of the logical connection that the request belongs to; 0 for none. */
+    /** Returns the id of the request's logical connection, or 0 if the request does not specify one. */
     long connectionId() {
         final String text = header("X-Connection-Id");
         return text == null ? 0 : id(text, "INVALID_CONNECTION_ID", "X-Connection-Id");
@@ -122,7 +122,7 @@ final class ApiRequest {
         return id(ctx.pathParam(name), code, kind);
     }
 
-    /** The order that the query names; null if it names none. */
+    /** Returns the order that the query parameters identify, or null if they do not specify one. */
     OrderRef orderInQuery() {
         final String orderId = query("order_id");
         final String clientOrderId = query("client_order_id");

@@ -123,7 +123,10 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
                         .text(row.id()));
     }
 
-    /** Only a master account withdraws, so its withdrawals are those of its firm. */
+    /**
+     * Exports the caller's withdrawals. Sub-accounts cannot withdraw, so a master account's export covers its whole
+     * firm.
+     */
     CompletableFuture<Reply> withdrawals(final ApiRequest request) {
         final long account = request.reader().account();
         return networks.get()
@@ -168,7 +171,7 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
         return CompletableFuture.completedFuture(Reply.download(new Download(
                 fileName, from -> rows.read().apply(span.startingAt(from)).thenApply(page -> {
                     if (page.archived() != null) {
-                        // A file with a gap would pass for a complete one, so refuse it before its first line.
+                        // A file without the archived rows would look complete, so fail before the first line is sent.
                         throw page.archived().error();
                     }
                     page.rows().stream().filter(rows.isWanted()).forEach(row -> {

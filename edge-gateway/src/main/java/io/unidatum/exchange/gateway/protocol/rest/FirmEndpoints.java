@@ -130,7 +130,10 @@ record FirmEndpoints(Core core) {
                 });
     }
 
-    /** Fails with the account that stopped a transfer, which the cluster's reject does not name. */
+    /**
+     * Fails with an error that identifies the blocked account of a transfer, because the cluster's reject does not say
+     * which account it is.
+     */
     private CompletableFuture<Receipt> nameBlocked(final long master, final FirmRequests.Transfer transfer) {
         return core.readModel()
                 .journalEnd()

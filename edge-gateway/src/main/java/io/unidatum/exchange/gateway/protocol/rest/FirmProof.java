@@ -36,7 +36,7 @@ record FirmProof(LongFunction<CompletableFuture<ObjectNode>> proofs, long master
         }
         return proofs.apply(subAccounts.get(parts.size())).thenCompose(proof -> {
             if (!proof.path("statement").equals(firm.path("statement"))) {
-                // A statement has just been published, so this is the best moment to start again.
+                // A new statement was published while the proofs were being fetched. Start again with that statement.
                 return fetch(attempt + 1);
             }
             parts.add(proof.retain("account", "assets"));

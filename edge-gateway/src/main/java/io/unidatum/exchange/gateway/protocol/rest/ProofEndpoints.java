@@ -15,12 +15,18 @@ import java.util.function.Supplier;
 
 /** REST endpoints for the proof of reserves, which the active ledger adapter provides. Thread safe. */
 final class ProofEndpoints {
-    /** Statements are public, so this limit reserves most adapter connections for customers. */
+    /**
+     * The maximum number of concurrent requests for statements. Anyone can request them, so the limit is low to leave
+     * most ledger adapter connections for customers.
+     */
     private static final int PUBLIC_IN_FLIGHT = 3;
 
     private static final int PRIVATE_IN_FLIGHT = 32;
 
-    /** A firm's proof can be a hundred times as large as an account's. */
+    /**
+     * The maximum number of concurrent requests for firms' proofs, which can be a hundred times as large as a single
+     * account's.
+     */
     private static final int FIRMS_IN_FLIGHT = 2;
 
     private static final long CACHE_NS = TimeUnit.SECONDS.toNanos(1);

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
  * A REST response.
  *
  * @param replayed true if it repeats the outcome of an earlier request with the same id.
- * @param retryAfterSeconds value of the Retry-After header, 0 for none.
- * @param download a file in place of the body, null for none.
+ * @param retryAfterSeconds the value of the Retry-After header, or 0 to omit the header.
+ * @param download a file to send instead of the body, or null.
  */
 public record Reply(int status, JsonNode body, boolean replayed, int retryAfterSeconds, Download download) {
     public Reply(final int status, final JsonNode body, final boolean replayed, final int retryAfterSeconds) {

@@ -17,7 +17,10 @@ public final class RestLoad {
 
     private static final long DRAIN_POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** Our load balancer drops a gateway after two failed health checks, a second apart. */
+    /**
+     * The time allowed for the load balancer to notice a drain. It removes a gateway after two failed health checks,
+     * one second apart.
+     */
     private static final long BALANCER_NOTICE_NS = TimeUnit.SECONDS.toNanos(3);
 
     final AtomicInteger inFlight = new AtomicInteger();
@@ -58,7 +61,10 @@ public final class RestLoad {
         isHistoryLost = true;
     }
 
-    /** Returns the reason to refuse a request, or null. Monitoring is served in any case, to report that reason. */
+    /**
+     * Returns the error with which to refuse a request, or null to serve it. Health and metrics requests are always
+     * served, so that monitoring can report the problem.
+     */
     ApiError refusal(final HttpServerRequest request) {
         if ("/health".equals(request.path()) || "/metrics".equals(request.path())) {
             return null;

@@ -48,7 +48,10 @@ public final class RestVerticle extends VerticleBase {
     private static final long MARGIN_MS = 4_000;
     private static final int MAX_STREAMS = 100;
     private static final String MOUNTED_API = "mounted";
-    /** Smaller responses, such as those to orders, are not worth the latency of compression. */
+    /**
+     * The minimum size of a response that is compressed. For smaller ones, such as order responses, compression is not
+     * worth its latency.
+     */
     private static final int COMPRESSED_BYTES = 1_024;
 
     private static final String EXPOSED_HEADERS =

@@ -72,7 +72,10 @@ final class BufferBudget {
         return dropped.get();
     }
 
-    /** Frees an eighth of the budget, so that the search is not repeated for every message. */
+    /**
+     * Closes connections until an eighth of the budget is free, so that the search for the largest backlogs is not
+     * repeated for every message.
+     */
     private void shed() {
         if (!isShedding.compareAndSet(false, true)) {
             return;

@@ -56,7 +56,10 @@ public final class ClientChannel {
         return ((ConnectionBase) connection).channel().attr(KEY).get();
     }
 
-    /** Only for sockets of the WebSocket port: the REST port's router wraps its sockets. */
+    /**
+     * Returns the channel of a socket that was accepted on the WebSocket port. This does not work for the REST port,
+     * whose router wraps its sockets.
+     */
     public static ClientChannel of(final ServerWebSocket socket) {
         return ((WebSocketInternal) socket)
                 .channelHandlerContext()
@@ -111,7 +114,7 @@ public final class ClientChannel {
         channel.closeFuture().addListener(closed -> timer.cancel(false));
     }
 
-    /** Returns the connection's part of the limits on accounts and subscriptions. */
+    /** Returns this connection's share of the WebSocket quota for accounts and subscriptions. */
     public WebSocketQuota.Share webSocket() {
         return webSocket;
     }
@@ -121,7 +124,7 @@ public final class ClientChannel {
         buffers.add(bytes);
     }
 
-    /** Charges a write until the operating system has taken it, and returns the write. */
+    /** Charges a write's bytes to the buffer budget until the write completes. Returns the given future. */
     public Future<Void> track(final Future<Void> write, final int length) {
         if (!write.isComplete()) {
             final long bytes = length + WRITE_OVERHEAD_BYTES;
@@ -131,7 +134,10 @@ public final class ClientChannel {
         return write;
     }
 
-    /** Closes the connection below TLS and Vert.x, which would both wait for the client to read the unsent data. */
+    /**
+     * Closes the connection immediately, bypassing TLS and Vert.x, which would both wait for the client to read the
+     * unsent data.
+     */
     void abort() {
         channel.eventLoop().execute(() -> {
             final ChannelHandlerContext first = channel.pipeline().firstContext();

@@ -54,8 +54,9 @@ public final class ClientChannels {
     }
 
     /**
-     * Registers a new HTTP connection. Without room, it is {@linkplain ClientChannel#refusal() marked as refused}, and
-     * closed at once if too many are waiting for that response.
+     * Registers a new HTTP connection. If the quota is exhausted, the connection is
+     * {@linkplain ClientChannel#refusal() marked as refused}. It is closed immediately if too many refused connections
+     * are already waiting for their error response.
      */
     public void admit(final HttpConnection connection, final SocketQuota quota, final boolean isBehindProxy) {
         final ClientChannel client = register(((ConnectionBase) connection).channel());
@@ -66,7 +67,7 @@ public final class ClientChannels {
         }
     }
 
-    /** Registers a new TCP connection. Without room, it closes the connection and returns false. */
+    /** Registers a new TCP connection. If the quota is exhausted, closes the connection and returns false. */
     public boolean admit(final NetSocket socket, final SocketQuota quota, final boolean isBehindProxy) {
         final ClientChannel client =
                 register(((NetSocketInternal) socket).channelHandlerContext().channel());

@@ -49,7 +49,7 @@ public class ClientWebSocket {
         return messages.tryConsume(1);
     }
 
-    /** Refunds the last message, because it is subject to a separate limit. */
+    /** Returns the last message's token to the rate limiter. Used for messages that are subject to a separate limit. */
     public final void refundMessage() {
         messages.addTokens(1);
     }

@@ -51,9 +51,9 @@ public final class WebSocketQuota {
         private boolean isClosed;
 
         /**
-         * Counts the socket as one of an account's.
+         * Counts this socket towards an account's limit.
          *
-         * @throws ApiException if the account or its firm has too many.
+         * @throws ApiException if the account or its firm has too many sockets.
          */
         public void addAccount(final long account) {
             final long firm = firmOf.applyAsLong(account);
@@ -80,7 +80,7 @@ public final class WebSocketQuota {
             }
         }
 
-        /** Stops counting the socket as one of an account's. */
+        /** Stops counting this socket towards an account's limit. */
         public void removeAccount(final long account) {
             synchronized (WebSocketQuota.this) {
                 final Long firm = firmsByAccount.remove(account);

@@ -77,8 +77,8 @@ record CancelReplace(Trading trading, OrderEntry entry) {
     }
 
     /**
-     * Handles a rejected replacement, which had no effect. If the request's mode allows, executes the half that is
-     * still possible.
+     * Handles a rejected replace command, which had no effect. If the request's mode allows it, executes either the
+     * cancel or the new order on its own.
      */
     private CompletableFuture<JsonNode> afterRefusal(
             final Request request, final Terms terms, final Throwable failure) {
@@ -92,8 +92,8 @@ record CancelReplace(Trading trading, OrderEntry entry) {
     }
 
     /**
-     * Whether the gateway's or the account's order rate was exceeded. The limit on repeated rejects has the same code,
-     * but does not count.
+     * Whether the gateway's or the account's order rate limit was exceeded. Returns false for the limit on repeated
+     * rejects, although it uses the same error code.
      */
     private static boolean isBeyondLimit(final Request request, final Throwable failure) {
         return !request.isCounted() && Failures.hasCode(failure, "RATE_LIMITED")
@@ -130,7 +130,10 @@ record CancelReplace(Trading trading, OrderEntry entry) {
         });
     }
 
-    /** Runs one half. A reject becomes a FAILURE result; internal errors and unknown outcomes propagate. */
+    /**
+     * Runs either the cancel or the new order. A reject becomes a FAILURE result; internal errors and unknown outcomes
+     * propagate.
+     */
     private static CompletableFuture<Half> half(final Supplier<CompletableFuture<JsonNode>> step) {
         return Failures.attempt(step).handle((response, failure) -> {
             if (failure == null) {

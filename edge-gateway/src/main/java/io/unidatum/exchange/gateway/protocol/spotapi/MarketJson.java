@@ -35,7 +35,7 @@ public final class MarketJson {
         return json;
     }
 
-    /** Adds a side's best level, 0 if there is none. */
+    /** Adds the price and quantity of a side's best level. Both are 0 if the side is empty. */
     public static void putBest(final ObjectNode json, final BookSide side, final String price, final String quantity) {
         final FeedMessage.Levels best = side.top(1);
         final boolean isEmpty = best.prices().length == 0;

@@ -108,7 +108,10 @@ final class NewOrders {
         return caller.isSigned() ? HexFormat.of().formatHex(caller.signature(), 0, NAME_BYTES) : "";
     }
 
-    /** Derives an id from those of other orders in a list. Unlike a signature, they are the same in a retry. */
+    /**
+     * Derives a client order id from the ids of the other orders in a list. A retry has a new signature but the same
+     * ids, so it gets the same result.
+     */
     static String nameFrom(final List<String> names) {
         final byte[] hash = Sha256.of(String.join("\n", names).getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().formatHex(hash, 0, NAME_BYTES);

@@ -25,8 +25,8 @@ public final class Parameters {
     private static final long MAX_NUMBER = 999_999_999_999_999_999L;
 
     /**
-     * Values from here upwards are microseconds (the year 2001). As milliseconds, they would be well after the year
-     * 9999, which some clients use for "no end".
+     * Timestamps at or above this value are interpreted as microseconds. It falls in 2001 as microseconds, and well
+     * after the year 9999 as milliseconds. Some clients send the year 9999 to mean "no end".
      */
     private static final long MIN_MICROSECONDS = 1_000_000_000_000_000L;
 
@@ -47,7 +47,7 @@ public final class Parameters {
         return parameters;
     }
 
-    /** Reads the parameters of a WebSocket request, null for none. */
+    /** Reads the parameters of a WebSocket request. {@code json} is null if the request has no parameters. */
     public static Parameters of(final ObjectNode json) {
         final Parameters parameters = new Parameters();
         if (json != null) {

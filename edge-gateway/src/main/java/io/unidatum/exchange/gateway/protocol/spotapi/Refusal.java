@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionException;
  *
  * @param code a negative error code.
  * @param message the error text.
- * @param retryAfterSeconds 0 for none.
+ * @param retryAfterSeconds how long the client should wait before retrying, or 0 if unspecified.
  * @param data details of a partial result, or null.
  */
 public record Refusal(int status, int code, String message, int retryAfterSeconds, ObjectNode data) {

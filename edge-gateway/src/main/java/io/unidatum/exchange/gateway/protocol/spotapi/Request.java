@@ -19,7 +19,10 @@ import java.util.function.Consumer;
 public record Request(
         Parameters parameters, Caller caller, long signedMs, int part, boolean isCounted, Consumer<RequestId> onCommand)
         implements IdempotentOrders.Request {
-    /** A timestamp may be a second ahead, and the clocks of the exchange's machines differ a little. */
+    /**
+     * The tolerance for request timestamps: one second by which a client's clock may be ahead, plus 100 ms for skew
+     * between the exchange's machines.
+     */
     private static final long CLOCK_SKEW_MS = 1_100;
 
     /** Creates a request for its first command. {@code signed} is null for public requests. */
@@ -42,8 +45,8 @@ public record Request(
     }
 
     /**
-     * Like {@link #counted}, but if the limit is exhausted the check is left to each command, because a retry may still
-     * pass.
+     * Like {@link #counted}, but does not fail if the rate limit is exhausted. Each command then checks the limit
+     * itself, because the retry of an earlier command may still be allowed.
      */
     Request countedIfPossible(final OrderEntry entry) {
         return new Request(parameters, caller, signedMs, part, entry.tryReserve(caller), onCommand);

@@ -20,7 +20,10 @@ import java.util.concurrent.CompletableFuture;
 public record Rules(Core core) {
     private static final int DECIMALS = 8;
 
-    /** Requests have no weights here; some clients pace themselves by this entry. */
+    /**
+     * The exchange does not assign weights to requests. This limit is advertised only because some clients use it to
+     * throttle themselves.
+     */
     private static final ObjectNode WEIGHT_LIMIT = Json.object()
             .put("rateLimitType", "REQUEST_WEIGHT")
             .put("interval", "MINUTE")

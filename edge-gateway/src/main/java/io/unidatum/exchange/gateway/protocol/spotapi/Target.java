@@ -10,7 +10,7 @@ record Target(OrderRef name, String clientOrderId) {
     /** Stands for the id 0, which no order has and which an {@link OrderRef} cannot express. */
     private static final Target NO_SUCH_ORDER = new Target(OrderRef.of(Long.MAX_VALUE), null);
 
-    /** Reads the exchange's id, the client's, or both. */
+    /** Parses the target from the exchange's order id, the client order id, or both. */
     static Target of(final Parameters parameters, final String idName, final String clientIdName) {
         final long id = parameters.number(idName, -1, 0);
         final String clientId = parameters.text(clientIdName);

@@ -54,7 +54,10 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
                 .thenApply(order -> OrderJson.placed(order, wanted.responseType()));
     }
 
-    /** This API cannot flag missing fills, so a repeated full response needs those that have been evicted. */
+    /**
+     * Returns the placed order. For a retry with a FULL response, it also loads fills that were evicted from memory,
+     * because this API cannot indicate that fills are missing.
+     */
     private CompletableFuture<OrderRecord> placed(final IdempotentOrders.Outcome outcome, final ParsedOrder wanted) {
         final CompletableFuture<OrderRecord> order = outcome.orders().thenApply(orders -> orders.get(0));
         return outcome.isRepeated() && wanted.responseType() == ResponseType.FULL
@@ -154,7 +157,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
     CompletableFuture<JsonNode> cancelAll(final Request request) {
         final Instrument instrument = request.parameters().market(core.instruments());
         request.parameters().rejectUnknown();
-        // A page has one order more than its limit.
+        // Subtract one, because the query returns up to one order more than its limit.
         final OrderFilter open = OrderFilter.open(request.account(), instrument.instrumentId(), MAX_CANCELLED - 1);
         return core.readModel().orders(open, 0, core.readWait()).thenCompose(before -> {
             if (before.orders().isEmpty()) {
@@ -212,7 +215,8 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
     }
 
     /**
-     * Resolves the target order and checks the cancel restriction. An order that is not in the read model yet passes.
+     * Resolves the target order and checks the cancel restriction. The check is skipped if the order is not in the read
+     * model yet.
      */
     private CompletableFuture<OrderRef> found(final Request request, final Target target, final String restriction) {
         final OrderStatus needed = requiredStatus(restriction);

@@ -36,14 +36,17 @@ public final class AccountStreams implements AccountListener {
     private static final long KEPT_NS = TimeUnit.MINUTES.toNanos(2);
     private static final long KEPT_SIZE = 16 << 20;
     private static final int MAX_LEFT_ACCOUNTS = 20_000;
-    /** After a reload, all snapshots are built at once. Clients beyond this budget must subscribe again. */
+    /**
+     * The maximum total number of orders in the snapshots that are built together after a reload. Clients whose
+     * snapshots would exceed it must subscribe again.
+     */
     static final int MAX_RELOADED_ORDERS = 50_000;
     /** Several client libraries reject messages above 1 MiB. */
     private static final int MAX_SNAPSHOT_LENGTH = 900_000;
 
     /**
-     * Accounts that are still followed in case a client reconnects, with the time at which the last one left; oldest
-     * first.
+     * Maps each account without subscribers to the time at which its last subscriber left, oldest first. These accounts
+     * are still followed in case a client reconnects.
      */
     private final Map<Long, Long> left = new LinkedHashMap<>();
 
@@ -55,8 +58,8 @@ public final class AccountStreams implements AccountListener {
     private int reloadedOrders;
 
     /**
-     * A message for all subscribers of an account. A large snapshot consists of several texts. A message without any
-     * means that events are missing.
+     * A message for all subscribers of an account. A large snapshot consists of several texts. A message with no texts
+     * signals that events are missing.
      */
     public record Message(long account, long sequence, List<AccountText> texts) {
         /** Returns the approximate memory footprint in bytes. */

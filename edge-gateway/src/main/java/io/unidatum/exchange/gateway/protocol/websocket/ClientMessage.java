@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * @param channels empty if the request needs none.
  * @param symbols empty if the request needs none.
  * @param isSbe whether market data is wanted in SBE instead of JSON.
- * @param fromSequence of the last message of the private channel that the client has, 0 for a snapshot.
+ * @param fromSequence the sequence of the last private message that the client has received, or 0 to request a
+ *     snapshot.
  * @param cancelOnDisconnect the options of an auth message; null if not requested.
  * @param id a string or number to echo in the response; null if there is none.
  */

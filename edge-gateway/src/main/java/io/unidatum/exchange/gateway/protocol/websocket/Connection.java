@@ -58,7 +58,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
         return subscriptions;
     }
 
-    /** Returns the places of ended subscriptions to the gateway. */
+    /** Updates the gateway's quota with the current number of subscriptions, which releases those that have ended. */
     void recountSubscriptions() {
         channel().webSocket().setSubscriptions(subscriptions.size());
     }

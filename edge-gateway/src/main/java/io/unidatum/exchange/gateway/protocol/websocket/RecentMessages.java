@@ -15,14 +15,20 @@ import java.util.PriorityQueue;
 final class RecentMessages {
     static final int MAX_MESSAGES = 1_000;
 
-    /** Trimming looks at every account, so it frees this fraction of the budget at once. */
+    /**
+     * Each trim frees {@code maxSize / TRIM_DIVISOR} below the limit. Trimming scans every account, so it must not run
+     * for each message.
+     */
     private static final int TRIM_DIVISOR = 64;
 
     private final long maxSize;
     private final Map<Long, Kept> accounts = new HashMap<>();
     private long size;
 
-    /** The rest of a snapshot is only for clients that resume from that snapshot's sequence. */
+    /**
+     * A retained message. The continuation of a multi-part snapshot is sent only to clients that resume from exactly
+     * that snapshot's sequence.
+     */
     private record Entry(AccountStreams.Message message, boolean isRestOfSnapshot) {
         boolean isNeededFrom(final long sequence) {
             return isRestOfSnapshot ? message.sequence() == sequence : message.sequence() >= sequence;
@@ -31,7 +37,7 @@ final class RecentMessages {
 
     /** Messages of one account. */
     private static final class Kept {
-        /** Linked, because an array would keep the size of the account's largest burst. */
+        /** A linked list is used because an array would stay as large as the account's largest burst. */
         private final Deque<Entry> messages = new LinkedList<>();
 
         private long missingUpTo;
@@ -44,8 +50,9 @@ final class RecentMessages {
     }
 
     /**
-     * Starts retaining an account's messages at its first snapshot. Of later snapshots, only the orders after the first
-     * text are retained: a client that disconnects among them already has the snapshot's sequence, and resumes from it.
+     * Starts retaining an account's messages at its first snapshot. For a later snapshot, only the parts after the
+     * first are retained: a client that disconnects partway through already has the snapshot's sequence, and resumes
+     * from it.
      */
     void begin(final AccountStreams.Message snapshot) {
         Kept kept = accounts.get(snapshot.account());

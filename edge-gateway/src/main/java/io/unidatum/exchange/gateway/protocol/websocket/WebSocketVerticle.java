@@ -106,9 +106,10 @@ public final class WebSocketVerticle extends VerticleBase {
         loop = context;
         server = vertx.createHttpServer(settings.serverOptions()
                 .setMaxInitialLineLength(32_768)
-                // Otherwise Vert.x reports a connection only after its first bytes, and a silent one is not counted.
+                // With cleartext HTTP/2 enabled, Vert.x reports a connection only after its first bytes, so a silent
+                // connection would not be counted.
                 .setHttp2ClearTextEnabled(false)
-                // Heartbeats keep WebSockets alive.
+                // Heartbeats prevent established WebSockets from reaching this timeout.
                 .setIdleTimeout((int) limits.heartbeatInterval.toMillis() * IDLE_HEARTBEATS)
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS));
         server.connectionHandler(connection ->
@@ -161,7 +162,10 @@ public final class WebSocketVerticle extends VerticleBase {
                 .onFailure(failure -> request.connection().close());
     }
 
-    /** Closes an HTTP/1 connection after the response, so that it does not keep a WebSocket's place. */
+    /**
+     * Sends an error response. An HTTP/1 connection is then closed, so that it no longer counts towards the WebSocket
+     * limit.
+     */
     private static void refuse(final HttpServerRequest request, final ApiError error) {
         final HttpServerResponse response =
                 request.response().setStatusCode(error.status()).putHeader("Content-Type", "application/json");

@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A replay for a busy account reads a page at a time, wherever it starts. */
+/** Checks that a replay for a busy account reads one page at a time, wherever it starts. */
 class ReplayCostTest {
     private static final Set<Long> BUSY = Set.of(GeneratedLedger.BUSY_ACCOUNT);
 

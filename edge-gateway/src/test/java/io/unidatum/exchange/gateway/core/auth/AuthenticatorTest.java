@@ -12,7 +12,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The vectors were made with openssl, as docs/developers/rest-api.md shows. */
+/**
+ * Tests request authentication. The test vectors were generated with openssl, as shown in docs/developers/rest-api.md.
+ */
 class AuthenticatorTest {
     private static final long NOW_MS = 1_700_000_000_000L;
     private static final byte[] MASTER = bytes("0123456789abcdef");

@@ -77,7 +77,10 @@ class OrderPreviewTest {
                 .contains("ACCOUNT_QUANTITY_LIMIT", "ACCOUNT_NOTIONAL_LIMIT", "POSITION_LIMIT");
     }
 
-    /** A sell stop at the last price of 100 meets one bid, from either the same account or another. */
+    /**
+     * Previews a sell stop that triggers at the last price of 100. The book has one bid, from either the same account
+     * or another.
+     */
     @ParameterizedTest
     @CsvSource({"false, 80, false, cancelled", "true, 80, false, new", "true, 99, true, new", "false, 93, false, new"})
     void shouldSayWhetherATriggeredStopStaysOpen(

@@ -98,7 +98,7 @@ public final class PreviewMarket {
         send(operator, TestCommands.setInstrumentStatus(1, status));
     }
 
-    /** Halts trading beyond this distance from the last price, in parts per million. */
+    /** Sets the price collar: the distance from the last price, in parts per million, beyond which trading halts. */
     void collar(final int collar) {
         final CommandEncoder command = new CommandEncoder().newRequestId().validUntil(timeNs);
         command.setInstrumentRules()

@@ -82,7 +82,10 @@ class ClosedSocketTest {
         assertThat(afterTheEnd(guard.andThen(lateWriter))).isEmpty();
     }
 
-    /** This is why the gateway counts connections by their Netty channels. */
+    /**
+     * Vert.x does not call an HTTP connection's close handler after a WebSocket upgrade. The gateway therefore counts
+     * connections by their Netty channels.
+     */
     @Test
     void shouldNotTellOfTheEndOfAConnectionThatHasBecomeAWebSocket() throws IOException {
         afterTheEnd(ServerWebSocket::close);

@@ -32,7 +32,7 @@ final class OpenLists {
         this.names = new ClOrdIdAliases(client, "list ");
     }
 
-    /** The id of an order whose cancel ends a list; null if no open list has this name. */
+    /** Returns the id of the order to cancel so that the named list ends, or null if no open list has this name. */
     Long find(final String name) {
         final Long id = names.find(name);
         if (id == null) {
@@ -69,7 +69,10 @@ final class OpenLists {
         return hasEnded;
     }
 
-    /** As {@link #placed}, for the list of an earlier attempt: the journal may not report its closed orders again. */
+    /**
+     * Like {@link #placed}, but for a list that an earlier attempt placed. Its closed orders are recorded here, because
+     * the journal may not report them again.
+     */
     boolean found(final List<OrderRecord> orders, final String name) {
         final OrderListing list = orders.get(0).list();
         boolean hasEnded = placed(list, name);

@@ -93,7 +93,10 @@ record OrderChanges(Core core) {
                 .exceptionally(failure -> null);
     }
 
-    /** Checks OrigClOrdID and CancelRestrictions against the order. An order that is not in the read model passes. */
+    /**
+     * Checks OrigClOrdID and CancelRestrictions against the order. The checks are skipped if the order is not in the
+     * read model.
+     */
     private CompletableFuture<OrderRecord> requireMatch(
             final OrderSession session, final Message message, final OrderRef target) {
         final String name = message.getOptionalString(OrigClOrdID.FIELD).orElse("");

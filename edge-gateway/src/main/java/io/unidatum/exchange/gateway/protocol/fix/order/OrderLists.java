@@ -26,7 +26,10 @@ import quickfix.Message;
 import quickfix.field.NoOrders;
 import quickfix.field.OrderQty;
 
-/** Places order lists: a pair of which one cancels the other, or an entry that triggers an order or a pair. */
+/**
+ * Places order lists. A list is either a one-cancels-the-other pair, or an entry order that triggers another order or
+ * such a pair.
+ */
 final class OrderLists {
     private static final String KEY = "list";
     private static final int OPO = 25046;
@@ -74,13 +77,16 @@ final class OrderLists {
             return session.client().caller();
         }
 
-        /** Sequence numbers keep a third party from replaying a message. */
+        /** Always returns true, because FIX sequence numbers already prevent a third party from replaying a message. */
         @Override
         public boolean isNewerThan(final long timeNs) {
             return true;
         }
 
-        /** Keys derived for a reused id are kept apart from the ids that a client can choose. */
+        /**
+         * Passes the key separately from the list id, so that a key derived for a reused id cannot collide with an id
+         * that the client chooses.
+         */
         @Override
         public CommandOrigin origin(final String key) {
             return session.origin(key, name);

@@ -192,7 +192,7 @@ final class OrderSession {
         return found;
     }
 
-    /** Finds the orders with a request's client ids, open or closed; empty if there are certainly none. */
+    /** Finds the open or closed orders that have a request's client ids. An empty result guarantees that none exist. */
     CompletableFuture<List<OrderRecord>> find(final Placement placement) {
         return earlier.find(client.caller().account(), placement);
     }

@@ -17,19 +17,19 @@ import quickfix.Message;
 import quickfix.field.OrigSendingTime;
 
 /**
- * Takes a new order or list from its message to its response. It adds FIX's part of the retry rule to
- * {@link IdempotentOrders}: a message that is flagged as a possible repetition is looked up first, however old it is,
- * and an unknown outcome is resolved later instead of being reported as a reject.
+ * Tracks a new order or list from its FIX message until its response. It adds two retry rules to those of
+ * {@link IdempotentOrders}. If the message is flagged as a possible duplicate or resend, its orders are looked up
+ * first, however old it is. If the outcome is unknown, it is resolved later instead of being reported as a reject.
  */
 final class PendingPlacement {
-    /** After this time, a command without an outcome has been executed or never will be. */
+    /** The time after which a command with an unknown outcome has either been executed or can no longer be executed. */
     private static final Duration DOUBT = OrderEntry.DEDUPLICATION_WINDOW.plusSeconds(2);
 
     private static final Executor NEXT_CLOCK_CHECK = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
 
     /**
-     * Maximum age of a negative lookup. After that, the order may have been placed meanwhile and be about to leave the
-     * cluster's deduplication window.
+     * How long a lookup that found no order remains valid. With an older result, the order could have been placed since
+     * the lookup and be about to leave the cluster's deduplication window.
      */
     private static final long MAX_LOOKUP_AGE_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -63,13 +63,16 @@ final class PendingPlacement {
 
         void onAccepted(IdempotentOrders.Outcome outcome);
 
-        /** The outcome was unknown, and the orders turned out to exist. The journal has reported their events. */
+        /**
+         * Called when a lookup after an unknown outcome finds that the orders exist. The journal has already reported
+         * their events.
+         */
         void onResolved(List<OrderRecord> orders);
 
         void onRejected(ApiError error);
     }
 
-    /** The result of a lookup, and when it began by {@link System#nanoTime()}. */
+    /** The result of a lookup, and the value of {@link System#nanoTime()} when the lookup started. */
     private record Lookup(List<OrderRecord> orders, long startNs) {}
 
     PendingPlacement(

@@ -68,7 +68,8 @@ final class Callbacks implements Application {
             final Matcher tooLow =
                     TOO_LOW.matcher(message.getOptionalString(Text.FIELD).orElse(""));
             if (tooLow.find()) {
-                // The client has counted an unsequenced Logout from another gateway.
+                // The client's expected sequence number is ahead, because it counted an unsequenced Logout from another
+                // gateway. Skip to that number.
                 connection.store().skipTo(Integer.parseInt(tooLow.group(1)));
             }
         }

@@ -21,7 +21,7 @@ public interface FixClient {
      * Sends a message. On a port with persistent sessions it is stored first, so that any gateway can resend it.
      *
      * @param message the message, whose header is filled in here; the caller must not reuse it.
-     * @param position the event position that the message brings the client to, stored atomically with it; 0 leaves the
+     * @param position the client's event position after this message, which is stored atomically with it; 0 leaves the
      *     position unchanged.
      */
     void send(Message message, long position);

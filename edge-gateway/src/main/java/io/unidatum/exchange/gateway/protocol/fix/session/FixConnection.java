@@ -186,8 +186,8 @@ final class FixConnection implements FixClient, Responder {
             onFault(ex);
         }
         if (MsgType.LOGOUT.equals(FixValues.typeOf(message))) {
-            // QuickFIX/J responds to a Logout before counting it. Hold the response until the count is stored, or an
-            // immediate reconnect would trigger a resend request.
+            // QuickFIX/J responds to a Logout before it increments the inbound sequence number. Hold the response until
+            // that number is stored, or an immediate reconnect would trigger a resend request.
             store.storeNumbers();
             outbox.holdFor(store.last());
         }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public enum FixPurpose {
     /** Order entry and execution reports. */
     ORDERS("orders", "fix/orders.xml", true, caller -> caller.mayTrade() && caller.mayRead()),
-    /** Order books, trades, the list of symbols. */
+    /** Order books, trades and the list of symbols. */
     MARKET_DATA("market-data", "fix/market-data.xml", false, caller -> true),
     /** Order and funding events of several accounts. */
     DROP_COPY("drop-copy", "fix/orders.xml", true, Caller::mayRead);

@@ -29,8 +29,8 @@ public final class FixVerticle extends VerticleBase {
     private static final long LOGOUT_LINGER_MS = 2_000;
 
     /**
-     * Shorter than the deduplication window, because another gateway may have processed the client's orders during the
-     * stall.
+     * The longest process pause after which buffered input is still trusted. It is shorter than the deduplication
+     * window, because another gateway may have processed the client's orders during the pause.
      */
     private static final long MAX_STALL_NS = TimeUnit.SECONDS.toNanos(10);
 

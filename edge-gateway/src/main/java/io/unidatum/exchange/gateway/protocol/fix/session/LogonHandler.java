@@ -79,8 +79,8 @@ final class LogonHandler {
             connection.end("too many sessions: log one out first");
         } else {
             connection.pause();
-            // A client may reconnect before the loss of its old connection is noticed, so store that one's sequence
-            // numbers first.
+            // A client may reconnect before the loss of its old connection is noticed, so store the old connection's
+            // sequence numbers first.
             port.othersOf(connection).forEach(other -> other.store().storeNumbers());
             sessions.open(key)
                     .whenComplete((state, failure) -> loop.runOnContext(turn -> onOpened(connection, state, failure)));

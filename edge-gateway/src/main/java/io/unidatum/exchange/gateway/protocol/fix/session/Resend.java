@@ -24,7 +24,8 @@ import quickfix.field.TargetCompID;
 
 /**
  * Serves a ResendRequest. Messages are read from PostgreSQL in chunks, so that a large range does not delay other
- * sessions. QuickFIX/J handles the last chunk and counts the request itself. Confined to the connection's event loop.
+ * sessions. QuickFIX/J handles the last chunk and advances the inbound sequence number past the request. Confined to
+ * the connection's event loop.
  */
 final class Resend {
     private static final int CHUNK = 200;
