@@ -49,7 +49,8 @@ class FirstFix extends ApplicationAdapter {
 
     void print() throws Exception {
         Message report = reports.take();
-        System.out.println("order " + report.getString(OrderID.FIELD) + ": OrdStatus " + report.getString(OrdStatus.FIELD));
+        System.out.println(
+                "order " + report.getString(OrderID.FIELD) + ": OrdStatus " + report.getString(OrdStatus.FIELD));
     }
 
     @Override

@@ -93,7 +93,7 @@ final class TriggerCascade {
         }
     }
 
-    /** Executes an order from the queue or from standby. */
+    /** Executes an elected order from the queue, or an order that was on standby. */
     void fire(final EngineOrder order, final Outcome outcome) {
         state.barrier.preserve(order);
         if (!order.isConditional() && order.isMarket() && state.knowsVersion9()) {
@@ -111,7 +111,10 @@ final class TriggerCascade {
         execution.execute(order, order.id == outcome.orderId ? outcome : ignoredOutcome);
     }
 
-    /** A post-only instrument would cancel most triggered orders, so from encoding version 9 on they wait. */
+    /**
+     * Whether the instrument's status allows triggered orders to execute. From encoding version 9 on, they wait while
+     * the instrument is post-only, because that status would cancel most of them.
+     */
     private boolean mayRun(final Instrument instrument) {
         return state.knowsVersion9()
                 ? instrument.status == InstrumentStatus.OPEN
@@ -127,7 +130,8 @@ final class TriggerCascade {
             order.rehold();
         }
         events.triggered(order);
-        // An exit could otherwise match the remainder of its own entry.
+        // Process pending exit updates first. Otherwise an exit order could trade against the remainder of its entry
+        // order.
         exits.catchUp(outcome);
     }
 

@@ -9,7 +9,10 @@ import java.util.Arrays;
 final class TriggerHeap {
     private static final int INITIAL_CAPACITY = 16;
 
-    /** A larger heap shrinks as it empties, since every instrument would otherwise keep the memory of its own peak. */
+    /**
+     * The capacity above which the heap shrinks as it empties. Without shrinking, every instrument would keep the
+     * memory that it needed at its peak.
+     */
     private static final int RETAINED_CAPACITY = 4096;
 
     private final boolean rising;
@@ -126,7 +129,10 @@ final class TriggerHeap {
         return a.id < b.id;
     }
 
-    /** An order on standby waits for the other side of the book to reach its own price. */
+    /**
+     * Returns the price by which an order is sorted. This is its trigger price, except for an order on standby, which
+     * waits for the opposite side of the book to reach the order's own price.
+     */
     private static long level(final EngineOrder order) {
         return order.has(OrderFlag.STANDBY) ? order.price() : order.stopTicks;
     }

@@ -6,7 +6,7 @@ package io.unidatum.exchange.engine;
  * @param time the cluster time of the request, in ns.
  */
 record Withdrawal(long id, Account account, Asset asset, long amount, long fee, long time, FixedText address) {
-    /** The held total. It was covered by a balance, so it fits in 63 bits. */
+    /** Returns the amount plus the fee. The sum cannot overflow, because the account's balance covered it. */
     long hold() {
         return amount + fee;
     }

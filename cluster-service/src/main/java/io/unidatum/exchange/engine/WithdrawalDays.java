@@ -28,7 +28,7 @@ final class WithdrawalDays {
         this.barrier = barrier;
     }
 
-    /** Days from 1970-01-01 to a time. */
+    /** Converts a cluster time in nanoseconds to the number of days since 1970-01-01. */
     static long dayOf(final long time) {
         return time / DAY_NS;
     }
@@ -58,7 +58,7 @@ final class WithdrawalDays {
     private void goTo(final long now) {
         if (dayOf(now) != day) {
             day = dayOf(now);
-            // A snapshot in progress may still be reading the old map.
+            // Replace the map instead of clearing it, because a snapshot in progress may still be reading it.
             amounts = new TreeMap<>();
         }
     }

@@ -58,7 +58,10 @@ final class WithdrawalEvents {
                 .write(requested.buffer(), requested.offset() + WithdrawalRequestedEncoder.addressEncodingOffset());
     }
 
-    /** Writes the end of a withdrawal. A failed one has a zero transaction id; a completed one has an empty reason. */
+    /**
+     * Writes the event for a completed or failed withdrawal. The transaction id is zero if it failed, and the reason is
+     * empty if it completed.
+     */
     void ended(
             final Withdrawal withdrawal,
             final WithdrawalState state,

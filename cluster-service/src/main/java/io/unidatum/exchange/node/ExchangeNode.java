@@ -193,8 +193,8 @@ public final class ExchangeNode implements AutoCloseable {
             contexts.mute();
             ended.countDown();
             CloseHelper.quietClose(admission);
-            // Peers must not detect the crash while this member can still receive their election messages. It would
-            // record a ballot of its own, and force another election when it restarts.
+            // Close the consensus module before the peers can detect the crash. If it still received their election
+            // messages, it would record a ballot of its own and force another election after the restart.
             closeConsensusModule(() -> {});
             CloseHelper.quietCloseAll(peerWatch, statusServer, housekeeping, container, positionFlush);
             // Close the driver last. A client that outlives it unmaps its counters in the middle of a duty cycle, and
@@ -342,7 +342,8 @@ public final class ExchangeNode implements AutoCloseable {
 
     private void onFacts(final ServiceFacts facts, final ConsensusModule.Context consensus) {
         if (restoreMark.removeIfPassed(facts.servicePosition())) {
-            // Another thread reads this. If it sees the change late, the sequence only skips ahead once more.
+            // Stop announcing the restore. The consensus module reads this value on another thread. A stale read is
+            // harmless: it only makes the event sequence skip ahead one more time.
             consensus.appVersion(ExchangeService.APP_VERSION);
         }
         health.onFacts(facts);

@@ -35,7 +35,10 @@ import org.agrona.BitUtil;
 public final class ExchangeNodeContext {
     private static final int MIN_TERM_LENGTH = 64 * 1024;
 
-    /** A message is at most an eighth of a term, and the response to the largest batch exceeds 8 KiB. */
+    /**
+     * Aeron limits a message to an eighth of the term length. The response to the largest batch exceeds 8 KiB, so a 64
+     * KiB term would be too short.
+     */
     private static final int MIN_STREAM_TERM_LENGTH = 128 * 1024;
 
     private static final int MAX_TERM_LENGTH = 1024 * 1024 * 1024;
@@ -48,7 +51,7 @@ public final class ExchangeNodeContext {
             text = "Number of this node in CLUSTER_HOSTS")
     public int memberId;
 
-    /** Created if absent, and never shared. */
+    /** The data folder. It is created if it does not exist, and must not be shared with another node. */
     @Setting(name = "CLUSTER_DIR", text = "Folder for this node's log, snapshots and journal; default: DATA_DIR/node-I")
     public Path dataDir;
 
@@ -78,13 +81,15 @@ public final class ExchangeNodeContext {
 
     public int maxConcurrentSessions = 200;
 
-    /** Receives the limits of a snapshot before the rest of it fills the heap. */
+    /**
+     * Receives the capacity limits stored in a snapshot as soon as they are read, before the remaining state is loaded.
+     */
     public Consumer<CapacityFacts> onSnapshotCapacity = facts -> {};
 
     /** The term length of the Raft log. This and the next two lengths must be powers of two. */
     public int logTermLength = 16 * 1024 * 1024;
 
-    /** The length of a recording's files, which are sparse. */
+    /** The length of the archive's segment files, which are created as sparse files. */
     public int archiveSegmentLength = 64 * 1024 * 1024;
 
     /** The term length of ingress, egress, consensus and internal streams. */
@@ -101,7 +106,7 @@ public final class ExchangeNodeContext {
     /** The checksum that the archive adds to each recorded frame. Tests may replace it. */
     Checksum recordChecksum = new FrameChecksum();
 
-    /** While true, a snapshot waits before its last message. For tests. */
+    /** A test hook. While it returns true, a snapshot pauses before writing its last message. */
     BooleanSupplier isSnapshotHeld = () -> false;
 
     /** Measures the free bytes on the disk of a folder, before a repair copies data to it. */

@@ -187,7 +187,10 @@ public final class EdgeGateway implements AutoCloseable {
                 ctx.testAccounts);
     }
 
-    /** The process stays up to report the reason: a supervisor would restart it, and so hide the loss. */
+    /**
+     * Stops serving clients after a loss of history. The process stays up to report the reason, because a supervisor
+     * would restart it if it exited, which would hide the loss.
+     */
     private void stopServing(final RestLoad load) {
         LOGGER.error(
                 "event=gateway_stopped_serving reason=\"{}\"",

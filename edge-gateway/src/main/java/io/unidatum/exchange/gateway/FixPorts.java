@@ -65,8 +65,8 @@ final class FixPorts {
                 parts.deploySessionPort(vertx, port, "FIX", ctx.fix.port + purpose.ordinal(), "FIX_PORT");
                 ports.put(purpose, port);
             } catch (final StartedParts.PortTakenException ex) {
-                // Tolerate the clash unless TLS was set up for FIX: configurations that predate FIX give two gateways
-                // on one host the same default ports.
+                // A port conflict is fatal only if TLS is configured for FIX. With a configuration that predates FIX
+                // support, two gateways on one host get the same default ports, and both must still start.
                 if (ctx.fix.isSecured()) {
                     throw ex;
                 }

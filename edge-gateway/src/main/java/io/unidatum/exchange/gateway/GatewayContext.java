@@ -65,7 +65,10 @@ public final class GatewayContext extends ComponentContext {
             text = "Origins whose pages may call REST and WebSocket from a browser")
     public String corsOrigins = "none";
 
-    /** The heap for recent closed orders and fills of all accounts: a sixteenth of it, up to 256 MiB. */
+    /**
+     * The memory budget for recently closed orders and fills of all accounts. The default is one sixteenth of the heap,
+     * up to 256 MiB.
+     */
     public long historyCacheBytes = Math.min(Runtime.getRuntime().maxMemory() / 16, 256 << 20);
 
     /** The caller must load this file into {@link #key}; the gateway does not read it. */
@@ -96,7 +99,7 @@ public final class GatewayContext extends ComponentContext {
     /** The version reported by {@code /health}. */
     public String version = "development";
 
-    /** The certificate of REST and WebSocket. */
+    /** The TLS certificate for the REST and WebSocket ports. */
     public TlsFiles tls = TlsFiles.NONE;
 
     /** Whether a trusted proxy terminates TLS and forwards client addresses. */
@@ -105,7 +108,7 @@ public final class GatewayContext extends ComponentContext {
     /** The port of /health and /metrics for internal use; it is served only if there is a certificate. */
     public int statusPort = 9041;
 
-    /** The clock of the order rate limits, the drain and the FIX session store's timeout. */
+    /** The clock used for order rate limits, for draining at shutdown and for the FIX session store's timeout. */
     public NanoClock nanoClock = SystemNanoClock.INSTANCE;
 
     public TraceSettings trace = TraceSettings.OFF;

@@ -147,7 +147,8 @@ public final class ArchiveCheck {
         } else if (end != stop) {
             return Optional.of(damaged(recording, end));
         } else if (minEnd != UNKNOWN) {
-            // An interrupted truncation or a failed write leaves frames that would look valid after the next crash.
+            // Erase everything after the end. An interrupted truncation or a failed write can leave stale frames there,
+            // which would look valid after the next crash.
             final Path file = recording.file(archiveDir, end);
             if (Files.exists(file)) {
                 TornWrite.cut(file, (int) (end - recording.segmentBase(end)), recording.segmentLength());
@@ -195,8 +196,9 @@ public final class ArchiveCheck {
     }
 
     /**
-     * Stops an unfinished snapshot, or a journal that does not reach the newest one, before its first bad frame,
-     * whether that is torn or damaged. The rest of the journal is then copied from another member.
+     * Sets a recording's stop position just before its first torn or corrupt frame. This is used for recordings that
+     * can be replaced: an unfinished snapshot, or a journal that ends before the newest snapshot. The missing part of
+     * the journal is later copied from another member.
      */
     private void replaceable(final RecordingExtent recording) throws IOException {
         final long lastBase = lastSegmentBase(recording);
@@ -226,7 +228,8 @@ public final class ArchiveCheck {
             return lastBase >= 0 && position == lastBase + recording.segmentLength();
         }
         final Path file = recording.file(archiveDir, position);
-        // The archive gives a file its length only after it has created or truncated it.
+        // The archive extends a file to the segment length in a separate step after creating or truncating it, so a
+        // crash can leave the file short.
         if (Files.size(file) == position - base) {
             TornWrite.cut(file, (int) (position - base), recording.segmentLength());
             return true;

@@ -20,7 +20,9 @@ final class CatalogEntry {
     private static final int HEADER = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
     private static final int VERSION = RecordingDescriptorDecoder.SCHEMA_VERSION;
     private static final int MAX_LENGTH = 16 * 1024;
-    /** Two channels and the source's identity follow the fixed fields. None of them is ever empty. */
+    /**
+     * The number of strings after the fixed fields: two channels and the source identity. None of them is ever empty.
+     */
     private static final int TEXT_FIELDS = 3;
 
     private final FrameChecksum checksum = new FrameChecksum();
@@ -78,7 +80,8 @@ final class CatalogEntry {
     boolean hasFlippedBit(final Path archiveDir, final boolean mayBeTruncated) {
         final int flipped = flippedByte();
         if (isInField(flipped, RecordingDescriptorDecoder.startPositionEncodingOffset())) {
-            // Trimming may change a single bit, too, but always to the start of a file.
+            // Trimming can also change a single bit of the start position, but the new position is then always the
+            // start of an existing segment file.
             final RecordingExtent recording = extent();
             return recording.startPosition() % recording.termLength() != 0
                     || !Files.exists(recording.file(archiveDir, recording.startPosition()));
@@ -97,7 +100,10 @@ final class CatalogEntry {
         new RecordingDescriptorHeaderEncoder().wrap(catalog, offset).checksum(checksumOf(catalog, offset + HEADER));
     }
 
-    /** The index of the descriptor's byte in which one bit explains a wrong checksum; -1 if there is none. */
+    /**
+     * Searches the descriptor for a single flipped bit that explains a checksum mismatch. Returns the index of the byte
+     * that contains it, or -1 if there is none.
+     */
     private int flippedByte() {
         if (checksumOf(catalog, offset + HEADER) == header.checksum()) {
             return -1;

@@ -23,7 +23,7 @@ final class CatalogFile implements AutoCloseable {
     private final UnsafeBuffer buffer;
     private final CatalogHeaderDecoder header = new CatalogHeaderDecoder();
     private final Map<RecordingExtent, CatalogEntry> entries = new LinkedHashMap<>();
-    /** Includes the recordings that have been deleted. */
+    /** The ids of all recordings in the catalog, including deleted ones. */
     private final Set<Long> listedIds = new HashSet<>();
 
     private long lastId = -1;
@@ -55,7 +55,8 @@ final class CatalogFile implements AutoCloseable {
     /**
      * Checks the catalog against its checksums and against the other files.
      *
-     * @param idsWithFiles recordings that have segment files. The archive flushes an entry before it creates the first.
+     * @param idsWithFiles the ids of the recordings that have segment files. The archive flushes a recording's catalog
+     *     entry before it creates the first segment file.
      * @param neededIds recordings that the node starts from.
      * @param mayBeTruncated whether a recording's stop position may be that of an interrupted truncation.
      */

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.node.archive;
 
-/** Stops a node that could continue only by discarding commands that it has executed. */
+/** Thrown to stop a node that could continue only by discarding commands that it has already executed. */
 public final class ExecutedHistoryException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 

@@ -5,8 +5,9 @@ import io.unidatum.exchange.protocol.ChainHash;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The checksum that the archive keeps with every recorded frame: {@link ChainHash} folded to 32 bits. Aeron's own would
- * need one more JDK package opened in every process. Not thread safe: one instance for recording, one for replay.
+ * The checksum that the archive keeps with every recorded frame: {@link ChainHash} folded to 32 bits. Aeron's built-in
+ * checksum would require opening another JDK package in every process. Not thread safe: one instance for recording, one
+ * for replay.
  */
 public final class FrameChecksum implements Checksum {
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);

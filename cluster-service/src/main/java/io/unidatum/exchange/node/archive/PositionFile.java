@@ -30,7 +30,7 @@ public final class PositionFile {
     private static final int REPORTED_OFFSET = 128;
     private static final int DIVERGED_OFFSET = 256;
     private static final int CHECKSUM_BITS = 16;
-    /** Keeps a word of zeros, or of ones, from being valid. */
+    /** A seed that prevents an all-zero or all-one word from passing the checksum. */
     private static final long CHECKSUM_SEED = 0x5a3c;
 
     private final MappedByteBuffer mapped;
@@ -115,7 +115,8 @@ public final class PositionFile {
             put(REPORTED_OFFSET, position);
         }
         if (position < previous) {
-            // A power cut must not bring back a position that the log no longer reaches.
+            // Flush a lowered position immediately. Otherwise a power cut could restore the old one, which is past the
+            // log's end.
             flush();
         }
     }

@@ -15,7 +15,7 @@ public final class PositionFlush implements Agent {
         this.positions = positions;
     }
 
-    /** Reports no work, so that the thread pauses after every flush. */
+    /** Flushes the file if it has changed. Always returns 0, so that the thread idles between flushes. */
     @Override
     public int doWork() {
         final long executed = positions.executed();

@@ -133,7 +133,10 @@ public final class RecordedFrames {
                 && (length >= MIN_FRAGMENT || hasFlag(DataHeaderFlyweight.END_FLAG));
     }
 
-    /** The copy covers length, version, flags and type. Frames that older builds have recorded have none. */
+    /**
+     * Whether the header's length, version, flags and type match the copy in its reserved value. Frames recorded by
+     * older builds have no such copy.
+     */
     private boolean matchesItsCopy() {
         final long copy = header.getLong(DataHeaderFlyweight.RESERVED_VALUE_OFFSET);
         return copy == 0 || copy == ~header.getLong(0);

@@ -43,7 +43,8 @@ public final class RecordingCopy implements AutoCloseable {
         aeron = Aeron.connect(new Aeron.Context()
                 .epochClock(ProcessClock.INSTANCE)
                 .aeronDirectoryName(aeronDirectoryName)
-                // By default, Aeron only prints what a fragment handler throws, and a failed check would pass.
+                // Rethrow exceptions from fragment handlers. By default Aeron only prints them, so a failed check would
+                // go unnoticed.
                 .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
                 .clientName("copy"));
         try {

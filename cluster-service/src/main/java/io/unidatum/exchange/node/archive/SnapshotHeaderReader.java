@@ -32,7 +32,10 @@ public final class SnapshotHeaderReader {
     private static final long NONE = -1;
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
 
-    /** Only the cluster's sessions precede the header, at a few hundred bytes each. */
+    /**
+     * The maximum offset of the header in a snapshot, in bytes. Only the cluster's session records precede it, and each
+     * takes a few hundred bytes.
+     */
     private static final int MAX_HEADER_OFFSET = 4 * 1024 * 1024;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -207,8 +207,8 @@ public final class Housekeeping implements Agent {
     }
 
     /**
-     * Stops the node for repair if it has enough space and all peers are healthy. The damage has been visible in this
-     * node's health for a round, so at most one of two damaged nodes stops.
+     * Stops the node for repair, provided that it has enough disk space and all peers are healthy. By now the node has
+     * reported the damage in its health response for a full round, so two damaged nodes cannot both stop.
      */
     private void leaveIfRepairable(final Path damaged) {
         final boolean hadRoom = hasRepairRoom;

@@ -89,7 +89,10 @@ public final class Trimmer {
         return isDone;
     }
 
-    /** Keeps the frame that ends at the floor, because a consumer that starts there verifies its hash. */
+    /**
+     * Returns the journal position that trimming must preserve. It lies in the frame that ends at the retention floor,
+     * because a consumer that starts at the floor verifies that frame's hash.
+     */
     private static long lastKept(final long floorPosition) {
         return Math.max(0, floorPosition - 1);
     }

@@ -56,7 +56,7 @@ public final class LeaderChange {
                 .clusterTimeConsumerSupplier(concluded -> time -> step());
     }
 
-    /** To be called before the module's service starts. */
+    /** Attaches to the started consensus module. Must be called before the clustered service starts. */
     public void onStarted(final ConsensusModule started) {
         module = started.failoverControl();
     }

@@ -38,7 +38,10 @@ public final class LogInvitation extends WatchedSendEndpoint {
     private static final int INVITATIONS = 50;
 
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(INVITATIONS * INTERVAL_MS);
-    /** A follower that comes later has missed the election, and catches up through a replay. */
+    /**
+     * The time allowed for joining at the start of the log. A follower that joins later has missed the election, and
+     * catches up through a replay.
+     */
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
     /** The maximum gap in bytes for joining at the start: half of what a receiver accepts before it reports status. */
     private static final int MAX_GAP_BYTES = 64 * 1024;
@@ -117,7 +120,8 @@ public final class LogInvitation extends WatchedSendEndpoint {
         }
         final Start first = start;
         try {
-            // Repeat only a recent frame, because the log may have advanced too far after that.
+            // Repeat the setup frame only while it is recent. Later, the log may have advanced too far beyond its
+            // position.
             if (first != null && isYounger(first, FRESH_NS) && !follower.isUnresolved()) {
                 sendDatagramChannel.send(first.frame(), follower);
             }

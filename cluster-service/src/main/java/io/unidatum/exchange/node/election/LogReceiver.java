@@ -57,7 +57,8 @@ public final class LogReceiver extends WatchedReceiveEndpoint {
         } else if (termId == missedTermId && termOffset == missedTermOffset) {
             super.sendNakMessage(replay, sessionId, streamId, termId, termOffset, Math.min(length, MAX_NAK_LENGTH));
         } else {
-            // The replay's next data always appears as a gap. Treat it as lost only if the same gap is reported again.
+            // Data that the replay has yet to send always looks like a gap. Send a NAK only if the same gap is reported
+            // again.
             missedTermId = termId;
             missedTermOffset = termOffset;
         }

@@ -63,7 +63,7 @@ final class PeerLink {
         return isUp;
     }
 
-    /** Connects if it is time to, and returns whether the process is known to have ended. */
+    /** Starts a connection attempt if one is due. Returns true if the peer's process is known to have exited. */
     boolean step(final long nowNs) {
         if (channel != null) {
             if (!isUp && nowNs - deadlineNs >= 0) {

@@ -187,7 +187,8 @@ public final class PeerWatch implements AutoCloseable, Runnable {
             peer = server.accept();
             isRefusing = false;
         } catch (final IOException ex) {
-            // For example, out of file descriptors. The connection stays pending, so pause to avoid spinning.
+            // Accepting can fail if the process is out of file descriptors. The connection stays pending, so pause to
+            // avoid spinning.
             if (!isRefusing) {
                 isRefusing = true;
                 LOGGER.warn("action=peer-watch cannot accept connections: {}", ex.getMessage());

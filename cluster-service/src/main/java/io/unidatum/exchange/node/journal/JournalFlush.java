@@ -57,7 +57,10 @@ public final class JournalFlush {
         flushed = position;
     }
 
-    /** Selects the journal that the service writes. A copy from another member is still flushed by the archive. */
+    /**
+     * Whether this class, rather than the archive, flushes the given recorded stream. That is true only for the journal
+     * that the local service writes, not for a journal being copied from another member.
+     */
     public static boolean covers(final Subscription recorded) {
         return recorded.streamId() == JournalLayout.STREAM_ID
                 && recorded.channel().startsWith(CommonContext.IPC_CHANNEL);

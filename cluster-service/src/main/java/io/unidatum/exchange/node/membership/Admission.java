@@ -88,8 +88,8 @@ public final class Admission implements AutoCloseable {
     }
 
     /**
-     * Whether others may rely on this node's table of terms. They would copy a damaged one, or conclude from an empty
-     * one that the cluster is new. Thread safe.
+     * Whether this node's recording log, which lists its terms, may be served to other members. They would copy a
+     * damaged one, or conclude from an empty one that the cluster is new. Thread safe.
      */
     public boolean isHistoryReliable() {
         return positions == null

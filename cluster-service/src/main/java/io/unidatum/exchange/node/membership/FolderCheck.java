@@ -40,7 +40,8 @@ final class FolderCheck {
         if (!hasRecordings
                 && !Files.exists(RecordingLogCheck.file(clusterDir))
                 && !Files.exists(clusterDir.resolve(PositionFile.NAME))) {
-            // The consensus module has never run here. At most, a first start was interrupted.
+            // The consensus module has never run in this folder, so any files are left over from an interrupted first
+            // start.
             DamageNote.delete(self);
             Files.deleteIfExists(NodeStateCheck.file(clusterDir));
             return ArchiveCheck.run(self.archiveDir(), SnapshotList.read(clusterDir));
@@ -70,7 +71,8 @@ final class FolderCheck {
             return ArchiveCheck.run(self.archiveDir(), snapshots);
         }
         if (!isSealed || snapshots.logRecordingId() < 0) {
-            // An older build may have truncated what was reported. Without a term, Aeron begins a new recording.
+            // Reset the reported position, which may no longer apply: an older build may have truncated the log, and
+            // Aeron starts a new recording if no term has been recorded.
             positions.onReported(0);
         }
         return ArchiveCheck.run(self.archiveDir(), snapshots, positions.minLogEnd());

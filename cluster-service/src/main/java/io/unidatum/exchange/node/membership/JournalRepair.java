@@ -138,7 +138,7 @@ final class JournalRepair {
             JournalCheck.run(local, copy, point);
         } catch (final JournalException ex) {
             if (isExtended) {
-                // The two parts do not fit together, so the next attempt copies the whole journal.
+                // The copied extension does not match the local journal, so the next attempt copies the whole journal.
                 hasExtensionFailed = true;
                 local.truncateRecording(copyId, own.stopPosition());
             } else {

@@ -193,7 +193,10 @@ public final class MemberCopy {
         return journalStart;
     }
 
-    /** Copies or extends the journal. The two positions are the minimum and maximum end of the copy. */
+    /**
+     * Copies the source's journal, or extends an earlier copy, up to position {@code max}. Fails if the copy would end
+     * before position {@code needed}.
+     */
     private void copyJournal(final MemberState source, final long needed, final long max) {
         final AeronArchive remote = recordings.connect(control(source), localHost);
         try {

@@ -118,7 +118,8 @@ final class MemberJoining {
                     throw ex;
                 } catch (final IOException | AeronException | IllegalStateException ex) {
                     LOGGER.warn("the copy of another member's data failed and starts again: {}", ex.getMessage());
-                    // The source may have a damaged file itself.
+                    // Alternate between the leader and a follower as the source, in case the source also has a damaged
+                    // file.
                     isLeaderSource = !isLeaderSource;
                     pause(RETRY_NS);
                 }
@@ -138,7 +139,10 @@ final class MemberJoining {
         isCancelled = true;
     }
 
-    /** Whether, at the given time, this node's earlier ballots have closed and no leader counts its old position. */
+    /**
+     * Whether the start-up delay had elapsed at the given time. After that delay, any ballot in which this node voted
+     * has closed, and no leader still counts the node's old log position towards a quorum.
+     */
     private boolean hasWaited(final long timeNs) {
         return timeNs - startNs > ballotNs;
     }
@@ -207,7 +211,10 @@ final class MemberJoining {
         }
     }
 
-    /** Ignores states that were sampled too early to include all that was committed with this node's help. */
+    /**
+     * Waits for a leader that a majority follows. Member states sampled during the start-up delay are ignored, because
+     * they may omit entries that were committed with this node's earlier acknowledgements.
+     */
     private JoinDecision awaitLeader() {
         while (true) {
             final long requestNs = System.nanoTime();

@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Checks {@code node-state.dat}, which holds the last term that the node voted in. Our patch keeps copies of it. */
+/**
+ * Checks {@code node-state.dat}, which holds the last term that the node voted in. Our Aeron patch stores redundant
+ * copies of that term in the file.
+ */
 final class NodeStateCheck {
     private static final long LENGTH = 1024 * 1024;
 

@@ -52,7 +52,10 @@ public final class RecordingLogCheck {
         return isComplete && hasEveryTermOnce(needsTerm);
     }
 
-    /** Whether the file ends before a term. A lost write leaves an earlier version, whose checksums are all valid. */
+    /**
+     * Whether the file ends before the given term. Checksums cannot detect this, because a lost write leaves an older
+     * but valid version of the file.
+     */
     boolean lacksTerm(final long term) {
         final long lastTerm = entries.stream()
                 .filter(entry -> entry.getInt(RecordingLog.ENTRY_TYPE_OFFSET) == RecordingLog.ENTRY_TYPE_TERM)
@@ -89,7 +92,10 @@ public final class RecordingLogCheck {
                         .allMatch(entry -> entry.getInt(RecordingLog.CHECKSUM_OFFSET) == RecordingLog.checksum(entry));
     }
 
-    /** Aeron also records the terms that had no leader, so a changed term shows as a gap even without checksums. */
+    /**
+     * Whether every term appears exactly once. Aeron also records terms that had no leader, so a corrupt term id shows
+     * up as a gap even without checksums.
+     */
     private boolean hasEveryTermOnce(final boolean needsTerm) {
         final TreeSet<Long> terms = new TreeSet<>();
         final TreeSet<Long> recordingIds = new TreeSet<>();
@@ -111,7 +117,7 @@ public final class RecordingLogCheck {
         return recordingIds.size() == 1 && terms.first() == 0 && terms.last() == terms.size() - 1;
     }
 
-    /** Views of the entries before the first that is incomplete or all zeros. */
+    /** Splits the file into one buffer per entry, stopping at the first entry that is incomplete or all zeros. */
     private static List<ByteBuffer> entries(final byte[] content) {
         final ByteBuffer zeros = ByteBuffer.allocate(ENTRY_LENGTH);
         final List<ByteBuffer> entries = new ArrayList<>();

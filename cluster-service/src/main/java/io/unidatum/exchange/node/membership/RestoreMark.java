@@ -37,7 +37,7 @@ public final class RestoreMark {
         }
     }
 
-    /** Marks a node's folder, whose log ends at a position. */
+    /** Writes the mark into a node's folder. {@code logPosition} is the end of the restored log. */
     public static void write(final Path dataDir, final long logPosition) throws IOException {
         DurableFiles.replace(dataDir.resolve(FILE), (logPosition + "\n").getBytes(StandardCharsets.US_ASCII));
     }

@@ -32,7 +32,7 @@ public record CapacityFacts(Capacity limits, Capacity usage, int markets, boolea
         return new NodeHealth.Resources(byLabel(limits), byLabel(usage), markets, volumeTiers);
     }
 
-    /** Whether limits have been set. An exchange has none before encoding version 10. */
+    /** Whether capacity limits have been set. They are supported from encoding version 10 on. */
     public boolean isLimited() {
         return !limits.equals(Capacity.MAXIMUM);
     }

@@ -74,7 +74,10 @@ public final class ExchangeService implements BackgroundSnapshotService {
     private final TradingCount trading = new TradingCount();
     private long nextFactsNs = System.nanoTime();
 
-    /** False while the state is changing: Aeron also runs background work when a command waits for the journal. */
+    /**
+     * Whether state queries may run. It is false during a command, because Aeron also runs background work while a
+     * command is waiting for the journal.
+     */
     private boolean isQueryable;
 
     public ExchangeService(final ServiceContext ctx) {
@@ -228,7 +231,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
 
     @Override
     public void finishSnapshot() {
-        // The snapshot ends by itself if the archive stops making progress.
+        // No timeout is needed here, because the snapshot fails if the archive stops making progress.
         awaitSnapshot(Long.MAX_VALUE);
     }
 
@@ -240,7 +243,10 @@ public final class ExchangeService implements BackgroundSnapshotService {
         }
     }
 
-    /** Writes a snapshot at once. Used when the service is wrapped as a plain one, as in the simulator. */
+    /**
+     * Writes a snapshot synchronously. Used when this service is wrapped in a plain {@code ClusteredService}, as in the
+     * simulator.
+     */
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
         checkNotFailed();
@@ -345,7 +351,11 @@ public final class ExchangeService implements BackgroundSnapshotService {
         doBackgroundWork(System.nanoTime());
     }
 
-    /** A journal from a backup can be ahead of its log. This node has not executed that part, and may replace it. */
+    /**
+     * Handles a mismatch between a regenerated frame and the recorded journal. It is an error only if this node has
+     * executed the entry before: a journal restored from a backup can be ahead of its log, and that part may be
+     * replaced.
+     */
     private void onJournalDivergence() {
         if (ctx.positions().hasExecuted(cluster.logPosition())) {
             ctx.positions().onDiverged(cluster.logPosition());
@@ -396,7 +406,8 @@ public final class ExchangeService implements BackgroundSnapshotService {
                 currentLeader,
                 currentTerm,
                 counters.commitPosition(),
-                // Readers of a faster member would take an unfinished command for lost history.
+                // Do not report an unfinished command as executed. A reader that has already received its events from a
+                // faster member would conclude that history has been lost.
                 progress.isMidCommand() ? executedPosition : cluster.logPosition(),
                 machine.lastSequence(),
                 machine.chainHash(),

@@ -14,7 +14,10 @@ import org.agrona.concurrent.NanoClock;
  * Only a written frame counts as progress, so a stalled disk is not concealed. Confined to the service's thread.
  */
 final class ProgressReporter implements JournalSink {
-    /** A few thousand events. Smaller commands never read the clock. */
+    /**
+     * The number of frames from which a command counts as large, equivalent to a few thousand events. The clock is not
+     * read for smaller commands.
+     */
     static final int LARGE_COMMAND_FRAMES = 64;
 
     static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);

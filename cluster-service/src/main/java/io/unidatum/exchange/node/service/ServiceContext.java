@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * The dependencies that the node provides to its service.
  *
  * @param onFacts receives the service's status several times per second, on the service's thread.
- * @param onCapacity receives the limits of a snapshot before the rest of it fills the heap.
+ * @param onCapacity receives the capacity limits stored in a snapshot, before the remaining state is loaded.
  * @param onFailure receives a fatal error, on the service's thread.
  */
 public record ServiceContext(

@@ -38,7 +38,7 @@ public final class SessionAuthenticator implements Authenticator {
         if (pending == null) {
             sessionProxy.reject();
         } else {
-            // Not sent if the session is back-pressured; then this is called again.
+            // If the session is back-pressured, the challenge is not sent and Aeron calls this method again.
             sessionProxy.challenge(pending.nonce);
         }
     }

@@ -14,7 +14,10 @@ import java.util.concurrent.TimeoutException;
 
 /** Hands state queries from the status server's threads to the service's thread, which owns the state. Thread safe. */
 public final class StateQueries {
-    /** Leaves one of the status server's threads free for the other members while the service is busy. */
+    /**
+     * The maximum number of waiting queries. It keeps one status server thread free for requests from other members
+     * while the service is busy.
+     */
     private static final int MAX_WAITING = 3;
 
     private static final long TIMEOUT_MS = 2_000;

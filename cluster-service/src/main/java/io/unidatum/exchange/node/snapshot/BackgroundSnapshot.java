@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One snapshot in progress. The public methods belong to the service's thread, which only copies the state. The
+ * One snapshot in progress. The public methods must be called on the service's thread, which only copies the state. The
  * snapshot's own thread does everything that waits for the disk or the archive. A failure loses the snapshot and
  * nothing else, because the log is kept until later ones exist.
  */
@@ -68,13 +68,16 @@ public final class BackgroundSnapshot {
         sequence = machine.lastSequence();
     }
 
-    /** Loads and links the code that {@link #begin} needs, which would otherwise lengthen the first pause. */
+    /**
+     * Loads and links the code that {@link #begin} needs, which would otherwise lengthen the pause of the first
+     * snapshot.
+     */
     public static void warmUp(final SnapshotContext ctx, final Cluster cluster, final ExchangeStateMachine machine) {
         machine.beginSnapshot((key, buffer, offset, length) -> {});
         new BackgroundSnapshot(ctx, cluster, machine, () -> true).stopCopying();
     }
 
-    /** Fixes the state that the snapshot will hold, and starts its thread. */
+    /** Establishes the point in time that the snapshot captures, and starts the snapshot's thread. */
     public void begin(final List<DirectBuffer> containerState) {
         ctx.tracker().onStarted(this);
         Daemons.named("snapshot").newThread(() -> run(containerState)).start();
@@ -111,7 +114,10 @@ public final class BackgroundSnapshot {
         return !isCopying && stopped.isDone();
     }
 
-    /** Abandons the snapshot, and waits for its thread unless a hanging disk holds it. */
+    /**
+     * Cancels the snapshot and waits for its thread to stop. The wait is bounded, because the thread may be blocked on
+     * disk I/O.
+     */
     public void abandon() {
         result.cancel(false);
         stopCopying();

@@ -13,10 +13,16 @@ import org.agrona.DirectBuffer;
 final class ChunkQueue implements KeyedSnapshotSink {
     private static final int CHUNKS = 5;
 
-    /** The service's thread allocates only this much, because a large allocation can wait for the heap to grow. */
+    /**
+     * The length in bytes of the only chunk that the service's thread allocates. It is small because a large allocation
+     * can block while the heap grows.
+     */
     private static final int FIRST_CHUNK_LENGTH = 192 * 1024;
 
-    /** Chunks that the scan leaves free for commands, which must copy an item before they change it. */
+    /**
+     * The number of chunks that the background scan leaves free for commands. A command must copy an item into the
+     * snapshot before it modifies that item.
+     */
     private static final int RESERVED_CHUNKS = 2;
 
     private final BlockingQueue<ByteBuffer> filled = new ArrayBlockingQueue<>(CHUNKS);
@@ -30,8 +36,8 @@ final class ChunkQueue implements KeyedSnapshotSink {
     /**
      * Creates the queue of one snapshot.
      *
-     * @param snapshot is failed if a command has to wait for longer than {@code maxStallNs}. Messages are dropped once
-     *     it has failed for any reason.
+     * @param snapshot the snapshot's future, which this queue fails if a command has to wait longer than
+     *     {@code maxStallNs}. Messages are dropped once the future has failed for any reason.
      */
     ChunkQueue(final CompletableFuture<?> snapshot, final int chunkLength, final long maxStallNs) {
         this.snapshot = snapshot;
@@ -55,7 +61,7 @@ final class ChunkQueue implements KeyedSnapshotSink {
         return free.size() >= RESERVED_CHUNKS;
     }
 
-    /** Passes on the last chunk. */
+    /** Queues the final chunk and marks the end of the messages. */
     void end() {
         if (current != null) {
             filled.add(current.flip());
@@ -64,7 +70,7 @@ final class ChunkQueue implements KeyedSnapshotSink {
         }
     }
 
-    /** Adds the remaining chunks. This method and those below belong to the snapshot's thread. */
+    /** Allocates the remaining chunks. This method and those below must be called on the snapshot's thread. */
     void allocate() {
         for (int i = 1; i < CHUNKS; i++) {
             free.add(ByteBuffer.allocate(chunkLength));

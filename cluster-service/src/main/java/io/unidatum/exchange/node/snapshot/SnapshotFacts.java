@@ -1,7 +1,8 @@
 package io.unidatum.exchange.node.snapshot;
 
 /**
- * A sample of the node's snapshots since start-up. The values of the last snapshot are 0 if there was none.
+ * Statistics of the node's snapshots since start-up. The fields that describe the last snapshot are 0 if none was
+ * taken.
  *
  * @param count the number of snapshots entered in the recording log.
  * @param nanoTime the monotonic time of the last snapshot, or of start-up, so that the age also reveals a node that

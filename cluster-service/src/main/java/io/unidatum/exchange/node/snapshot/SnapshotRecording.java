@@ -20,10 +20,16 @@ import org.agrona.concurrent.status.CountersReader;
 final class SnapshotRecording implements SnapshotSink, AutoCloseable {
     private static final String CHANNEL = ClusteredServiceContainer.Configuration.SNAPSHOT_CHANNEL_DEFAULT;
 
-    /** The archive records the Raft log on the same thread, so it must never have much of a snapshot to flush. */
+    /**
+     * The number of bytes written per burst. It is small because the archive records the Raft log on the same thread,
+     * and a large flush would delay the log.
+     */
     private static final int BURST_LENGTH = 256 * 1024;
 
-    /** Limits a snapshot to about 33 MB a second, which leaves disk and processor to commands. */
+    /**
+     * The interval between bursts. It limits a snapshot to about 33 MB/s, which leaves disk bandwidth and CPU time for
+     * commands.
+     */
     private static final long BURST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(8);
 
     private final AeronArchive archive;
@@ -43,7 +49,7 @@ final class SnapshotRecording implements SnapshotSink, AutoCloseable {
         publication = archive.context().aeron().addExclusivePublication(CHANNEL, streamId);
     }
 
-    /** Starts the recording with Aeron's own messages. */
+    /** Starts the recording and writes the given messages, which hold Aeron's own state. */
     void start(final List<DirectBuffer> messages) {
         archive.startRecording(
                 ChannelUri.addSessionId(CHANNEL, publication.sessionId()),

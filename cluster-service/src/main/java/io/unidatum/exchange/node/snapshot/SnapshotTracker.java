@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.DirectBuffer;
 
-/** Joins the consensus module's part of a snapshot to the service's, and keeps the statistics. Thread safe. */
+/**
+ * Pairs the consensus module's part of a snapshot with the service's part, and keeps snapshot statistics. Thread safe.
+ */
 public final class SnapshotTracker extends BackgroundSnapshotTracker {
     private BackgroundSnapshot current;
     private long beginNs;
@@ -38,7 +40,7 @@ public final class SnapshotTracker extends BackgroundSnapshotTracker {
         enteredNs = System.nanoTime();
     }
 
-    /** Called only for a service that writes its snapshots at once. */
+    /** Records the end of a snapshot. Called only for a service that writes its snapshots synchronously. */
     @Override
     public synchronized void onSnapshotEnd(final long timeNs) {
         endPause();

@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The waits of a snapshot's thread, which all throw once the snapshot is abandoned. The thread is never interrupted,
- * because that would close the Aeron client that it shares with the service.
+ * Provides blocking waits for a snapshot's thread. Each wait throws once the snapshot is abandoned. The thread is never
+ * interrupted, because that would close the Aeron client that it shares with the service.
  */
 record SnapshotWait(SnapshotContext ctx, Future<?> snapshot) implements IdleStrategy {
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(500);

@@ -39,7 +39,8 @@ final class SortedRun implements Comparable<SortedRun> {
             message.read(buffer);
             return true;
         }
-        // The snapshot's own checksum is computed from what is read back, so it would not reveal this damage.
+        // Detect corruption of the temporary file here. The snapshot's own checksum would not reveal it, because that
+        // is computed from the data read back.
         if (buffer.hasRemaining() || checksum.getValue() != extent.checksum) {
             throw new IOException("the temporary file is damaged: check the disk");
         }

@@ -2,14 +2,20 @@ package io.unidatum.exchange.node.snapshot;
 
 import java.util.concurrent.TimeUnit;
 
-/** Limits work to a quarter of a thread's time, in short bursts, so that it leaves the processor to commands. */
+/** Limits snapshot work to a quarter of a thread's time, in short bursts, so that CPU time remains for commands. */
 final class Throttle {
     private static final int PERIOD_PER_WORK = 4;
 
-    /** Covers the longest sleep of an idle service, which would otherwise do only one slice each time it wakes. */
+    /**
+     * The maximum unused time that can be saved up for later work. It covers the longest sleep of an idle service,
+     * which would otherwise copy only one slice per wake-up.
+     */
     private static final long MAX_CREDIT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** A longer step was descheduled or paused rather than working. */
+    /**
+     * The maximum time charged for one step. If a step takes longer, the thread is assumed to have been descheduled or
+     * paused.
+     */
     private static final long MAX_CHARGE_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private long dueNs;

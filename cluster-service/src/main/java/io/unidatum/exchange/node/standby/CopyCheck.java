@@ -6,9 +6,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
-/** Checks that the second site's copies are good enough for a take-over. Changes nothing. Blocks. */
+/** Checks that the second site's copies are good enough for a take-over. The methods are read-only and blocking. */
 public record CopyCheck(SiteSurvey site) {
-    /** A lag above this cannot be explained by a final election at the first site plus clock skew between hosts. */
+    /**
+     * The maximum acceptable lag of a standby. It allows for a final election at the first site and for clock skew
+     * between hosts.
+     */
     private static final long MAX_LAG_MS = 15_000;
 
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(5);
@@ -43,7 +46,7 @@ public record CopyCheck(SiteSurvey site) {
         if (site.health(site.standbys).stream().anyMatch(this::holdsReplicaBack)) {
             return;
         }
-        // Sequences prove nothing while the first site still adds to both copies.
+        // Comparing sequences is conclusive only after the first site has stopped feeding the standbys and the replica.
         if (isFollowing() || replicaSequence > greatest(StandbyHealth::lastSequence)) {
             throw new IOException("this site's PostgreSQL follows through none of the standbys that would take over,"
                     + " so it can be ahead of them. Start its standby, and have it connect to STANDBY_POSTGRES_PORT");
@@ -62,7 +65,8 @@ public record CopyCheck(SiteSurvey site) {
         if (health.hasReplica() != null) {
             return health.hasReplica();
         }
-        // A standby of an older build reports only when it last supplied a replica.
+        // An older standby does not report whether a replica is connected, only the time since it last relayed data to
+        // one.
         return site.standbys.size() == site.members.size() || health.postgresLagMs() - health.lagMs() <= MAX_LAG_MS;
     }
 
@@ -78,7 +82,7 @@ public record CopyCheck(SiteSurvey site) {
         if (proved.isPresent()) {
             return proved;
         }
-        // Standbys of older builds count from their own start, so only the greatest of their lags is credible.
+        // Older builds measure the lag from the standby's own start, which can understate it, so use the largest value.
         return copies.stream()
                 .filter(health -> health.lagKnown() == null)
                 .mapToLong(StandbyHealth::lagMs)

@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Stops the first site permanently. An instance exists only once every grantor has been checked. Blocks. */
+/**
+ * Stops the first site permanently by revoking its leases. An instance can be obtained only after every lease grantor
+ * has been checked. Methods block.
+ */
 public final class Fencing {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -41,7 +44,7 @@ public final class Fencing {
     /**
      * Checks that the first site can be stopped, or is off. Changes nothing.
      *
-     * @param witness as host:port, or null.
+     * @param witness the witness's address as host:port, or null.
      * @param isOff whether the operator confirms that the first site is off.
      * @param progress receives messages for the operator.
      */
@@ -64,7 +67,7 @@ public final class Fencing {
      * @return the time of the witness's last grant, in epoch ms; 0 if no witness was queried.
      */
     public long execute() throws IOException, InterruptedException {
-        // The standbys come first: until they are revoked, they can enrol a reinstalled witness.
+        // Revoke at the standbys first, because until then they can enrol a reinstalled witness.
         long agoMs = revokeStandbys();
         long lastGrantMs = 0;
         if (revocableWitness != null) {
@@ -122,7 +125,8 @@ public final class Fencing {
         if (first.hasRunWithoutLease()) {
             throw new IOException("the first site has run without a lease, so a revocation would not stop it");
         }
-        // A lease holder of an older build needs only a majority of the standbys listed in its STANDBYS.
+        // If the first site runs an older build, it can renew its lease with a majority of only those standbys that its
+        // STANDBYS setting lists.
         final boolean isAnyUnused = site.health(site.grantors).stream()
                 .anyMatch(standby -> standby.hasCopy() && standby.grantor().isUnused());
         if (isAnyUnused && site.grantors.size() + site.nodes() < site.members.size()) {

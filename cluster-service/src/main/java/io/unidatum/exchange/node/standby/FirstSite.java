@@ -30,8 +30,8 @@ public final class FirstSite {
     /**
      * Queries the first site's nodes and witness, any of which may be unreachable.
      *
-     * @param members of the first site; empty if they are not known.
-     * @param witness as host:port, or null.
+     * @param members the members of the first site; empty if they are not known.
+     * @param witness the witness's address as host:port, or null.
      */
     public FirstSite(final SiteSurvey site, final List<MemberEndpoints> members, final String witness) {
         this.site = site;
@@ -47,7 +47,10 @@ public final class FirstSite {
         }
     }
 
-    /** Fails if anything shows that the site runs. If it has only just stopped, waits for its last lease to end. */
+    /**
+     * Fails if there is any evidence that the first site is running. If it has only just stopped, waits for its last
+     * lease to expire.
+     */
     void requireOff() throws IOException, InterruptedException {
         requireNotFollowed();
         if (commitPosition().isPresent()) {
@@ -86,8 +89,8 @@ public final class FirstSite {
     }
 
     /**
-     * Whether a standby has seen the first site's leader long after the last lease, as when WITNESS has been removed
-     * there.
+     * Whether a standby has seen the first site's leader long after the last lease expired. This happens, for example,
+     * if the WITNESS setting has been removed at the first site.
      */
     boolean hasRunWithoutLease() throws IOException {
         final long leaseEndedAgoMs = System.currentTimeMillis() - lastGrantMs() - LEASED_MS;
@@ -114,7 +117,8 @@ public final class FirstSite {
         for (final String grantor : grantors) {
             final GrantorHealth health = site.grantor(grantor);
             if (!health.isUnused()) {
-                // An older build does not report the age, and so counts as having granted just now.
+                // An older build does not report the age of its last grant, so it is assumed to have just granted a
+                // lease.
                 leftMs = Math.max(leftMs, SiteLease.LENGTH.toMillis() - health.grantedAgoMs());
             }
         }

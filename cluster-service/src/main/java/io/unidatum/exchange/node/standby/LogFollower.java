@@ -97,7 +97,8 @@ final class LogFollower {
                 recordings.stop(logId);
             }
         } catch (final IllegalStateException | AeronException ex) {
-            // Copying from a follower takes load off the leader, but the source may be faulty, so alternate.
+            // Alternate between the leader and a follower after a failure. A follower takes load off the leader, but
+            // either source may be faulty.
             prefersLeader = !prefersLeader;
             throw ex;
         }

@@ -69,7 +69,7 @@ final class PostgresRelay implements AutoCloseable {
     /**
      * Listens on the loopback address.
      *
-     * @param servers as host:port; a replica is connected to the first that is reachable.
+     * @param servers the PostgreSQL servers as host:port. A replica is connected to the first one that is reachable.
      */
     PostgresRelay(final List<String> servers, final int port, final Gate gate) throws IOException {
         this.servers = servers;
@@ -98,7 +98,8 @@ final class PostgresRelay implements AutoCloseable {
     public void close() {
         hadReplica = hasReplica();
         CloseHelper.quietClose(listener);
-        // In this order, a link that is being accepted is either closed here, or is refused a thread.
+        // Shut down the executor first. A link that is accepted concurrently is then either closed below or rejected by
+        // the executor.
         threads.shutdownNow();
         links.forEach(Link::close);
     }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Finds out which members of the second site can take part in a take-over. Changes nothing. Blocks. */
+/** Determines which members of the second site can take part in a take-over. The methods are read-only and blocking. */
 public final class SiteSurvey {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -31,7 +31,7 @@ public final class SiteSurvey {
      * Queries each member.
      *
      * @param progress receives messages for the operator.
-     * @throws IOException unless a majority of them is fit to take over, or has begun to.
+     * @throws IOException unless a majority of the members is ready for the take-over or has already begun it.
      */
     public SiteSurvey(final List<MemberEndpoints> members, final Consumer<String> progress) throws IOException {
         this.members = members;
@@ -54,7 +54,7 @@ public final class SiteSurvey {
         return begun != null;
     }
 
-    /** Null unless {@link #isBegun()}. */
+    /** Returns the take-over that has already begun, or null if {@link #isBegun()} is false. */
     TakeOver begun() {
         return begun;
     }

@@ -35,7 +35,7 @@ final class StandbyFolder {
     private boolean isLagKnown;
 
     /**
-     * Opens the folder, and marks an empty one.
+     * Opens the folder. An empty folder is marked as belonging to a standby.
      *
      * @throws NodeStartException if the folder holds a node's data.
      */
@@ -73,7 +73,7 @@ final class StandbyFolder {
         return committed;
     }
 
-    /** A sequence that the copy is known to reach. */
+    /** Returns a lower bound on the sequence of the last event in the copy. */
     synchronized long lastSequence() {
         return lastSequence;
     }
@@ -87,7 +87,8 @@ final class StandbyFolder {
                 .putLong(System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - newestNs));
         try (FileChannel channel = FileChannel.open(marker, StandardOpenOption.WRITE)) {
             channel.write(content.flip());
-            // A stale position is harmless after a power cut, but a missing one would discard the whole copy.
+            // Flush only the first write. A stale position is harmless after a power cut, but a missing one would cause
+            // the whole copy to be discarded.
             if (!hasCopy()) {
                 channel.force(false);
             }
@@ -99,7 +100,10 @@ final class StandbyFolder {
         notifyAll();
     }
 
-    /** Distrusts the marker if the log ends before its position, as it can after a power cut without flushes. */
+    /**
+     * Discards the recorded progress if the log ends before the marker's position. This can happen if a power cut loses
+     * unflushed data.
+     */
     synchronized void compareWithLog(final long endPosition) {
         if (endPosition < committed) {
             forgetLag();

@@ -15,7 +15,7 @@ public final class StandbyOptions {
     /** The secret that authenticates promotion requests. */
     public String secret;
 
-    /** Measures the age of the last lease that was granted. */
+    /** The clock used to measure the age of the last lease granted. */
     public NanoClock leaseClock = System::nanoTime;
 
     @Setting(

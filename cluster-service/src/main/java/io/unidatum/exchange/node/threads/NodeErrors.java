@@ -69,7 +69,10 @@ public final class NodeErrors {
         }
     }
 
-    /** Aeron carries on after such an error, although every later election would fail until the node restarts. */
+    /**
+     * Whether Aeron classifies the error as fatal. Aeron itself keeps running after such an error, but every later
+     * election would fail until the node is restarted.
+     */
     private static boolean isFatal(final Throwable error) {
         return error instanceof ClusterException cluster && cluster.category() == AeronException.Category.FATAL;
     }

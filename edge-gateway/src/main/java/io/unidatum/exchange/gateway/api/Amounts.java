@@ -24,7 +24,7 @@ public final class Amounts {
      *
      * @param node the value; null or JSON null if it was not given.
      * @param code the error code for an invalid value.
-     * @param absent value if it was not given.
+     * @param absent the value to return if the field is absent.
      * @return units of 10<sup>-8</sup>.
      * @throws ApiException 400 if it is not a decimal, has more than 8 decimals or does not fit.
      */

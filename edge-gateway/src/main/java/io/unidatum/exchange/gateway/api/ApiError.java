@@ -32,7 +32,7 @@ public record ApiError(int status, String code, String message, int retryAfterSe
         return new ApiException(new ApiError(503, code, message, 1, null));
     }
 
-    /** Refuses to serve data that the cluster's history contradicts. */
+    /** Creates the 503 error that is returned once local data is known to contradict the cluster's history. */
     public static ApiException historyLost() {
         return unavailable(
                 "HISTORY_LOST",

@@ -72,7 +72,7 @@ public final class Json {
     /**
      * Reads an object that a client sent.
      *
-     * @param bytes of the document, UTF-8.
+     * @param bytes the document in UTF-8.
      * @throws ApiException 400 MALFORMED_JSON if it is not one JSON object within the bounds.
      */
     public static ObjectNode parseObject(final byte[] bytes) {
@@ -93,7 +93,7 @@ public final class Json {
     /**
      * Reads an object from one of the exchange's own processes.
      *
-     * @param bytes of the document, UTF-8.
+     * @param bytes the document in UTF-8.
      * @throws IOException if it is not a JSON object.
      */
     public static ObjectNode parseTrusted(final byte[] bytes) throws IOException {

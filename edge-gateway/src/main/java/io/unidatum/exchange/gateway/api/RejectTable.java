@@ -246,7 +246,10 @@ public final class RejectTable {
         return new ApiError(status, reason.name(), message);
     }
 
-    /** The status is not 503, because clients would retry at once or try another gateway, and neither helps. */
+    /**
+     * Creates the error for an exhausted capacity limit. The status is 422 rather than 503, which would make clients
+     * retry at once or try another gateway to no effect.
+     */
     private static ApiError noRoom(final RejectReason reason, final String what) {
         return of(422, reason, "the exchange has no room for more " + what);
     }

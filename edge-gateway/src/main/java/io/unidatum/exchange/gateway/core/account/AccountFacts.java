@@ -78,7 +78,7 @@ public final class AccountFacts {
         return this;
     }
 
-    /** Fails with 403 if it is a sub-account. */
+    /** Fails with 403 if this account is a sub-account. */
     public AccountFacts requireMaster() {
         if (isSubAccount()) {
             throw RejectTable.of(RejectReason.MASTER_ACCOUNT_ONLY).exception();
@@ -113,7 +113,7 @@ public final class AccountFacts {
         return view.time();
     }
 
-    /** A sub-account is blocked while its master is. */
+    /** Returns the account's effective status. A sub-account counts as blocked while its master is blocked. */
     public AccountStatus status() {
         return account().isActive() ? AccountStatus.ACTIVE : AccountStatus.BLOCKED;
     }
@@ -265,7 +265,7 @@ public final class AccountFacts {
         return account().deadManCoversFirm() ? json.put("firm", true) : json;
     }
 
-    /** The logical connections that are open or lost. */
+    /** Renders the account's open and lost logical connections as JSON. */
     public ArrayNode connections() {
         final ArrayNode list = Json.array();
         account().connections().forEach(connection -> list.add(connection(connection)));

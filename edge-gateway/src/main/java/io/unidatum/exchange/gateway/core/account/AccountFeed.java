@@ -46,7 +46,10 @@ public class AccountFeed implements ExchangeViewListener {
 
     private Recorder recorder;
     private ExchangeView view;
-    /** Kept apart from the view's sequence, which changes while a state image is loaded into the same view. */
+    /**
+     * The sequence of the last event dispatched. It is stored separately because the view's own sequence changes while
+     * a state image is being loaded.
+     */
     private long dispatchedSequence;
 
     private OrderRecord latest;
@@ -111,7 +114,10 @@ public class AccountFeed implements ExchangeViewListener {
         return order == null ? null : record(order);
     }
 
-    /** Returns the client order id of an evicted order, given an order of its list that is still in the view. */
+    /**
+     * Returns the client order id of an order that has been evicted from the view. {@code retainedId} identifies
+     * another order of the same list that is still in the view.
+     */
     public String clientOrderIdOfEvictedLeg(final long retainedId, final long evictedId) {
         return view.order(retainedId).clientOrderIdOfEvictedLeg(evictedId);
     }

@@ -16,7 +16,10 @@ public interface AccountListener {
      */
     void onLoaded(long account, long deliveredUntil);
 
-    /** An order was accepted, triggered, filled, amended, reduced or closed; its terms may come a moment later. */
+    /**
+     * Called when an order is accepted, triggered, filled, amended, reduced or closed. Special terms, such as the stop
+     * price, may follow in a later call.
+     */
     default void onOrder(final OrderRecord order) {}
 
     /** An order was filled; {@link #onOrder} follows. */

@@ -9,9 +9,9 @@ import io.unidatum.exchange.gateway.api.Json;
 /**
  * An account's balance in one asset. Immutable.
  *
- * @param available units of 10<sup>-8</sup>.
- * @param held by open orders and withdrawals, units of 10<sup>-8</sup>.
- * @param sequence of the event that last changed it; the state image's if it has not changed since.
+ * @param available the available amount, in units of 10<sup>-8</sup>.
+ * @param held the amount held for open orders and withdrawals, in units of 10<sup>-8</sup>.
+ * @param sequence the sequence of the last event that changed the balance, or of the state image if none has since.
  */
 public record Balance(long account, int assetId, String asset, long available, long held, long sequence) {
     static Balance of(final ExchangeView view, final BalanceView balance) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /**
- * Holds a follower's live changes while it replays stored ones. All followers share one budget. Each also has a little
- * room of its own, so that a stalled follower cannot keep the others from ever going live. Not thread safe.
+ * Buffers a follower's live changes while it replays stored ones. All followers share one capacity limit. Each also has
+ * a small private allowance, so that a stalled follower cannot prevent the others from catching up. Not thread safe.
  */
 final class CatchUpBuffer {
     static final int SHARED_CHANGES = 50_000;

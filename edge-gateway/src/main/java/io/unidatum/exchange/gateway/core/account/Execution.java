@@ -8,8 +8,8 @@ import io.unidatum.exchange.gateway.core.view.OrderRecord;
  * replay. Immutable.
  *
  * @param order the order's state after the change; fills are omitted if it was read from PostgreSQL.
- * @param fill of a {@link Kind#TRADE}, else null.
- * @param timeNs cluster time, ns.
+ * @param fill the fill if the kind is {@link Kind#TRADE}; otherwise null.
+ * @param timeNs the cluster time, in ns.
  */
 public record Execution(Kind kind, OrderRecord order, Fill fill, long sequence, long timeNs) implements AccountChange {
     /** The kinds of execution. */

@@ -9,11 +9,11 @@ import io.unidatum.exchange.sbe.common.WithdrawalState;
  * A credited deposit, a requested or finished withdrawal, or one side of a transfer. Immutable.
  *
  * @param id the deposit id (64 hex digits), withdrawal id or transfer id.
- * @param amount units of 10<sup>-8</sup>.
- * @param fee of a withdrawal, units of 10<sup>-8</sup>.
+ * @param amount the amount, in units of 10<sup>-8</sup>.
+ * @param fee the withdrawal fee, in units of 10<sup>-8</sup>.
  * @param transactionId the on-chain transaction of a paid withdrawal; otherwise empty.
  * @param reason why a withdrawal failed; else empty.
- * @param timeNs cluster time, ns.
+ * @param timeNs the cluster time, in ns.
  */
 public record Funding(
         Kind kind,

@@ -52,8 +52,9 @@ record OrderSteps(List<Step> steps, long until) {
     /**
      * One stored order event.
      *
-     * @param kind 1 accepted, 2 filled as maker, 3 as taker, 4 amended, 5 reduced, 6 triggered or ended.
-     * @param timeNs cluster time, ns.
+     * @param kind the type of event: 1 = accepted, 2 = filled as maker, 3 = filled as taker, 4 = amended, 5 = reduced,
+     *     6 = triggered or ended.
+     * @param timeNs the cluster time, in ns.
      * @param price the fill price or amended price.
      * @param quantity the filled quantity, amended total or reduction.
      * @param notional a fill's value, or an amendment's new trigger price (0 if none).

@@ -14,7 +14,10 @@ import java.util.Set;
  * debit. Stateless.
  */
 final class StoredFunds {
-    /** Reads each kind of each account through its own index, up to the limit. */
+    /**
+     * Queries each account and each kind of event separately, so that every subquery uses an index and stops at the
+     * limit.
+     */
     private static final String FUNDS =
             """
             SELECT f.*, a.name AS asset
@@ -51,7 +54,7 @@ final class StoredFunds {
 
     private StoredFunds() {}
 
-    /** Returns the first changes after a sequence, oldest first. Each has a sequence of its own. */
+    /** Returns up to {@code limit} funding events after a sequence, oldest first. No two events share a sequence. */
     static List<Funding> read(final Connection connection, final Set<Long> accounts, final long after, final int limit)
             throws SQLException {
         final Array ids = connection.createArrayOf("bigint", accounts.toArray());

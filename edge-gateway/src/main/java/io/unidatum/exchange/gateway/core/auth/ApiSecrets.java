@@ -11,7 +11,7 @@ public final class ApiSecrets {
     private final byte[] masterSecret;
     private final byte[] oldMasterSecret;
 
-    /** The master secret is shared by all gateways; empty if there is none. */
+    /** Creates an instance from the master secret that all gateways share. The array is empty if none is configured. */
     public ApiSecrets(final byte[] masterSecret) {
         this(masterSecret, new byte[0]);
     }

@@ -27,7 +27,7 @@ public final class Authenticator {
     private final SessionTokens sessions;
     private boolean isBehindProxy;
 
-    /** The clock gives milliseconds since the epoch. */
+    /** Creates an authenticator. {@code clockMs} returns milliseconds since the epoch. */
     public Authenticator(final KeyCheck keys, final TestAccounts testAccounts, final LongSupplier clockMs) {
         this.keys = keys;
         this.testAccounts = testAccounts;
@@ -68,7 +68,7 @@ public final class Authenticator {
      * Verifies the credentials and returns the caller.
      *
      * @param idempotencyKey null if there is none.
-     * @param body as it was sent; empty if there is none.
+     * @param body the raw request body; empty if there is none.
      * @throws ApiException 401 if the credentials are missing or invalid, 403 if they are not allowed for this address
      *     or account, 503 if the keys are still loading.
      */

@@ -16,7 +16,7 @@ public final class KeyCheck {
     private final ApiKeyDirectory keys;
     private final LongSupplier clockMs;
 
-    /** The clock gives milliseconds since the epoch. */
+    /** Creates a key checker. {@code clockMs} returns milliseconds since the epoch. */
     public KeyCheck(final ApiSecrets secrets, final ApiKeyDirectory keys, final LongSupplier clockMs) {
         this.secrets = secrets;
         this.keys = keys;
@@ -30,7 +30,7 @@ public final class KeyCheck {
      * Verifies a signature. The HMAC is computed for unknown keys too, so that timing does not reveal which keys exist.
      *
      * @param apiKeyId the key id as an unsigned decimal.
-     * @param address of the client as text; null if it is not known.
+     * @param address the client's IP address; null if it is not known.
      * @param isSignedBy tests the signature against a candidate secret.
      * @return null if the signature is wrong, or the key is invalid or not allowed from this address.
      */

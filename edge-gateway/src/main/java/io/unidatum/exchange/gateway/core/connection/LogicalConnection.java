@@ -36,7 +36,7 @@ public final class LogicalConnection {
         return caller.account();
     }
 
-    /** The client's own id of the connection, above 0. */
+    /** Returns the positive id by which the client identifies the connection. */
     public long id() {
         return id;
     }

@@ -65,7 +65,7 @@ public final class LedgerClient {
     /**
      * Sends a GET request.
      *
-     * @param path with query, such as {@code /internal/deposits?account=1001}.
+     * @param path the path and query string, such as {@code /internal/deposits?account=1001}.
      * @return the response body; fails with an {@link ApiException}: the adapter's own 400, 404 or 409, or 503
      *     LEDGER_UNAVAILABLE if no instance can respond.
      */
@@ -104,7 +104,7 @@ public final class LedgerClient {
     /**
      * Repeats a GET request until the ledger has reached a sequence.
      *
-     * @param path with query, {@code min_sequence} included.
+     * @param path the path and query string, which must include {@code min_sequence}.
      * @param minSequence the minimum {@code sequence} in the response, if it has one; 0 for any.
      * @param wait the maximum time to keep polling.
      * @return the response body; fails as {@link #get} does, or with 503 on timeout.

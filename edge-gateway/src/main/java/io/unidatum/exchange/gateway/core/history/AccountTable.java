@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * An unpartitioned table with an index on an account and an id. Bounds on another column that increases with the id are
- * converted to ids by binary search in the account's rows, so that rows outside them are not read.
+ * An unpartitioned table with an index on an account and an id. A range condition on a column that increases with the
+ * id, such as a timestamp, is converted to an id range by binary search. This avoids scanning the account's other rows.
  */
 public enum AccountTable {
     DEPOSITS("deposits", "account_id", "sequence", "credited_at"),
@@ -39,15 +39,18 @@ public enum AccountTable {
         this.time = time;
     }
 
-    /** Returns SQL for the id from which the rows of the account {@code owner.id} have at least a value in a column. */
+    /**
+     * Returns an SQL subquery that converts the condition {@code column >= value} to a lower bound on the id. It
+     * searches the rows of the account {@code owner.id}, which the enclosing query must define.
+     */
     public String firstId(final String column, final String value) {
         return named(FIRST_ID).replace("$column", column).replace("$value", value);
     }
 
     /**
-     * Creates a query for the accounts' rows in a span, with one extra if there is a further page.
+     * Creates a query for the accounts' rows in a span, with one extra row if there is a further page.
      *
-     * @param columns of the table, {@code r}, and of its asset, {@code a}.
+     * @param columns the select list, in which {@code r} refers to this table and {@code a} to the assets table.
      */
     Query page(final Connection connection, final String columns, final List<Long> accounts, final Span span)
             throws SQLException {

@@ -31,7 +31,9 @@ public final class AggregateReader {
                 });
     }
 
-    /** {@return a span's aggregates, oldest first; one that began before the span's first id is left out} */
+    /**
+     * Returns the aggregates in a span, oldest first. An aggregate that began before the span's first id is omitted.
+     */
     public CompletableFuture<List<AggregateTrade>> read(final Instrument instrument, final Span span) {
         // Read one extra row to see whether the last aggregate is complete.
         final Span page = page(span, span.fromId(), span.beforeId(), span.limit() + 1);

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.common.Side;
  *
  * @param price in units of 10<sup>-8</sup>.
  * @param quantity the total, in units of 10<sup>-8</sup>.
- * @param timeNs cluster time, ns.
+ * @param timeNs the cluster time, in ns.
  */
 public record AggregateTrade(long firstId, long lastId, long price, long quantity, Side takerSide, long timeNs) {
     public static AggregateTrade of(final FeedMessage.Trade trade) {

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * The archived part of the range that a request selects. Rows may be missing between the two times.
  *
  * @param toNs the exclusive end.
- * @param isReached false if the page is complete, and only a later one reaches the gap.
+ * @param isReached true if the gap affects the current page; false if it affects only later pages.
  */
 public record ArchiveGap(long fromNs, long toNs, boolean isReached) {
     static final String CODE = "HISTORY_ARCHIVED";

@@ -44,7 +44,7 @@ public final class ArchivedPeriods {
         }
     }
 
-    /** Reads the periods in which an account existed, or all of them for account 0. */
+    /** Reads the archived periods that end after the account was created. Account 0 selects all periods. */
     public static ArchivedPeriods read(final Connection connection, final long account) throws SQLException {
         if (!LedgerSchema.hasArchive(connection)) {
             return NONE;
@@ -60,7 +60,7 @@ public final class ArchivedPeriods {
                                 TimedTable.TRADES, Ids.read(row, "trade_id")))));
     }
 
-    /** Returns the sequence after which no event is archived. */
+    /** Returns the sequence of the last archived event, or 0 if nothing is archived. */
     public long lastSequence() {
         return periods.stream()
                 .mapToLong(period -> period.ids.get(TimedTable.LEDGER_ENTRIES).last)
@@ -91,7 +91,7 @@ public final class ArchivedPeriods {
         }
     }
 
-    /** Adds the archived part of a span, if there is one, to its first page. */
+    /** Returns a copy of the page that records which part of the requested span, if any, has been archived. */
     <T> Page<T> mark(final Page<T> page, final TimedTable table, final Span span, final Function<T, Long> id) {
         final Long lastId = page.lastId(id);
         final Span covered = lastId == null ? span : MergedRanges.endingAt(span, lastId);
@@ -99,7 +99,10 @@ public final class ArchivedPeriods {
         return new Page<>(page.rows(), page.hasMore(), page.warning(), page.sequence(), gap);
     }
 
-    /** Marks a page of fills. An order that is in the database has all its fills there, however old they are. */
+    /**
+     * Records the archived range in a page of fills. A non-empty page for a single order needs no such mark, because an
+     * order that is still in the database keeps all its fills there.
+     */
     Page<Fill> mark(final Page<Fill> page, final FillFilter filter) {
         if (filter.orderId() == 0) {
             return mark(page, TimedTable.TRADES, filter.span(), Fill::tradeId);

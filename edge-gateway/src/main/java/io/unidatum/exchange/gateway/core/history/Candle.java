@@ -14,14 +14,14 @@ import java.util.function.Function;
 /**
  * Prices and volume of a market during an interval. Units are 10<sup>-8</sup> of the asset; sums may exceed 64 bits.
  *
- * @param startNs cluster time at which it begins, ns.
+ * @param startNs the start of the interval in cluster time, in ns.
  * @param endNs exclusive end in cluster time, ns.
  * @param open price of the first trade; without trades, all prices equal the previous close.
  * @param close price of the last trade.
  * @param volume base asset traded.
  * @param takerBuyVolume base asset that takers bought, null if that was not recorded.
  * @param takerBuyQuoteVolume quote asset that they paid, null if that was not recorded.
- * @param lastTradeId of the last trade, 0 if there is none.
+ * @param lastTradeId the id of the last trade; 0 if there is none.
  */
 public record Candle(
         long startNs,

@@ -25,13 +25,13 @@ public enum CandleInterval {
     HOURS_8("8h", 28_800),
     HOURS_12("12h", 43_200),
     DAY("1d", 86_400),
-    /** Three days, counted from 2000-01-03 as the view {@code candles_of} does. */
+    /** Three days. Intervals are counted from 2000-01-03, as in the SQL definition of {@code candles_of}. */
     DAYS_3("3d", 259_200),
     WEEK("1w", 604_800),
     /** One calendar month. The length given is the maximum, 31 days. */
     MONTH("1M", 2_678_400);
 
-    /** Monday, 2000-01-03. */
+    /** The origin to which intervals are aligned, in epoch seconds: Monday, 2000-01-03. */
     private static final long ORIGIN_S = 946_857_600L;
 
     /** The longest interval that the ledger stores. */

@@ -68,7 +68,10 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
         return series.toList(closeBefore(connection, window.firstNs(), recent));
     }
 
-    /** One-second candles are computed from trades. Longer ones are stored, and never archived. */
+    /**
+     * Fails with 410 HISTORY_ARCHIVED if trades in the requested window have been archived. This affects only
+     * one-second candles, which are computed from trades. Longer candles are stored and never archived.
+     */
     private void requireTrades(final Connection connection) throws SQLException {
         final CandleWindow requested = CandleWindow.of(interval, fromNs, beforeNs, limit, 0, nowNs);
         ArchivedPeriods.read(connection, 0)

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Selects a page of an account's closed orders through the index that fits the filter. */
 record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
-    /** Finds the markets in which the account has orders of each status by skipping through the index. */
+    /** Uses an index skip scan to find, for each status, the markets in which the account has orders. */
     private static final String ALL_MARKETS = """
             WITH RECURSIVE ranges (status, instrument_id) AS (
               SELECT unnest(?), -1::bigint
@@ -30,7 +30,7 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
               ORDER BY order_id$order LIMIT ?) o
             ORDER BY order_id$order LIMIT ?""";
 
-    /** Returns the ids in the span's direction, with one extra if there is a further page. */
+    /** Returns the ids in the span's direction, with one extra id if there is a further page. */
     List<Long> read() throws SQLException {
         final Span span = TimedTable.ORDERS.bounded(connection, filter.span());
         final boolean isSelective =
@@ -54,7 +54,7 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
                 .list(row -> row.getLong(1));
     }
 
-    /** Written in the form that forces use of an account's index; see {@link TradeRows}. */
+    /** Reads order ids through the account index. The query is written to force that index; see {@link TradeRows}. */
     private List<Long> byAccount(final Span span) throws SQLException {
         final String direction = span.oldestFirst() ? "" : " DESC";
         final String order = "account_id" + direction + ", order_id"

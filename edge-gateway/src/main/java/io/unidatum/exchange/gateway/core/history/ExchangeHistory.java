@@ -201,7 +201,9 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
     }
 
     /**
-     * Falls back to the view's own sequence. The published status is a few milliseconds old and may predate catch-up.
+     * Returns the sequence that the ledger must reach so that its trades and the recent ones leave no gap. If the feed
+     * cannot provide that sequence, the view's current one is used. The view is queried directly because its published
+     * status is slightly stale, and may date from before it caught up.
      */
     private CompletableFuture<Long> completeFrom(final RecentTrades recent) {
         return recent.completeFrom() == RecentTrades.UNKNOWN

@@ -50,7 +50,10 @@ public final class FillRows {
         });
     }
 
-    /** Narrows the accounts to the owner of the selected order, so that no other searches through its fills. */
+    /**
+     * Returns the accounts to search. If the filter names an order, only that order's owner is kept, so that its fills
+     * are not scanned for accounts that cannot match.
+     */
     private static List<Long> owners(final Connection connection, final List<Long> accounts, final FillFilter filter)
             throws SQLException {
         if (filter.orderId() == 0) {

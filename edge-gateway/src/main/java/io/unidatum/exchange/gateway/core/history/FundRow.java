@@ -3,8 +3,8 @@ package io.unidatum.exchange.gateway.core.history;
 /**
  * A deposit that was credited, or a withdrawal. Fields that do not apply to deposits are null or 0.
  *
- * @param amount units of 10<sup>-8</sup>.
- * @param fee units of 10<sup>-8</sup>.
+ * @param amount the amount, in units of 10<sup>-8</sup>.
+ * @param fee the withdrawal fee, in units of 10<sup>-8</sup>.
  * @param status {@code held}, {@code completed} or {@code failed}.
  * @param timeNs when it was credited or requested, cluster time, ns.
  * @param endedNs when the withdrawal ended, 0 if it has not.

@@ -119,11 +119,12 @@ public final class History implements AutoCloseable {
      *
      * @param filter the selection; open orders are excluded, because the read model has them all.
      * @param asOf orders closed after this sequence are excluded, because the read model reported them as open.
-     * @return the orders in the filter's sort order, with one extra if there is a further page.
+     * @return the orders in the filter's sort order, with one extra order if there is a further page.
      */
     public CompletableFuture<Stored<List<OrderRecord>>> closedOrders(
             final OrderFilter filter, final Need need, final long asOf) {
-        // Even a full page must wait: an order that the tables still show as open may belong within it.
+        // Wait for the ledger even if the page is already full, because an order that the tables still show as open may
+        // have closed and belong on this page.
         return query(need, Stored.of(filter.account(), connection -> orderRows.closed(connection, filter, asOf)));
     }
 

@@ -9,9 +9,9 @@ import java.util.Locale;
 /**
  * A change of an account's total balance, with its cause.
  *
- * @param amount signed units of 10<sup>-8</sup>.
+ * @param amount the signed change, in units of 10<sup>-8</sup>.
  * @param counterAccount the other account of a transfer; 0 for other kinds.
- * @param timeNs cluster time, ns.
+ * @param timeNs the cluster time, in ns.
  */
 public record LedgerEntry(
         long account,
@@ -28,7 +28,7 @@ public record LedgerEntry(
      *
      * @param idField {@code trade_id}, {@code deposit_id}, {@code withdrawal_id} or {@code transfer_id}; null for none.
      * @param symbol the market of a trade; otherwise null.
-     * @param reason that the operator gave, null if there is none.
+     * @param reason the reason given by the operator; null if there is none.
      */
     public record Cause(String idField, String id, String symbol, String reason) {
         /** Used for accounts that are not a party to the event, such as the fee account. */

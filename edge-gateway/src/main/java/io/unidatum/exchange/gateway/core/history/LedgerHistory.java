@@ -14,7 +14,7 @@ public interface LedgerHistory {
     CompletableFuture<Page<LedgerEntry>> ledger(
             long account, boolean withSubAccounts, String asset, Span span, long minSequence);
 
-    /** Transfers within a master's firm. */
+    /** Returns the transfers between the accounts of a master's firm. */
     CompletableFuture<Page<TransferRow>> transfers(long master, Span span, long minSequence);
 
     /** Returns an account's deposits, oldest first. The span bounds {@link FundRow#cursor} and the credit time. */

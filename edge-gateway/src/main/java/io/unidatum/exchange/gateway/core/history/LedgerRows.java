@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** Reads ledger entries and their causes. Stateless. */
 public final class LedgerRows {
-    /** The largest case is a self-trade, with two amounts and a fee on each side. */
+    /** The maximum number of entries per event. A self-trade has the most, with two amounts and a fee on each side. */
     static final int MAX_OF_ONE_EVENT = 6;
 
     private static final LedgerEntry.Kind[] KINDS = LedgerEntry.Kind.values();
@@ -50,7 +50,10 @@ public final class LedgerRows {
             WHERE $role_account = ANY (?) AND trade_id >= ? AND trade_id < ? AND traded_at >= ? AND traded_at < ?
             """;
 
-    /** A page of a rarely traded asset may span years, so trades in other markets must not be read. */
+    /**
+     * Selects trades only in the markets of one asset. A page for a rarely traded asset may span years, so reading the
+     * account's other trades would be slow.
+     */
     private static final String TRADES_OF_ASSET = """
             SELECT t.* FROM unnest(?) AS owner (id) CROSS JOIN instruments m CROSS JOIN LATERAL (
               SELECT sequence, trade_id, instrument_id FROM trades

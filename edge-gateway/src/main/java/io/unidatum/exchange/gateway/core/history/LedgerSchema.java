@@ -4,7 +4,7 @@ import io.unidatum.exchange.gateway.core.view.Span;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Detects parts of the schema that a gateway may have to do without during an upgrade. Stateless. */
+/** Detects schema features that may not exist yet while an upgrade is in progress. Stateless. */
 final class LedgerSchema {
     private LedgerSchema() {}
 
@@ -26,8 +26,8 @@ final class LedgerSchema {
     }
 
     /**
-     * Returns the direction that only an index with NULLS FIRST provides. Sorting by it makes the planner use that
-     * index whatever its statistics say.
+     * Returns an ORDER BY suffix that only an index declared NULLS FIRST can satisfy. This makes the planner choose
+     * that index regardless of its statistics.
      */
     static String nullsFirst(final Span span) {
         return span.oldestFirst() ? " NULLS FIRST" : " DESC NULLS LAST";

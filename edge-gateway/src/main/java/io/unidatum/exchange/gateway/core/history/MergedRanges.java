@@ -7,7 +7,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * Reads a page that merges many index ranges, such as one for each market. PostgreSQL would read a whole page from
- * every range. A first pass over a few rows of each shows how far the page can reach, which ends the others early.
+ * every range. To avoid that, a first pass samples a few rows of each range to find a bound on the page's last id. The
+ * second pass stops every scan at that bound.
  */
 final class MergedRanges {
     private static final int SAMPLE_ROWS = 32;
@@ -29,7 +30,7 @@ final class MergedRanges {
         return reader.read(sample.size() < count ? span : endingAt(span, id.applyAsLong(sample.get(count - 1))), count);
     }
 
-    /** Shortens a span so that an id is the last one in its direction. */
+    /** Truncates a span so that reading in its sort order ends at the given id, inclusive. */
     static Span endingAt(final Span span, final long id) {
         return span.oldestFirst()
                 ? span.before(id + 1)

@@ -18,10 +18,10 @@ public final class OrderBackfiller {
 
     private final ReadModel readModel;
     private final History history;
-    /** Completes with the current backfill. Confined to the read model's thread. */
+    /** Completes when the current backfill has finished. Confined to the read model's thread. */
     private CompletableFuture<Void> current = CompletableFuture.completedFuture(null);
 
-    /** The history is null without PostgreSQL. */
+    /** Creates a backfiller. {@code history} is null if PostgreSQL is not configured. */
     public OrderBackfiller(final ReadModel readModel, final History history) {
         this.readModel = readModel;
         this.history = history;
@@ -39,7 +39,7 @@ public final class OrderBackfiller {
         return current;
     }
 
-    /** The ids are sorted, so that each batch reads neighbouring rows. */
+    /** A backfill in progress. The order ids are sorted, so that each batch reads neighbouring rows. */
     private record Backfill(ExchangeView view, History.Need need, long[] orderIds, CompletableFuture<Void> done) {}
 
     private void proceed(final Backfill backfill, final int from) {

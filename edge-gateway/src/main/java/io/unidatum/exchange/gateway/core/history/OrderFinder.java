@@ -39,7 +39,7 @@ public final class OrderFinder {
     /**
      * A page of orders.
      *
-     * @param orders in the requested sort order, with one extra if there is a further page.
+     * @param orders in the requested sort order, with one extra order if there is a further page.
      * @param warning explains why the page may be incomplete; otherwise null.
      */
     public record Page(List<OrderRecord> orders, String warning, long sequence, ArchivedPeriods archived) {
@@ -51,7 +51,7 @@ public final class OrderFinder {
     /**
      * Creates a finder.
      *
-     * @param history of closed orders, null if there is none.
+     * @param history the source of closed orders; null if PostgreSQL is not configured.
      * @param wait the maximum time for the read model or the ledger to catch up.
      */
     public OrderFinder(final ReadModel readModel, final History history, final Duration wait) {
@@ -94,8 +94,8 @@ public final class OrderFinder {
     }
 
     /**
-     * Like {@link #latest}, but may miss a closed order that was accepted before a cluster time. PostgreSQL is needed
-     * only if the read model lacks a younger order of the account.
+     * Like {@link #latest}, but may miss a closed order that was accepted before {@code sinceNs}. PostgreSQL is queried
+     * only if the read model may be missing an order that the account placed after that time.
      */
     public CompletableFuture<OrderRecord> latestSince(
             final long account, final String clientOrderId, final long sinceNs) {
@@ -112,11 +112,12 @@ public final class OrderFinder {
     }
 
     /**
-     * Rereads the orders that a mass cancel has closed. A large one evicts its own orders and leaves the ledger behind,
-     * so an order that cannot have traded in the meantime is derived from its earlier state.
+     * Returns the final state of the orders that a mass cancel has closed. After a large mass cancel, some of them are
+     * already evicted from the read model but not yet updated in the ledger. If such an order cannot have traded in the
+     * meantime, its state is derived from {@code before}.
      *
      * @param before the orders as they were read before the command.
-     * @param sequence of the command's last event.
+     * @param sequence the sequence of the command's last event.
      * @param timeNs the command's cluster time.
      */
     public CompletableFuture<List<OrderRecord>> afterMassCancel(
@@ -315,7 +316,10 @@ public final class OrderFinder {
                 "HISTORY_UNAVAILABLE", "this gateway has no PostgreSQL to read old orders from: contact its operator"));
     }
 
-    /** A cancel or an amendment of an archived order gets the usual response for an order that is not known. */
+    /**
+     * Treats an archived order as absent, so that cancelling or amending it gets the usual response for an unknown
+     * order.
+     */
     private static OrderRecord archivedAsAbsent(final Throwable failure) {
         if (reason(failure).error().code().equals(ArchiveGap.CODE)) {
             return null;

@@ -44,7 +44,10 @@ public final class OrderRows {
     /** Callers append a WHERE clause. */
     static final String ORDERS = "SELECT " + COLUMNS + " FROM orders";
 
-    /** Each side stops at the limit, however many fills the orders have. */
+    /**
+     * Selects the fills of a set of orders. The maker and taker subqueries each have a limit, which bounds the rows
+     * read.
+     */
     private static final String FILLS =
             """
             (SELECT $columns FROM trades WHERE maker_order_id = ANY (?) ORDER BY maker_order_id, trade_id LIMIT $limit)
@@ -59,7 +62,10 @@ public final class OrderRows {
         this.instruments = instruments;
     }
 
-    /** Reads a page of the orders that were closed by a sequence, with one extra if there is a further page. */
+    /**
+     * Reads a page of the orders that were closed as of sequence {@code asOf}, with one extra order if there is a
+     * further page.
+     */
     public List<OrderRecord> closed(final Connection connection, final OrderFilter filter, final long asOf)
             throws SQLException {
         final List<Long> ids = new ClosedOrderIds(connection, filter, asOf).read();

@@ -23,8 +23,9 @@ public record Page<T>(List<T> rows, boolean hasMore, String warning, long sequen
     }
 
     /**
-     * Returns the rows for a protocol that cannot mark a page as incomplete. A request for the latest rows gets those
-     * that the database has. One that names a start or an end time fails if it reaches the archive.
+     * Returns the rows for a protocol that cannot mark a page as incomplete. If archived rows may be missing, a request
+     * with a start or an end time fails. A request for the latest rows succeeds with those that are still in the
+     * database.
      */
     public List<T> rowsUnlessArchived(final Span span) {
         if (reachesArchive() && (span.oldestFirst() || span.beforeNs() < Long.MAX_VALUE)) {

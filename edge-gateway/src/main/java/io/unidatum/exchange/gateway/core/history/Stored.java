@@ -3,9 +3,12 @@ package io.unidatum.exchange.gateway.core.history;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** The result of a query, and the periods that were archived while it ran. */
+/** The result of a query, together with the archived periods whose rows may be missing from it. */
 public record Stored<T>(T value, ArchivedPeriods archived) {
-    /** Extends a query of an account's rows, or of public ones for account 0. */
+    /**
+     * Wraps a query so that it also returns the archived periods that affect the account. Pass account 0 for public
+     * data.
+     */
     public static <T> History.SqlQuery<Stored<T>> of(final long account, final History.SqlQuery<T> query) {
         return new History.SqlQuery<>() {
             @Override
@@ -21,7 +24,10 @@ public record Stored<T>(T value, ArchivedPeriods archived) {
         };
     }
 
-    /** Reads the periods twice, since a restore may finish or rows may be removed during the query. */
+    /**
+     * Runs the query and returns its result with every period that was in the archive before or after it. Both readings
+     * are needed because a period can be archived or restored while the query is running.
+     */
     static <T> Stored<T> read(final Connection connection, final long account, final History.SqlQuery<T> query)
             throws SQLException {
         final ArchivedPeriods before = ArchivedPeriods.read(connection, account);

@@ -13,8 +13,8 @@ import java.util.List;
 /**
  * A transfer within a firm.
  *
- * @param amount units of 10<sup>-8</sup>.
- * @param timeNs cluster time, ns.
+ * @param amount the amount transferred, in units of 10<sup>-8</sup>.
+ * @param timeNs the cluster time, in ns.
  */
 public record TransferRow(long id, long from, long to, String asset, long amount, long timeNs) {
     /** Reads a firm's transfers in a span, with one extra row if there is a further page. */

@@ -6,9 +6,9 @@ import java.util.Collection;
 /**
  * A snapshot or an update of a book, by level or by order.
  *
- * @param previousSequence that an update applies to; {@link #SNAPSHOT} for a snapshot.
- * @param checksum of the whole book afterwards.
- * @param entries in {@link BookEntry#BOOK_ORDER}.
+ * @param previousSequence the book sequence to which an update applies, or {@link #SNAPSHOT} for a snapshot.
+ * @param checksum the checksum of the whole book after the change.
+ * @param entries the levels or orders, sorted by {@link BookEntry#BOOK_ORDER}.
  */
 record BookChange(
         long previousSequence,

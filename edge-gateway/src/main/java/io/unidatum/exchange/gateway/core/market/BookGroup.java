@@ -54,7 +54,8 @@ final class BookGroup {
         asks = newAsks;
         sequence = book.sequence();
         if (!hasEvents) {
-            // An update must advance the sequence, so the revealed levels are sent as a snapshot.
+            // A feed snapshot has added deeper levels at the same sequence. Updates must advance the sequence, so send
+            // subscribers a new snapshot instead.
             members.forEach(Subscription::restart);
         } else if (!members.isEmpty()) {
             final MarketMessage update = new MarketMessage(

@@ -5,11 +5,15 @@ import java.util.Arrays;
 import org.agrona.BitUtil;
 
 /**
- * The top of one side of an aggregated book. A deep book is cut off, by a truncated snapshot or at {@link #CAPACITY}
- * levels. Changes beyond the cut-off are ignored until a snapshot moves it. Not thread safe.
+ * The best levels on one side of an aggregated book. A deep book is held only down to a cut-off price, which is set by
+ * a truncated snapshot or by the limit of {@link #CAPACITY} levels. Changes beyond the cut-off are ignored until a
+ * snapshot extends it. Not thread safe.
  */
 public final class BookSide {
-    /** Twice what is served, so that the best levels can go without leaving the book short until the next snapshot. */
+    /**
+     * The maximum number of levels held. It is twice the depth served to clients, so that deeper levels can replace
+     * those that are removed between snapshots.
+     */
     static final int CAPACITY = 2 * FeedLayout.MAX_SNAPSHOT_LEVELS;
 
     private static final int INITIAL_CAPACITY = 16;
@@ -17,13 +21,16 @@ public final class BookSide {
 
     private final boolean bids;
 
-    /** Ascending, with ask prices negated. The best level is last, where changes are frequent and move the least. */
+    /**
+     * The prices in ascending order, negated for asks. The best level comes last, so that the most frequent changes
+     * shift the fewest elements.
+     */
     private long[] keys = new long[INITIAL_CAPACITY];
 
     private long[] sizes = new long[INITIAL_CAPACITY];
     private int levelCount;
 
-    /** All levels with this key or a higher one are known. */
+    /** The key of the cut-off. All levels with this key or a higher one are known. */
     private long cut = NOT_CUT;
 
     BookSide(final boolean bids) {

@@ -32,7 +32,7 @@ public final class DepthChanges {
         firstSequence = sequence;
     }
 
-    /** The instrument sequence of the first event that this covers. */
+    /** Returns the instrument sequence of the first event that the accumulated changes cover. */
     public long firstSequence() {
         return firstSequence;
     }

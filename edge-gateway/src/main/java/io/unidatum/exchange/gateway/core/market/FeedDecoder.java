@@ -81,7 +81,8 @@ final class FeedDecoder {
         final Progress state = progress((int) snapshot.instrumentId());
         final long sequence = snapshot.instrumentSequence();
         state.trades.onBook(image, sequence + 1, sequence, out);
-        // A complete book can outgrow a BookSide only after this many events.
+        // A snapshot at the current sequence is useful only if the local book may be truncated: either the last
+        // snapshot was, or enough events have followed it to exceed the capacity of a BookSide.
         final boolean mayBeCut = state.truncated
                 || sequence - state.snapshotSequence > BookSide.CAPACITY - FeedLayout.MAX_SNAPSHOT_LEVELS;
         if (sequence < state.bookSequence || sequence == state.bookSequence && !mayBeCut) {
@@ -202,7 +203,8 @@ final class FeedDecoder {
     }
 
     /**
-     * At equal sequence, trades can only age out of the 24-hour window, so a higher trade count marks the older ticker.
+     * Whether the decoded ticker is older than the given one. At the same sequence, the ticker with more trades is the
+     * older one, because trades can only have left the 24-hour window.
      */
     private boolean isOlder(final FeedMessage.Ticker before) {
         return ticker.instrumentSequence() < before.sequence()

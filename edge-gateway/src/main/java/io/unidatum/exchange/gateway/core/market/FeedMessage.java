@@ -11,7 +11,7 @@ public sealed interface FeedMessage {
         return 0;
     }
 
-    /** Levels of one side, or of both in an update; the quantity is 0 if a level is gone. */
+    /** Price levels, stored as parallel arrays. In an update, a quantity of 0 means that the level was removed. */
     record Levels(long[] prices, long[] quantities) {}
 
     /** A whole book, each side best first; truncated if deeper levels were left out. */
@@ -69,6 +69,6 @@ public sealed interface FeedMessage {
             InstrumentStatus status)
             implements FeedMessage {}
 
-    /** The publisher is alive, and the feed reflects the journal up to an event. */
+    /** Signals that the publisher is alive and has published all journal events up to {@code journalSequence}. */
     record Heartbeat(long journalSequence, long timeNs) implements FeedMessage {}
 }

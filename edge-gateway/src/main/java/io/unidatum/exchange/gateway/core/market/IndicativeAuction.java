@@ -5,9 +5,9 @@ import io.unidatum.exchange.book.AuctionPrice;
 /**
  * The result that a call auction would have if it ended now, based on displayed quantities.
  *
- * @param price units of 10<sup>-8</sup>, 0 if nothing crosses.
- * @param volume that would be traded, units of 10<sup>-8</sup>.
- * @param surplus buy less sell quantity at that price, units of 10<sup>-8</sup>.
+ * @param price the auction price, in units of 10<sup>-8</sup>; 0 if the book is not crossed.
+ * @param volume the quantity that would trade, in units of 10<sup>-8</sup>.
+ * @param surplus the buy quantity minus the sell quantity at that price, in units of 10<sup>-8</sup>.
  */
 record IndicativeAuction(long price, long volume, long surplus) {
     private static final IndicativeAuction NONE = new IndicativeAuction(0, 0, 0);

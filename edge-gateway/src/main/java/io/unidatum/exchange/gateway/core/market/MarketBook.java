@@ -35,7 +35,10 @@ public final class MarketBook {
         return asks;
     }
 
-    /** The number of snapshots that have moved a cut-off, which can reveal levels without changing the sequence. */
+    /**
+     * Returns the number of times that a snapshot has extended a truncated book. This can add levels without changing
+     * the sequence.
+     */
     long extensions() {
         return extensions;
     }

@@ -22,7 +22,7 @@ public final class MarketSbe {
 
     private MarketSbe() {}
 
-    /** The response to a request; {@code symbol} must fit its field. */
+    /** Encodes the response to a subscription request. {@code symbol} must fit the fixed-length SBE field. */
     public static byte[] status(
             final String symbol, final DataChannel channel, final SubscriptionResult result, final int depth) {
         return frame(new SubscriptionStatusEncoder()

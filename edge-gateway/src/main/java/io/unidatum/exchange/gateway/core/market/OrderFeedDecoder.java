@@ -27,7 +27,10 @@ final class OrderFeedDecoder {
         private long sequence;
         private long lastMessageNs;
 
-        /** A sequence that another publisher had at {@link #aheadSinceNs}. */
+        /**
+         * The sequence that another publisher had reached at {@link #aheadSinceNs}. It is used to detect that the
+         * followed publisher is lagging.
+         */
         private long ahead;
 
         private long aheadSinceNs;
@@ -77,7 +80,10 @@ final class OrderFeedDecoder {
         out.add(new FeedMessage.Orders(instrumentId, isSnapshot, book.sequence(), book.time(), book.status(), orders));
     }
 
-    /** With many deep books, a quiet market's snapshots are too far apart to show that its publisher is alive. */
+    /**
+     * Records that a publisher is alive. Snapshots alone cannot show this for a quiet market, because they are
+     * infrequent when there are many deep books.
+     */
     private void onHeartbeat(final int image, final long nowNs) {
         for (final Followed followed : markets.values()) {
             if (followed.image == image) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class PublisherSubscription {
     private static final Logger LOGGER = LoggerFactory.getLogger(PublisherSubscription.class);
     private static final int FRAGMENT_LIMIT = 64;
-    /** The silence after which the subscription is renewed. */
+    /** The time without messages after which the subscription is renewed. */
     private static final long SILENCE_NS = 4 * FeedLayout.HEARTBEAT_INTERVAL_NS;
 
     private final String channel;

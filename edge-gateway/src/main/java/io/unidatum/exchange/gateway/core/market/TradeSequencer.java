@@ -15,7 +15,9 @@ import org.agrona.collections.Int2ObjectHashMap;
  * still open at the timeout is reported as missing trades.
  */
 final class TradeSequencer {
-    /** Covers both retransmissions, which publishers send after 0.1 s and 1 s. */
+    /**
+     * The time to wait for a gap to close. It covers both retransmissions, which publishers send after 0.1 s and 1 s.
+     */
     static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private static final int MAX_WAITING = 2 * MarketHub.MAX_TRADES;
@@ -60,7 +62,8 @@ final class TradeSequencer {
         if (range.above == NOTHING || sequence <= range.above) {
             range.above = sequence - 1;
         }
-        // This moves back when the publisher repeats its latest trades: those after this one are still to come.
+        // The upper bound decreases when the publisher resends recent trades, because the later ones have yet to be
+        // resent.
         range.upTo = sequence;
         if (sequence <= lastTrade) {
             return;

@@ -24,7 +24,9 @@ public final class AccountCommands {
     private static final int CHANGES_PER_SECOND = 200;
     private static final int CHANGES_PER_SECOND_PER_FIRM = 20;
 
-    /** Every node checks the signature of a change of a sub-account, which holds up matching. */
+    /**
+     * Rate-limits changes to sub-accounts. Every node verifies the signature of such a command, which delays matching.
+     */
     private final OrderRateLimit changes = new OrderRateLimit(
             CHANGES_PER_SECOND, CHANGES_PER_SECOND_PER_FIRM, LongUnaryOperator.identity(), SystemNanoClock.INSTANCE);
 
@@ -39,7 +41,7 @@ public final class AccountCommands {
     /** An account's quotes in an instrument. Empty and incomplete if the read model did not catch up in time. */
     public record Quotes(List<OrderRecord> orders, boolean complete, Receipt receipt) {}
 
-    /** Cancels open orders; instrument 0 and side NULL_VAL stand for all. */
+    /** Cancels open orders. Instrument id 0 matches all instruments, and side NULL_VAL matches both sides. */
     public CompletableFuture<Receipt> massCancel(
             final CommandOrigin origin, final int instrumentId, final Side side, final boolean withSubAccounts) {
         final Command.Header header = sender.header(origin, Access.CANCEL, 0);
@@ -83,7 +85,7 @@ public final class AccountCommands {
     /**
      * Restarts the dead-man timer. It needs only cancel access, because a refused renewal would cancel all orders.
      *
-     * @param timeoutNs after which all the account's orders are cancelled, 0 to switch it off.
+     * @param timeoutNs the time after which all of the account's orders are cancelled; 0 disables the timer.
      */
     public CompletableFuture<Receipt> deadManTimer(
             final CommandOrigin origin, final long timeoutNs, final boolean withSubAccounts) {

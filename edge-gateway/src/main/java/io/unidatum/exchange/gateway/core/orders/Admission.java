@@ -79,7 +79,9 @@ public final class Admission {
         }
     }
 
-    /** Counts one order if the rate limit has room for it. Throws as {@link #permit} does. */
+    /**
+     * Charges one order to the rate limit, or returns false if the limit is exhausted. Throws as {@link #permit} does.
+     */
     boolean tryCount(final Caller caller) {
         permit(caller, Access.TRADE);
         return rateLimit.tryAdmit(caller.account(), 1);

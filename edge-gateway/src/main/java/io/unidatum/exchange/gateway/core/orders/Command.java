@@ -51,7 +51,7 @@ record Command(DirectBuffer buffer, int length) {
         final NewOrderListEncoder.OrdersEncoder orders =
                 encoder.ordersCount(list.orders().size());
         for (final NewOrderRequest order : list.orders()) {
-            // An order of the group is a NewOrder without its header.
+            // Each entry of the repeating group has the layout of a NewOrder without its command header.
             put(
                     new NewOrderEncoder().wrap(command.buffer(), encoder.limit() - CommandHeaderEncoder.ENCODED_LENGTH),
                     order);

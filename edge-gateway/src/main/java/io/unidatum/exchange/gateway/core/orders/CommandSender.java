@@ -117,7 +117,7 @@ public final class CommandSender {
         }
         final Command test = Command.test(header, command);
         return client.test(test.buffer(), 0, test.length(), timeoutNs).exceptionally(failure -> {
-            // A test has no effect, so it is never in doubt.
+            // A test order has no effect, so a missing response is reported as a plain failure rather than as IN_DOUBT.
             throw isConnected() ? overloaded() : noLeader();
         });
     }

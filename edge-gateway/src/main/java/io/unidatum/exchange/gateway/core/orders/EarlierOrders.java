@@ -44,7 +44,10 @@ public final class EarlierOrders {
                                 .thenCompose(Function.identity()));
     }
 
-    /** A later order may have reused the id of one leg, and the list is then found by another. */
+    /**
+     * Looks up a list by the client order id of each leg in turn, because a later order may have reused the id of one
+     * leg.
+     */
     private CompletableFuture<List<OrderRecord>> findByLeg(
             final long account, final Placement placement, final int leg) {
         if (leg == placement.orders().size()) {
@@ -76,7 +79,8 @@ public final class EarlierOrders {
         if (placement.clientOrderId().isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        // An id that was never used is the common case here, and should not depend on PostgreSQL.
+        // Usually the client order id has never been used. Limiting the search to the retry window normally avoids a
+        // PostgreSQL query in that case.
         return finder.latestSince(account, placement.clientOrderId(), windowStartNs())
                 .thenCompose(order -> withList(placement, order))
                 .thenApply(found -> placement.mayHavePlaced(found) && isRecent(found) ? found : List.of());

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Applies the retry rule to orders and lists that are identified by client ids, as in FIX and the spot API.
+ * Makes retries idempotent for orders and lists that are identified by client ids, as in FIX and the spot API.
  *
  * <p>Like every write, they get a request id that is the same for each attempt, so the cluster executes them once
  * within {@link OrderEntry#DEDUPLICATION_WINDOW}. These protocols cannot mark a response as a replay, so a repetition
@@ -28,7 +28,10 @@ import java.util.stream.Collectors;
  * trade. The new request id is derived from the earlier outcome, so all gateways choose the same one. Thread safe.
  */
 public final class IdempotentOrders {
-    /** Each reject under one id costs every later attempt another round trip to the cluster. */
+    /**
+     * The maximum number of rejected attempts under one client id. Each adds a cluster round trip to every later
+     * attempt.
+     */
     private static final int MAX_REJECTS = 8;
 
     private static final int WAIT_SECONDS = (int) OrderEntry.DEDUPLICATION_WINDOW.toSeconds();
@@ -54,16 +57,19 @@ public final class IdempotentOrders {
         Caller caller();
 
         /**
-         * Whether the request is provably newer than a cluster time, and so cannot be a third party's replay of a
-         * message executed then.
+         * Whether the request was provably created after the given cluster time. If so, it cannot be a third party's
+         * replay of a message that was executed at that time.
          */
         boolean isNewerThan(long timeNs);
 
-        /** The origin of a command that is identified by a key, or by its signature if the key is null. */
+        /**
+         * Returns the command's origin. Its request id derives from the idempotency key, or from the request's
+         * signature if the key is null.
+         */
         CommandOrigin origin(String key);
     }
 
-    /** An accepted request; repeated if an earlier attempt placed its orders. */
+    /** The outcome of an accepted request. {@code isRepeated} is true if an earlier attempt placed the orders. */
     public record Outcome(boolean isRepeated, Supplier<CompletableFuture<List<OrderRecord>>> lookup) {
         public static Outcome repeated(final List<OrderRecord> orders) {
             return new Outcome(true, () -> CompletableFuture.completedFuture(orders));
@@ -86,7 +92,10 @@ public final class IdempotentOrders {
         return placement(order, entry::submit);
     }
 
-    /** An order that the given command places. A sale by amount gets its quantity first. */
+    /**
+     * Creates the placement of a single order, which is sent by {@code command}. For a sale by amount, the quantity is
+     * computed before sending.
+     */
     public Placement placement(
             final NewOrderRequest order,
             final BiFunction<CommandOrigin, NewOrderRequest, CompletableFuture<Submission>> command) {
@@ -115,7 +124,8 @@ public final class IdempotentOrders {
     /**
      * Places orders unless the same request has orders that are open or have traded. Fails if they are rejected.
      *
-     * @param key the same for each attempt; null if the client gave no id, so that only the signature identifies it.
+     * @param key the idempotency key, which is the same for each attempt. It is null if the client gave no id, in which
+     *     case the signature identifies the request.
      */
     public CompletableFuture<Outcome> place(final Request request, final String key, final Placement placement) {
         return key == null
@@ -133,7 +143,7 @@ public final class IdempotentOrders {
     }
 
     private record Retry(Request request, String firstKey, Placement placement, boolean replaces) {
-        /** The key under which the request takes over the client id of a closed order. */
+        /** Returns the idempotency key for a request that reuses the client order id of the given closed order. */
         String keyAfter(final OrderRecord previous) {
             return firstKey + '#' + previous.orderId();
         }
@@ -151,8 +161,8 @@ public final class IdempotentOrders {
     }
 
     /**
-     * Whether the order of a rejected replacement has been placed separately since, which clients can request. The
-     * reject must then stand, or a retry would replace that order by a second one.
+     * Whether the new order of a rejected cancel-replace was placed separately afterwards, as clients can request. If
+     * so, a retry must get the original reject, because executing it would replace that order with a duplicate.
      */
     private CompletableFuture<Boolean> isPlacedAnyway(final Retry retry, final Receipt reject) {
         if (!retry.replaces()) {
@@ -174,7 +184,10 @@ public final class IdempotentOrders {
                         : afterEnd(retry));
     }
 
-    /** The earlier orders ended without a trade. The id may have been reused since, so its newest orders decide. */
+    /**
+     * Continues a request whose earlier orders closed without trading. The client id may have been reused since, so the
+     * newest orders with that id determine whether this is a retry or a new request.
+     */
     private CompletableFuture<Outcome> afterEnd(final Retry retry) {
         final Placement placement = retry.placement();
         return accepted(retry.request().caller().account(), placement, OrderRef.of(placement.clientOrderId()))
@@ -194,13 +207,16 @@ public final class IdempotentOrders {
         if (looksAlike || placement.isSaleByAmount()) {
             return CompletableFuture.completedFuture(looksAlike);
         }
-        // Amended orders no longer look like their request, but the cluster remembers the key that placed them.
+        // An amended order no longer matches the terms of its request, so query the cluster by idempotency key instead.
         final OrderRecord first = orders.get(0);
         return earlier.replacedBy(first, OrderRef.of(placement.clientOrderId()))
                 .thenCompose(previous -> wasPlacedUnder(retry, retry.keyAfter(previous), 0, first.orderId()));
     }
 
-    /** Checks with the cluster whether a key, or one derived from its rejects, placed an order. Executes nothing. */
+    /**
+     * Whether the given order was placed under an idempotency key, or under a successor key derived after a reject.
+     * This only retrieves cached outcomes from the cluster, and executes nothing.
+     */
     private static CompletableFuture<Boolean> wasPlacedUnder(
             final Retry retry, final String key, final int rejects, final long orderId) {
         final CommandOrigin origin = retry.request().origin(key).replayOnly();
@@ -299,8 +315,8 @@ public final class IdempotentOrders {
     }
 
     /**
-     * Refuses a stop whose price the market has reached, on behalf of older clusters. A retry of a stop that was
-     * accepted in time and has been triggered since gets the earlier order.
+     * Rejects a stop order that would trigger immediately, if the cluster is too old to check this itself. A retry of
+     * an order that was accepted before the market reached its stop price returns that order instead.
      *
      * @return null if the order is to be placed, else the earlier one.
      */
@@ -366,7 +382,10 @@ public final class IdempotentOrders {
                 + pair.quantity() + ' ' + pair.price() + ' ' + pair.stopPrice() + ' ' + pair.stopLimitPrice();
     }
 
-    /** Identifies an order by its content, with characters that no Idempotency-Key can contain. */
+    /**
+     * Builds an idempotency key from an order's content. It contains characters that are invalid in an Idempotency-Key
+     * header, so it cannot collide with a client's key.
+     */
     public String keyOf(final NewOrderRequest order) {
         return "order " + order.clientOrderId() + '\n' + order.instrument().instrumentId() + ' ' + order.side() + ' '
                 + order.type() + ' ' + order.timeInForce() + ' ' + order.prevention() + ' ' + order.postOnly() + ' '

@@ -56,7 +56,7 @@ final class LegacyOrderChecks {
     /**
      * Constructs the checks of one order.
      *
-     * @param now time, ns.
+     * @param now the current time, in ns.
      * @param replaced the open order being replaced, or null.
      */
     LegacyOrderChecks(

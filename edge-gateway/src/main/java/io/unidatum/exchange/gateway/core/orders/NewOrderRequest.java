@@ -15,8 +15,8 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
  * @param prevention the self-trade prevention mode; NULL_VAL for the default.
  * @param postOnly whether the order must not take liquidity.
  * @param reduceOnly whether it must not make the position larger.
- * @param price units of 10<sup>-8</sup>, 0 if the type has none.
- * @param quantity units of 10<sup>-8</sup>, 0 if a quote amount is given.
+ * @param price the limit price, in units of 10<sup>-8</sup>; 0 if the order type has none.
+ * @param quantity the quantity, in units of 10<sup>-8</sup>; 0 if a quote amount is given instead.
  * @param clientOrderId empty if none was given.
  */
 public record NewOrderRequest(
@@ -33,7 +33,10 @@ public record NewOrderRequest(
         String clientOrderId,
         boolean rejectIfTriggered,
         ExitOptions exitOptions) {
-    /** An order that triggers at once if the last price has reached its stop price. */
+    /**
+     * Creates a request without exit options or the reject-if-triggered flag. A conditional order therefore triggers
+     * immediately if the last price has already reached its stop price.
+     */
     public NewOrderRequest(
             final Instrument instrument,
             final Side side,

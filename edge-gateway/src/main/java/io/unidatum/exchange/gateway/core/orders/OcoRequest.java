@@ -12,10 +12,10 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
  * A request for a one-cancels-the-other (OCO) pair. Prices and quantity in units of 10<sup>-8</sup>.
  *
  * @param prevention the self-trade prevention mode of both legs; NULL_VAL for the default.
- * @param stopLimitPrice of the stop order, 0 if it becomes a market order.
- * @param expireTime cluster time, ns; 0 for none.
- * @param clientOrderId of the limit order, empty if none was given.
- * @param stopClientOrderId of the stop order, empty if none was given.
+ * @param stopLimitPrice the limit price of the stop order; 0 if it executes as a market order.
+ * @param expireTime the expiry in cluster time, in ns; 0 if the orders do not expire.
+ * @param clientOrderId the client's id for the limit order; empty if none was given.
+ * @param stopClientOrderId the client's id for the stop order; empty if none was given.
  */
 public record OcoRequest(
         Instrument instrument,

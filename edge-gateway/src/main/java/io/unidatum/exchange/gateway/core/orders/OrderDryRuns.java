@@ -15,7 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Validates orders in the engine without placing them. Results fail with the order's reject. Thread safe. */
+/**
+ * Validates orders in the engine without placing them. If an order would be rejected, the returned future fails with
+ * that error. Thread safe.
+ */
 record OrderDryRuns(CommandSender sender, ReadModel readModel) {
     /** Previews an order with its exits, and returns the REST response. */
     CompletableFuture<ObjectNode> preview(
@@ -37,7 +40,10 @@ record OrderDryRuns(CommandSender sender, ReadModel readModel) {
                                 .outcome()));
     }
 
-    /** Checks a replacement. If the old order is not open, it passes: the cancel will report that. */
+    /**
+     * Validates a replacement order. The check passes if the old order is not open, because the subsequent cancel
+     * reports that error.
+     */
     CompletableFuture<Void> checkReplacement(final Caller caller, final OrderRef old, final NewOrderRequest order) {
         return verdict(
                         caller,
@@ -50,7 +56,10 @@ record OrderDryRuns(CommandSender sender, ReadModel readModel) {
                 });
     }
 
-    /** Gateways are upgraded before nodes, and a leader that predates TestOrder rejects it as malformed. */
+    /**
+     * Requests the engine's verdict, and falls back to local checks if the leader predates TestOrder and rejects it as
+     * malformed. This can happen because gateways are upgraded before nodes.
+     */
     private CompletableFuture<OrderVerdict> verdict(
             final Caller caller,
             final Function<Command.Header, Command> command,

@@ -63,7 +63,7 @@ public final class OrderEntry {
         return send(origin, order).thenCompose(result -> placed(order, result));
     }
 
-    /** Sends an order. A reject is an outcome, not a failure. */
+    /** Sends an order. The future completes normally even if the cluster rejects the order. */
     CompletableFuture<Submission> submit(final CommandOrigin origin, final NewOrderRequest order) {
         return send(origin, order)
                 .thenApply(result -> new Submission(
@@ -158,7 +158,7 @@ public final class OrderEntry {
         return sender.supportsReplace();
     }
 
-    /** Sends a replacement. A reject is an outcome, not a failure. */
+    /** Sends a replacement. The future completes normally even if the cluster rejects it. */
     CompletableFuture<Submission> submit(
             final CommandOrigin origin, final Cancellation old, final NewOrderRequest order) {
         return sender.send(
@@ -183,7 +183,7 @@ public final class OrderEntry {
         return submit(origin, list).thenCompose(sent -> sent.orders().get());
     }
 
-    /** Sends a list. A reject is an outcome, not a failure. */
+    /** Sends an order list. The future completes normally even if the cluster rejects the list. */
     CompletableFuture<Submission> submit(final CommandOrigin origin, final OrderListRequest list) {
         list.orders().forEach(this::checkExitOptions);
         if (!sender.supportsLists()) {
@@ -363,7 +363,10 @@ public final class OrderEntry {
         });
     }
 
-    /** A replay shows every order as it is now: a remembered first order would make a closed list look open. */
+    /**
+     * Returns the first order of a list. For a retry, it returns the order's current state, as for the other orders,
+     * because the cached outcome could make a closed list look open.
+     */
     private CompletableFuture<PlacedOrder> firstOfList(final Supplier<OrderRecord> known, final CommandResult result) {
         if (!result.replayed()) {
             return committed(known, result);

@@ -98,7 +98,10 @@ final class OrderPreview {
         return isLetIn && hasReached(order, verdict.stopPrice(), instrument.lastPrice());
     }
 
-    /** Whether the last price, 0 if there was none, has already reached the trigger. */
+    /**
+     * Whether the last price has already reached the trigger price. {@code lastPrice} is 0 if the market has never
+     * traded.
+     */
     static boolean hasReached(final NewOrderRequest order, final long trigger, final long lastPrice) {
         return lastPrice != 0
                 && (OrderTypes.waitsForRise(order.type(), order.side() == Side.BUY)

@@ -43,7 +43,7 @@ public final class OrderRateLimit {
         this.accounts = new ActiveAccounts<>(bucket -> bucket.getAvailableTokens() >= perAccountPerSecond);
     }
 
-    /** A limit of the same size that counts separately. */
+    /** Creates an independent limiter with the same rates. */
     OrderRateLimit separate() {
         return new OrderRateLimit(perSecond, perAccountPerSecond, firmOf, time::currentTimeNanos);
     }

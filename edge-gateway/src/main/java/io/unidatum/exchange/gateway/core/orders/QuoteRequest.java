@@ -9,9 +9,9 @@ import java.util.List;
 /**
  * A mass quote, which replaces all of an account's quotes in an instrument.
  *
- * @param postOnly whether nothing is quoted if any level would trade at once.
+ * @param postOnly whether to place no quotes at all if any level would trade immediately.
  * @param prevention the self-trade prevention mode; NULL_VAL for the default.
- * @param levels in order of importance; none to withdraw all quotes.
+ * @param levels the levels in order of importance; an empty list withdraws all quotes.
  */
 public record QuoteRequest(
         Instrument instrument, boolean postOnly, SelfTradePrevention prevention, List<Level> levels) {

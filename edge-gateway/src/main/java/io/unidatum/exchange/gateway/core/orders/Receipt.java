@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 /**
  * The cluster's outcome of an accepted or rejected command. Immutable.
  *
- * @param id of the order or withdrawal, 0 if none.
+ * @param id the order id or withdrawal id; 0 if there is none.
  * @param rejectReason NONE if it was accepted.
  * @param replayed true if it repeats the outcome of an earlier attempt.
  * @param events the number of events caused.

@@ -10,7 +10,10 @@ import org.agrona.concurrent.NanoClock;
  * retries then count like new requests. Thread safe.
  */
 final class RecentRequests {
-    /** A retry costs the cluster a log entry even though it changes nothing. */
+    /**
+     * The number of retries per request that are exempt from the rate limit. It is bounded because each retry adds an
+     * entry to the Raft log.
+     */
     static final int MAX_FREE_RETRIES = 3;
 
     private static final int WAYS = 8;

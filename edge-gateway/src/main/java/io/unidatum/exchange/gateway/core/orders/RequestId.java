@@ -55,7 +55,7 @@ public record RequestId(long high, long low) {
                 .array()));
     }
 
-    /** A 64-bit digest. The bits of an id are already uniformly distributed. */
+    /** Returns a 64-bit digest of the id. XOR is sufficient, because the bits are already uniformly distributed. */
     long fingerprint() {
         return high ^ low;
     }

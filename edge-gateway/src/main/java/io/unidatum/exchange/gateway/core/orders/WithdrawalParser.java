@@ -75,8 +75,8 @@ public final class WithdrawalParser {
 
     /** Selects the network. Returns null if none is named and the asset has none. */
     private static Network choose(final String asset, final String named, final List<Network> all) {
-        // With several networks, the stored destination identifies the choice by its chain, so only those with a chain
-        // qualify.
+        // The stored destination identifies its network by chain id. If the asset has several networks, only those with
+        // a chain id can therefore be chosen.
         final List<Network> choices = all.stream()
                 .filter(network -> all.size() == 1 || network.chain() != null)
                 .toList();

@@ -32,7 +32,7 @@ public final class AccountsClient {
     private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
     private static final int CONNECTIONS = 8;
     private static final int WAITING = 64;
-    /** Allows for password hashing and a leader election. */
+    /** The request timeout, which allows time for password hashing and a leader election. */
     private static final long TIMEOUT_MS = 12_000;
 
     private final BoundedVertxClient client;
@@ -68,7 +68,8 @@ public final class AccountsClient {
                     new ApiException(404, "NO_PEOPLE", "accounts on this exchange are opened by its operator"));
         }
         if (isHistoryLost.getAsBoolean()) {
-            // New users would get the account numbers and deposit addresses of lost ones.
+            // After a loss of history, new users could be assigned the ids and deposit addresses of accounts that were
+            // lost.
             return Future.failedFuture(ApiError.historyLost());
         }
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);

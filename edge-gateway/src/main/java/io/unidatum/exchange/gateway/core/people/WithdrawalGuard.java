@@ -24,7 +24,7 @@ public record WithdrawalGuard(AccountsClient people) {
      * Checks a withdrawal before it is sent to the cluster.
      *
      * @param session null for an API key or a test account, which need no second factor.
-     * @param body of the request, with its code or passkey.
+     * @param body the request body, which carries the one-time code or passkey.
      * @return the receipt of an earlier attempt that was executed; empty if the withdrawal is to be sent. Fails with an
      *     {@link ApiException} if it must not be.
      */

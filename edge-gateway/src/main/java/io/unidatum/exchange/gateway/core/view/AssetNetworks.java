@@ -25,7 +25,7 @@ public record AssetNetworks(JsonNode entries) {
     /**
      * An asset on a network.
      *
-     * @param chain such as {@code eip155:1}; null for DeCoin, and from older adapters.
+     * @param chain the chain id, such as {@code eip155:1}; null for DeCoin, or if an older adapter does not report it.
      * @param isPaid whether the exchange itself pays withdrawals there.
      */
     public record Network(String name, String chain, int decimals, boolean isPaid) {
@@ -34,7 +34,7 @@ public record AssetNetworks(JsonNode entries) {
             try {
                 return Destination.canonical(chain, address);
             } catch (final IllegalArgumentException ex) {
-                // A chain that only a newer adapter knows.
+                // This build does not support the chain, which a newer ledger adapter has reported.
                 return Optional.empty();
             }
         }

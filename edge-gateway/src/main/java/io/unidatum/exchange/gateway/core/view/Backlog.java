@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * Counts the items that the read model has handed to the event loops and that they have not processed yet. Their task
  * queues are unbounded, and the read model can fill them much faster than they write to sockets.
  *
- * <p>Each loop runs its tasks in order, so a marker that has passed through all loops settles everything before it,
- * whichever protocol it was for. Confined to the read model's thread.
+ * <p>Each loop runs its tasks in order, so once a marker task has run on every loop, all items queued before it have
+ * been processed. Confined to the read model's thread.
  */
 final class Backlog {
     static final int ITEMS_PER_MARKER = 2_000;
@@ -32,7 +32,9 @@ final class Backlog {
         unmarked += items;
     }
 
-    /** Sends a marker if enough items have been added. Call it after they have been handed over. */
+    /**
+     * Queues a marker task on each loop if enough items have been added. Call only after those items have been queued.
+     */
     void mark() {
         if (unmarked < ITEMS_PER_MARKER) {
             return;

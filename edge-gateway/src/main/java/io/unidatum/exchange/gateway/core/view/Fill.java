@@ -10,10 +10,10 @@ import io.unidatum.exchange.sbe.common.Side;
 /**
  * One side of a trade, as its account sees it. Immutable. Amounts in units of 10<sup>-8</sup>.
  *
- * @param fee this fill's share.
+ * @param fee the part of the order's fee that was charged for this fill.
  * @param maker true if the order was resting.
  * @param auction true if a call auction made the trade: both orders rested.
- * @param timeNs cluster time, ns.
+ * @param timeNs the cluster time, in ns.
  */
 public record Fill(
         long tradeId,

@@ -13,7 +13,10 @@ final class FlowControl {
     static final int MAX_ORDERS_IN_LONG_LISTS = 100_000;
 
     private final Backlog items;
-    /** Counted separately, so that one account's long list does not pause the read model for all accounts. */
+    /**
+     * The backlog of long query results. They are counted separately, so that one account's long list of orders does
+     * not pause the read model for all accounts.
+     */
     private final Backlog longLists;
 
     FlowControl(final List<Executor> loops) {

@@ -13,11 +13,11 @@ import java.util.Locale;
 /**
  * A snapshot of an instrument. Immutable.
  *
- * @param symbol such as {@code DEC/USD}.
+ * @param symbol the symbol, such as {@code DEC/USD}.
  * @param tickSize price step, units of 10<sup>-8</sup>.
  * @param lotSize quantity step, units of 10<sup>-8</sup>.
  * @param maxOrderQuantity largest order, units of 10<sup>-8</sup>.
- * @param protectionBand of market orders, parts per million.
+ * @param protectionBand the price protection band for market orders, in parts per million.
  * @param statusUntilNs the cluster time at which the status changes automatically, or 0 if it does not.
  */
 public record Instrument(
@@ -40,9 +40,10 @@ public record Instrument(
     /**
      * The circuit breaker settings of an instrument.
      *
-     * @param collar distance from the last price at which it halts, parts per million; 0 for none.
-     * @param haltDurationNs of such a halt, 0 until an operator ends it.
-     * @param auctionDurationNs of the auction after it, 0 if it opens without one.
+     * @param collar the distance from the last price at which trading halts, in parts per million; 0 disables the
+     *     collar.
+     * @param haltDurationNs the duration of the halt; 0 if it lasts until an operator ends it.
+     * @param auctionDurationNs the duration of the reopening auction; 0 if trading resumes without one.
      */
     public record CollarRules(int collar, long haltDurationNs, long auctionDurationNs) {
         public static final CollarRules NONE = new CollarRules(0, 0, 0);

@@ -13,7 +13,7 @@ public record OrderFilter(long account, int instrumentId, Set<OrderStatus> statu
     public static final Set<OrderStatus> CLOSED =
             EnumSet.of(OrderStatus.FILLED, OrderStatus.CANCELLED, OrderStatus.REJECTED, OrderStatus.EXPIRED);
 
-    /** Selects the newest orders below an id, newest first; {@link Long#MAX_VALUE} for all. */
+    /** Selects the newest orders below an order id, newest first. Pass {@link Long#MAX_VALUE} for no upper bound. */
     public OrderFilter(
             final long account,
             final int instrumentId,

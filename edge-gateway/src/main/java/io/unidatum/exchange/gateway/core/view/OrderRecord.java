@@ -27,16 +27,16 @@ import java.util.Locale;
  *
  * @param clientOrderId the client's id, empty if there is none.
  * @param price limit price, or the protection price of an order that executes at market; units of 10<sup>-8</sup>.
- * @param quantity total, units of 10<sup>-8</sup>.
- * @param leaves still open, units of 10<sup>-8</sup>.
- * @param filledQuantity units of 10<sup>-8</sup>.
- * @param filledNotional quote units of 10<sup>-8</sup>.
- * @param fee charged so far, quote units of 10<sup>-8</sup>.
+ * @param quantity the total quantity, in units of 10<sup>-8</sup>.
+ * @param leaves the quantity that is still open, in units of 10<sup>-8</sup>.
+ * @param filledQuantity the quantity filled so far, in units of 10<sup>-8</sup>.
+ * @param filledNotional the value of the fills, in units of 10<sup>-8</sup> of the quote asset.
+ * @param fee the fee charged so far, in units of 10<sup>-8</sup> of the quote asset.
  * @param cancelReason NULL_VAL unless cancelled.
  * @param fills oldest first.
  * @param sequence global sequence of its last event.
- * @param createdNs cluster time, ns.
- * @param updatedNs cluster time, ns.
+ * @param createdNs the cluster time of acceptance, in ns.
+ * @param updatedNs the cluster time of the last change, in ns.
  */
 public record OrderRecord(
         long orderId,

@@ -15,7 +15,7 @@ final class OrderSelection {
 
     private OrderSelection() {}
 
-    /** Returns the orders in the filter's sort order, with one extra if there is a further page. */
+    /** Returns the orders in the filter's sort order, with one extra order if there is a further page. */
     static List<OrderView> page(final ExchangeView view, final AccountView account, final OrderFilter filter) {
         final List<OrderView> found = new ArrayList<>();
         if (filter.clientOrderId() != null && !filter.clientOrderId().isEmpty()) {

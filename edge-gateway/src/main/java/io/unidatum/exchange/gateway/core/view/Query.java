@@ -7,7 +7,7 @@ import java.util.function.Function;
 /**
  * A pending query to the read model.
  *
- * @param minSequence that the view must have reached.
+ * @param minSequence the sequence that the view must have reached.
  * @param deadlineNs the timeout, on the clock of {@link System#nanoTime()}.
  * @param function runs on the read model's thread.
  * @param result completed on the read model's thread.

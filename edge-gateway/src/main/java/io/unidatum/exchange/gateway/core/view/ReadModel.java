@@ -37,7 +37,7 @@ public final class ReadModel {
     /**
      * The result of an order query.
      *
-     * @param orders in the requested sort order, with one extra if there is a further page.
+     * @param orders in the requested sort order, with one extra order if there is a further page.
      * @param maxMissingSequence 0 if the result is complete. Otherwise closed orders may have been evicted, and the
      *     ledger has them once it reaches this sequence.
      */
@@ -97,7 +97,7 @@ public final class ReadModel {
     /**
      * Runs a query on the view.
      *
-     * @param minSequence that the view must have reached.
+     * @param minSequence the sequence that the view must have reached.
      * @param wait the maximum time for the view to catch up.
      * @param query runs on the read model's thread.
      * @return the result; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 503 on timeout.
@@ -118,7 +118,8 @@ public final class ReadModel {
     }
 
     /**
-     * Makes room for a list of orders that a query is about to copy. Must be called on the read model's thread.
+     * Reserves flow control capacity for a list of orders that a query is about to copy. Must be called on the read
+     * model's thread.
      *
      * @throws ApiException 503 if too many long lists are already on their way to clients.
      */
@@ -232,9 +233,10 @@ public final class ReadModel {
     /**
      * Looks up an asset's id.
      *
-     * @param name in upper case.
+     * @param name the asset's name in upper case.
      * @param wait the maximum time for the view to reflect the account's own writes.
-     * @return fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 404 if there is no such asset.
+     * @return the id; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 404 if there is no such
+     *     asset.
      */
     public CompletableFuture<Integer> asset(final long account, final String name, final Duration wait) {
         return query(account, 0, wait, view -> requireAsset(view, name).assetId());

@@ -84,7 +84,7 @@ public final class ReadModelAgent implements Agent {
      * @param onLoaded called on the agent's thread after an image is loaded; queries are held back for a bounded time
      *     until its future completes.
      * @param journalEnd queries the cluster for the journal's last sequence.
-     * @param publicKeyHex of the gateway's own key.
+     * @param publicKeyHex the gateway's own public key, in hex.
      */
     public ReadModelAgent(
             final List<MemberEndpoints> members,
@@ -206,7 +206,8 @@ public final class ReadModelAgent implements Agent {
     private int follow() {
         final long before = view.sequence();
         final int work = follower.doWork();
-        // A reload or a gap makes the sequence jump, which costs one round trip through the event loops.
+        // This overcounts events when a reload or a gap makes the sequence jump. The only effect is a pause until the
+        // event loops have run their queued tasks.
         flow.onEvents(Math.max(0, view.sequence() - before));
         return work;
     }
@@ -269,7 +270,8 @@ public final class ReadModelAgent implements Agent {
         }
         // A large command spans many frames, and queries must not see it partially applied.
         if (!view.isBetweenCommands()) {
-            // Without this, a long command would look like a paused process, whose keys cannot be trusted.
+            // Keep recording progress. Otherwise a long command would be mistaken for a process pause, and the API keys
+            // would be treated as stale.
             age.step(System.nanoTime(), sequence);
             return count;
         }

@@ -8,9 +8,9 @@ import java.util.List;
  *
  * @param ready true if it has caught up with the journal and serves queries.
  * @param connected true if it is following the journal of at least one live member.
- * @param sequence of the last event it holds.
+ * @param sequence the sequence of the last event applied.
  * @param timeNs cluster time of that event, ns.
- * @param lagBytes how far behind the recording it is, -1 if not known.
+ * @param lagBytes the distance to the end of the recorded journal; -1 if it is unknown.
  * @param problem a description for operators; empty if healthy.
  * @param loaded true if all accounts and orders are known, though possibly stale.
  * @param authorised true if the gateway's own key may send clients' commands.

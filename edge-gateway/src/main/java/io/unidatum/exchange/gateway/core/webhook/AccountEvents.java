@@ -58,7 +58,10 @@ final class AccountEvents {
             JOIN assets USING (asset_id)
             """.replace("$first", AccountTable.WITHDRAWALS.firstId("requested_sequence", "after + 1"));
 
-    /** The sender's event has the transfer's id as its sequence, and the recipient's the next one. */
+    /**
+     * Selects transfers. The sequence of the sender's event equals the transfer id, and that of the recipient's event
+     * is one higher.
+     */
     private static final String TRANSFERS = """
             SELECT t.*, name, transfer_id + $offset AS sequence FROM transfers t JOIN assets USING (asset_id)
             WHERE $side_account = ANY (ARRAY[?]) AND transfer_id > ? - $offset
@@ -76,8 +79,8 @@ final class AccountEvents {
     /**
      * The next events, oldest first.
      *
-     * @param position up to which there is nothing to send.
-     * @param firstTrade where the search for fills can begin next time.
+     * @param position the position up to which no events remain to be sent.
+     * @param firstTrade the trade id at which the next search for fills can start.
      */
     record Page(List<Event> events, long position, long firstTrade) {}
 

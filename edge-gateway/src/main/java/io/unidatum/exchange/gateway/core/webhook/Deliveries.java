@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Leases endpoints to senders and records what they delivered. An endpoint has one lease at a time, by PostgreSQL's
- * clock, and a report on a stale lease changes nothing, whichever gateways the senders use. Thread safe.
+ * Leases webhook endpoints to senders and records their deliveries. An endpoint has at most one lease at a time across
+ * all gateways, and leases expire by PostgreSQL's clock. Reports that refer to a stale lease are ignored. Thread safe.
  */
 public final class Deliveries {
     private static final long LEASE_MS = 30_000;
@@ -31,7 +31,10 @@ public final class Deliveries {
     /** With the backoff of {@link #FAILED}, this disables an endpoint after about three days. */
     private static final int MAX_FAILURES = 80;
 
-    /** Every event changes a balance, so an account's balances show cheaply whether there may be new events. */
+    /**
+     * Claims the endpoints that are due. Every event changes a balance, so checking an account's balances is a cheap
+     * test for new events.
+     */
     private static final String CLAIM = """
             WITH due AS MATERIALIZED (
               SELECT webhook_id FROM webhooks.endpoint e
@@ -56,7 +59,10 @@ public final class Deliveries {
               due_at = now() + ? * interval '1 ms'
             WHERE webhook_id = ? AND lease = ?""";
 
-    /** The delay doubles from 5 s to an hour, with jitter. A receiver can request a longer one, up to a day. */
+    /**
+     * Records a failed delivery and schedules the retry. The delay starts at 5 s and doubles up to an hour, with
+     * jitter. A receiver can request a longer delay, up to a day.
+     */
     private static final String FAILED = """
             UPDATE webhooks.endpoint SET lease = lease + 1, leased_until = '-infinity', failures = failures + 1,
               due_at = now() + interval '1 s'
@@ -83,7 +89,7 @@ public final class Deliveries {
         this.hasTestAccounts = hasTestAccounts;
     }
 
-    /** Leases the endpoints that have waited longest, each with its next messages, signed. */
+    /** Leases the endpoints that have waited longest, and returns the next signed messages for each. */
     public CompletableFuture<ObjectNode> claim(final long wanted) {
         if (!keys.isComplete()) {
             throw ApiError.unavailable("STARTING", "the gateway does not know all API keys yet: try again");
@@ -111,7 +117,10 @@ public final class Deliveries {
         return database.run(connection -> Sql.number(connection, DELIVERED, position, messageId, id, lease) == 1);
     }
 
-    /** Ends a lease. The error is null unless a delivery failed; a final one disables the endpoint at once. */
+    /**
+     * Ends a lease. {@code error} is null unless a delivery failed. If {@code isFinal} is set, the failure disables the
+     * endpoint immediately.
+     */
     public CompletableFuture<?> onEnded(
             final long id, final long lease, final String error, final boolean isFinal, final long retryAfterS) {
         return database.run(connection -> error == null

@@ -18,7 +18,10 @@ import org.flywaydb.core.api.FlywayException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The schema {@code webhooks}, migrated at first use and read on a few threads of its own. Thread safe. */
+/**
+ * Runs queries against the {@code webhooks} schema on a small dedicated thread pool. The schema is migrated on first
+ * use. Thread safe.
+ */
 public final class WebhookDatabase implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(WebhookDatabase.class);
     private static final int THREADS = 3;
@@ -40,7 +43,7 @@ public final class WebhookDatabase implements AutoCloseable {
     /**
      * Creates the pool.
      *
-     * @param name of its threads and connections.
+     * @param name the name given to the pool's threads and connections.
      * @param isHistoryLost whether the ledger's tables hold events that the cluster does not have.
      */
     public WebhookDatabase(final Neighbours where, final String name, final BooleanSupplier isHistoryLost) {

@@ -23,8 +23,8 @@ public final class Webhooks {
     private static final int MAX_PER_ACCOUNT = 5;
 
     /**
-     * The position just before a sequence, capped at the ledger's end so that a mistyped number cannot silence the
-     * endpoint.
+     * An SQL expression for the position just before a given sequence. It is capped at the end of the ledger, so that a
+     * sequence that is too large cannot suppress future deliveries.
      */
     private static final String POSITION = "2 * least(?, (" + AccountEvents.WRITTEN + ") + 1) - 1";
 
@@ -43,7 +43,10 @@ public final class Webhooks {
         this.secrets = secrets;
     }
 
-    /** Registers an endpoint once for a request id, and returns it with its secret. */
+    /**
+     * Registers an endpoint and returns it with its secret. A retry with the same request id does not create a second
+     * one.
+     */
     public CompletableFuture<ObjectNode> register(
             final Caller caller,
             final RequestId request,

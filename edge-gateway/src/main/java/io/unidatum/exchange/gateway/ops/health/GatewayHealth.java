@@ -123,7 +123,10 @@ public record GatewayHealth(
     @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
     public record Reception(String feed, Long feedSequence, Integer books) {}
 
-    /** DeCoin settlement. {@code settlement} is the ledger adapter's section, unchanged, whichever build wrote it. */
+    /**
+     * The status of DeCoin settlement. {@code settlement} is copied verbatim from the ledger adapter's health response,
+     * whatever the adapter's version.
+     */
     @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
     public record Decoin(
             @JsonUnwrapped Condition condition,

@@ -167,8 +167,8 @@ public final class HealthMonitor {
         if (instruments.isEmpty()) {
             return NotReadyReason.NO_INSTRUMENTS;
         }
-        // Only the initial load counts. If the view lags later, reads are stale or wait, but the gateway stays in
-        // service.
+        // Only the initial load affects readiness. If the view lags later, reads wait or return stale data, but the
+        // gateway stays in service.
         if (!view.loaded()) {
             return NotReadyReason.STARTING;
         }

@@ -50,7 +50,8 @@ final class HttpHealthChecks {
     /**
      * Checks an exchange process. The status comes from the JSON body; the HTTP status is ignored.
      *
-     * @param otherProblem explains a failure if the fields that all processes share do not; may return null.
+     * @param otherProblem extracts a component-specific problem, which is used if the common fields report none. It may
+     *     return null.
      */
     private <T> CompletionStage<ProbeResult<T>> check(
             final String url, final Function<JsonNode, T> reader, final Function<T, String> otherProblem) {

@@ -35,7 +35,10 @@ final class Instances<T extends InstanceHealth> {
         return best;
     }
 
-    /** Whether an instance reports a flag as true, and no working active instance overrules it. */
+    /**
+     * Returns the flag as reported by the active instance. If no active instance is reachable, returns whether any
+     * instance reports the flag.
+     */
     boolean reports(final Predicate<T> flag) {
         final ProbeResult<T> best = result();
         if (best.isReachable() && best.reports(InstanceHealth::isActive)) {

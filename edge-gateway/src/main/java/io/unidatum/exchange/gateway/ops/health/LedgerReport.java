@@ -32,7 +32,9 @@ record LedgerReport(LedgerHealth adapter, SettlementHealth settlement, JsonNode 
         return adapter.sequence();
     }
 
-    /** Returns the problem with PostgreSQL or else with the journal; null if there is none. */
+    /**
+     * Returns the adapter's PostgreSQL problem if it has one, otherwise its journal problem, or null if it has neither.
+     */
     String dependencyProblem() {
         final String postgres = adapter.writer().postgresProblem();
         return postgres != null ? postgres : adapter.reader().journalProblem();

@@ -27,7 +27,7 @@ final class PublicReport {
     static ObjectNode of(final ObjectNode report) {
         final ObjectNode copy = report.deepCopy();
         copy.path("components").forEach(PublicReport::strip);
-        // The release, without the commit that it was built from.
+        // Remove the commit suffix, so that only the release number is public.
         copy.put("version", copy.path("version").asText().replaceFirst("\\+.*", ""));
         return copy;
     }

@@ -92,7 +92,8 @@ public final class PublicStatus implements AutoCloseable {
         try {
             history = records.history();
         } catch (final SQLException ex) {
-            // The page matters most during an outage, so keep the last history, which includes its own end time.
+            // Keep serving the previous history, because the status page matters most during an outage. The history
+            // states its own end time.
             LOGGER.debug("event=status_not_read reason={}", ex.toString());
         }
     }

@@ -12,11 +12,11 @@ import java.sql.SQLException;
 import java.util.Queue;
 import javax.sql.DataSource;
 
-/** The measurements of all gateways, in PostgreSQL. Blocks. Thread safe. */
+/** Stores and reads the availability measurements of all gateways in PostgreSQL. Methods block. Thread safe. */
 public record StatusRecords(DataSource database) {
     /**
-     * Commits are local: one that waited for a standby would outlive its connection, and each retry would leak another
-     * backend.
+     * The session settings. Commits do not wait for a standby, because a waiting backend would outlive its connection,
+     * and each retry would leak another one.
      */
     private static final String SESSION =
             "SET TIME ZONE 'UTC'; SET statement_timeout = '4s'; SET synchronous_commit = local; SET jit = off";

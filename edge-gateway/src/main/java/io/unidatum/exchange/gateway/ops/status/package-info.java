@@ -1,7 +1,7 @@
 /**
  * The public status of the exchange. Every gateway samples availability once a second
- * ({@link io.unidatum.exchange.gateway.ops.status.StatusRecorder}) and adds its minutes to one table in PostgreSQL,
- * from which all of them read uptime, latency and incidents
+ * ({@link io.unidatum.exchange.gateway.ops.status.StatusRecorder}) and writes a summary of each minute to one table in
+ * PostgreSQL, from which all of them read uptime, latency and incidents
  * ({@link io.unidatum.exchange.gateway.ops.status.StatusRecords}). A second without a sample from any gateway counts as
  * an outage.
  */

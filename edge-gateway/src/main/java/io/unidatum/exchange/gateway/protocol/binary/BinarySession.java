@@ -66,7 +66,7 @@ final class BinarySession {
         LOGGING_ON,
         ACTIVE,
         LOGGING_OUT,
-        /** Reads public market data, and cannot log on. */
+        /** The connection reads public market data and cannot log on. */
         MARKET_DATA,
         ENDED
     }
@@ -171,7 +171,10 @@ final class BinarySession {
         reject(code, templateId, requestIdHigh, requestIdLow, RejectTexts.of(code));
     }
 
-    /** Reports a lack of capacity in the text, because older clients cannot decode these reasons in an outcome. */
+    /**
+     * Rejects a command because the exchange is at capacity. The reason is sent as the text of a Reject message,
+     * because older clients cannot decode it in a command outcome.
+     */
     void rejectForCapacity(
             final RejectReason reason, final int templateId, final long requestIdHigh, final long requestIdLow) {
         reject(RejectCode.OVERLOADED, templateId, requestIdHigh, requestIdLow, RejectTexts.ofCapacity(reason));

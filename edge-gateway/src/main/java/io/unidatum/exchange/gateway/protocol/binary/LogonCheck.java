@@ -24,7 +24,7 @@ record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
      *
      * @param code NULL_VAL if it is accepted.
      * @param caller the authenticated caller; null if rejected.
-     * @param proof that the gateway knows the secret; zeros without a key.
+     * @param proof the proof that the gateway knows the key's secret; all zeros for a logon without a key.
      */
     record Result(RejectCode code, Caller caller, byte[] proof) {
         private static Result refused(final RejectCode code) {

@@ -95,7 +95,7 @@ final class MarketDataSession implements MarketListener {
         subscriptions.clear();
     }
 
-    /** Returns the response, or null if the subscription sends it. */
+    /** Executes a request. Returns the result to send, or null if the new subscription sends its own confirmation. */
     private SubscriptionResult execute(final Request request) {
         final Channel channel = Channel.of(request.channel());
         if (channel == null) {

@@ -29,13 +29,16 @@ import org.agrona.collections.LongHashSet;
 final class PrivateEvents implements AccountFeed.Recorder {
     private static final long MARK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final Duration VIEW_WAIT = Duration.ofSeconds(3);
-    /** After a reload, all snapshots are built at once. Sessions beyond this budget must log on again. */
+    /**
+     * The maximum total number of orders in the snapshots that are built after a reload, all at the same time. Sessions
+     * whose snapshots do not fit must log on again.
+     */
     private static final int MAX_RELOADED_ORDERS = 100_000;
 
     private final MessageEncoder encoder = new MessageEncoder();
     private final ReplayWindow window;
     private final Consumer<EventBatch> sink;
-    /** Guarded by itself. */
+    /** The ids of the accounts whose events are streamed. Access is synchronised on the set. */
     private final LongHashSet followed = new LongHashSet();
 
     private ExchangeView view;

@@ -8,7 +8,7 @@ public final class Tags {
     /** The order's self-trade prevention mode. */
     public static final int SELF_TRADE_PREVENTION = 25001;
 
-    /** 1 cancels the order only if it is unfilled, 2 only if it is partially filled. */
+    /** Restricts a cancel by order status: 1 = only if unfilled, 2 = only if partially filled. */
     public static final int CANCEL_RESTRICTIONS = 25002;
 
     /** Distance of a trailing stop, basis points. */
@@ -59,7 +59,7 @@ public final class Tags {
     /** Trigger price of a conditional order. */
     public static final int TRIGGER_PRICE = 1102;
 
-    /** U triggers when the last price rises to the trigger price, D when it falls to it. */
+    /** The trigger direction: U if the last price must rise to the trigger price, D if it must fall to it. */
     public static final int TRIGGER_DIRECTION = 1109;
 
     /** The type of dependency between the orders of a list. */
@@ -88,7 +88,10 @@ public final class Tags {
     /** MsgType (35) of a deposit, withdrawal or transfer report. */
     public static final String FUNDING_REPORT = "UFR";
 
-    /** 1 deposit, 2 withdrawal requested, 3 paid, 4 failed, 5 transfer out, 6 transfer in. */
+    /**
+     * The type of funding event: 1 = deposit, 2 = withdrawal requested, 3 = withdrawal paid, 4 = withdrawal failed, 5 =
+     * transfer out, 6 = transfer in.
+     */
     public static final int FUNDING_TYPE = 25205;
 
     /** The id of the deposit, withdrawal or transfer. */

@@ -25,7 +25,10 @@ final class Changes {
                     && !isResizeByExchange(execution.order());
         }
 
-        /** The exchange amends exits and persistent stops too, which must not acknowledge a pending replacement. */
+        /**
+         * Whether the amendment came from the exchange, which resizes exits and persistent stops. Such an amendment
+         * must not be treated as the response to a pending replace request.
+         */
         private boolean isResizeByExchange(final OrderRecord amended) {
             return terms != null && (amended.list().id() != 0 || amended.isPersistentStop()) && !hasNewTerms(amended);
         }
@@ -57,7 +60,10 @@ final class Changes {
                         && change.name().equals(name));
     }
 
-    /** Removes and returns the request that caused an execution, or null if none of this session did. */
+    /**
+     * Removes and returns the request that caused an execution, or returns null if no request of this session caused
+     * it.
+     */
     Change take(final Execution execution) {
         // The first entry nearly always matches, because the cluster executes requests in order.
         for (final Iterator<Change> changes = inFlight.values().iterator(); changes.hasNext(); ) {
