@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The table {@code settlement_wallets}. */
+/** Reads and writes the table {@code settlement_wallets}. */
 final class WalletRecords {
     private static final int PROVEN_WALLETS = 8;
     private static final String CREATE = """
@@ -46,7 +46,7 @@ final class WalletRecords {
      * Loads all wallets, first creating any missing pooled, clearing and transit wallets.
      *
      * @return custody wallets by index, then clearing wallets.
-     * @throws SQLException if that fails.
+     * @throws SQLException if a database operation fails.
      * @throws IllegalStateException if the signer's keys are not those of the recorded wallets.
      */
     static List<Wallet> loadOrCreate(final Connection connection, final Control control, final TransferSigner signer)
@@ -186,7 +186,7 @@ final class WalletRecords {
         }
     }
 
-    /** Sets targets and next nonces of some wallets. */
+    /** Stores the given target balances and next nonces. Both maps are keyed by wallet id. */
     static void update(
             final Connection connection, final Map<Integer, Long> targets, final Map<Integer, Long> nextNonces)
             throws SQLException {

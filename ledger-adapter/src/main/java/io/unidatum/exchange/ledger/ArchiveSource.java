@@ -11,7 +11,10 @@ import java.util.List;
 
 /** Reads the journal from the cluster members' archives. */
 final class ArchiveSource implements JournalSource {
-    /** Few enough that a batch does not grow far beyond its limit in one step: a frame can hold about 50 events. */
+    /**
+     * The maximum number of frames per poll. A frame can hold about 50 events, so this is kept low to prevent a batch
+     * from growing far beyond its row limit in one poll.
+     */
     private static final int FRAGMENT_LIMIT = 8;
 
     private final JournalAccess journal;

@@ -78,7 +78,7 @@ final class BalanceRows {
 
     private record Key(long accountId, int assetId) {}
 
-    /** Unless {@code isKnown} is set, {@code available} is a delta to the stored balance. */
+    /** One changed balance. Unless {@code isKnown} is set, {@code available} is a delta to the stored value. */
     private static final class Row {
         private boolean isKnown;
         private long available;

@@ -4,9 +4,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Passes batches from the follower to the writer, and start points back. It is a double buffer: one batch is filled
- * while the other is written. Batches therefore stay small under light load and grow while the writer is busy, and a
- * follower with a full batch must wait.
+ * Passes batches from the follower to the writer, and journal start points in the other direction. It is a double
+ * buffer: one batch is filled while the other is written. Batches therefore stay small under light load and grow while
+ * the writer is busy, and a follower with a full batch must wait.
  */
 final class BatchExchange {
     private final AtomicReference<JournalBatch> full = new AtomicReference<>();

@@ -16,7 +16,10 @@ final class BatchPace {
     /** The delay as a multiple of the last write time. When CPU is scarce, this leaves more of it for trading. */
     private static final int REST_FACTOR = 3;
 
-    /** A batch is held only while events come at least this fast, so nothing waits on a quiet exchange. */
+    /**
+     * The number of events that a batch must contain for each interval by which it is held back. On a quiet exchange,
+     * batches therefore get no extra delay.
+     */
     private static final int EVENTS_PER_INTERVAL = 5;
 
     private static final int HELD_INTERVALS = 80;

@@ -35,7 +35,7 @@ final class CandleRows {
     private Key lastKey;
     private Candle last;
 
-    /** Adds a trade; call in the order of their ids. */
+    /** Adds a trade. Trades must be added in ascending id order. */
     void trade(
             final long instrumentId,
             final long timeNs,
@@ -95,7 +95,7 @@ final class CandleRows {
 
     private record Key(long instrumentId, long minute) {}
 
-    /** Sums the high and low 32 bits separately, since the total may overflow a long. */
+    /** An accumulator that sums the high and low 32 bits separately, since the total may overflow a long. */
     private static final class Sum {
         private long high;
         private long low;

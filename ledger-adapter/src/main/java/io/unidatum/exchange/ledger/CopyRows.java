@@ -35,7 +35,7 @@ final class CopyRows {
         length = HEADER.length;
     }
 
-    /** Begins a row, whose fields are put next. */
+    /** Begins a row. The caller then writes its fields in column order. */
     CopyRows row() {
         putRawShort(columns);
         rows++;

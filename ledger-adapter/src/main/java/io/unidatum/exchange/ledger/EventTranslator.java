@@ -273,7 +273,7 @@ final class EventTranslator implements EventListener {
 
     @Override
     public void onSpendingChanged(final SpendingChangedDecoder event) {
-        // No money moves: the trades and withdrawals that use a limit up have their own rows.
+        // Nothing to record: the trades and withdrawals that count against a spending limit have their own rows.
     }
 
     @Override

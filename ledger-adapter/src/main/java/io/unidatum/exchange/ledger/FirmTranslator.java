@@ -52,7 +52,10 @@ final class FirmTranslator {
         batch.audit(sequence, time, event.account(), event.origin(), details);
     }
 
-    /** The debit books both entries, so that they sum to zero within one event. The credit is in the same batch. */
+    /**
+     * Records a transfer between accounts. Both ledger entries are written for the debit event, so that the event's
+     * entries sum to zero. The credit event, which is in the same batch, adds no entries.
+     */
     static void onTransfer(
             final JournalBatch batch, final long sequence, final long time, final BalanceChangedDecoder event) {
         if (sequence != event.transferId()) {
@@ -120,7 +123,7 @@ final class FirmTranslator {
     static void onProtection(
             final JournalBatch batch, final long sequence, final long time, final MakerProtectionChangedDecoder event) {
         final long until = event.frozenUntil();
-        // The driver sends the largest time as infinity.
+        // The JDBC driver maps OffsetDateTime.MAX to PostgreSQL's 'infinity'.
         final OffsetDateTime end = until == Long.MAX_VALUE ? OffsetDateTime.MAX : ReferenceRows.time(until);
         batch.reference.add(
                 PROTECTION,

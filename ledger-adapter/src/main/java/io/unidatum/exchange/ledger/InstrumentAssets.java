@@ -7,7 +7,7 @@ import java.util.Map;
 final class InstrumentAssets {
     private final Map<Long, StartPoint.Assets> byInstrument;
 
-    /** Begins with a copy of the known assets, by instrument. */
+    /** Creates the mapping from a copy of the given map, which is keyed by instrument id. */
     InstrumentAssets(final Map<Long, StartPoint.Assets> known) {
         byInstrument = new HashMap<>(known);
     }

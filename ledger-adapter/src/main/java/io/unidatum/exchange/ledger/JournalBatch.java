@@ -221,7 +221,7 @@ final class JournalBatch {
         return lastTimeNs;
     }
 
-    /** The days that the batch's rows belong to, in cluster time, counted from 1970. */
+    /** Returns the epoch days, in cluster time, on which the batch's rows fall. */
     LongHashSet days() {
         return days;
     }

@@ -160,7 +160,8 @@ final class JournalFollower implements Agent, JournalHandler {
         if (lastOfCommand) {
             commandEvents = 0;
         }
-        // An order's terms directly follow its acceptance, and belong to the same new row.
+        // Never end a batch right after OrderAccepted: the event with the order's terms follows, and fills the same
+        // row.
         mayEndBatch = lastOfCommand
                 || commandEvents > MAX_ATOMIC_EVENTS && lastTemplateId != OrderAcceptedDecoder.TEMPLATE_ID;
         if (mayEndBatch && batch.rows() >= maxBatchRows) {

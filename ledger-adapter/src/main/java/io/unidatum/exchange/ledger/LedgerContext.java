@@ -17,7 +17,7 @@ import javax.sql.DataSource;
 public final class LedgerContext extends ComponentContext {
     private static final int MIN_POOL_SIZE = 2;
 
-    /** Tests use 0 to bind any free port. */
+    /** The port of the status server. Tests use 0 to bind any free port. */
     @Setting(name = "LEDGER_STATUS_PORT", text = "Port on which the ledger adapter serves /health and /metrics")
     public int statusPort = 9_061;
 
@@ -25,7 +25,10 @@ public final class LedgerContext extends ComponentContext {
     @Setting(name = "ADAPTER_KEY_FILE", text = "Ed25519 key with which the ledger adapter authenticates to the cluster")
     public Path adapterKeyFile = Path.of("DATA_DIR/secrets/adapter.key");
 
-    /** Measured by the database's clock. It should exceed the longest expected process pause. */
+    /**
+     * The duration of the active adapter's lease, measured by the database's clock. It should exceed the longest
+     * expected process pause.
+     */
     @Setting(
             name = "LEDGER_TAKEOVER_MS",
             min = 200,
@@ -40,7 +43,10 @@ public final class LedgerContext extends ComponentContext {
      */
     public Ed25519Key adapterKey;
 
-    /** The database must exist and the user must be able to create tables. With several hosts, the primary is used. */
+    /**
+     * The PostgreSQL connection settings. The database must exist and the user must be able to create tables. With
+     * several hosts, the primary is used.
+     */
     public PostgresOptions postgres = new PostgresOptions();
 
     public TraceSettings trace = TraceSettings.OFF;

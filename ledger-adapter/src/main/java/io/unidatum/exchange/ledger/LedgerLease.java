@@ -53,7 +53,8 @@ final class LedgerLease implements Agent {
     public int doWork() {
         final Term term = terms.current().orElse(null);
         if (term == null) {
-            // A listener that does not read would make the server's queue of notifications grow.
+            // Disconnect while inactive. PostgreSQL's notification queue would grow if this session listened without
+            // reading.
             close();
             return 0;
         }

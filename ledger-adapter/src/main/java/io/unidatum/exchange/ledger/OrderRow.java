@@ -21,14 +21,15 @@ final class OrderRow {
     long triggeredAtNs;
 
     /**
-     * Whether an amendment reset the order's priority, which is how an order pending on its entry order is activated.
+     * Whether to clear the order's pending flag. An order that waits for its entry order to fill is activated by an
+     * amendment that resets its priority.
      */
     boolean isAwake;
 
-    /** Whether it has rested or ended, so that it no longer waits for the order book. */
+    /** Whether the order has rested on the book or has closed, which clears the stored {@code awaits_book} flag. */
     boolean hasStoppedWaiting;
 
-    /** Whether it was triggered or left the order book, and has neither rested nor ended since. */
+    /** Whether the order was triggered or taken off the book, and has neither rested nor closed since. */
     boolean awaitsBook;
 
     long filledQuantity;

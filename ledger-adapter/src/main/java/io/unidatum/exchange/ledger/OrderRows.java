@@ -16,8 +16,9 @@ import org.postgresql.PGConnection;
 /** The orders that a batch creates or changes, with one row per order. Not thread safe. */
 final class OrderRows {
     /**
-     * The time bounds select the partition. ANY keeps the planner from seeing them as a range, which it assumes to
-     * match very few rows of a partition without statistics. It would then compare every order with every change.
+     * Applies deltas to the orders of one partition, which the bounds on {@code created_at} select. The upper bound
+     * uses ANY so that the planner does not recognise a range condition. For a partition without statistics, it would
+     * expect a range to match very few rows, and would compare every order with every delta.
      */
     private static final String UPDATE = """
         UPDATE orders o SET

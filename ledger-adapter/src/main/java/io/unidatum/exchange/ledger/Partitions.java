@@ -47,7 +47,7 @@ final class Partitions {
         }
     }
 
-    /** Notes an order that is about to be written; call in the order of their ids. */
+    /** Registers an order that is about to be written. Orders must be registered in ascending id order. */
     void created(final long orderId, final long createdMicros) {
         final Map.Entry<Long, Range> newest = rangeByFirstOrder.lastEntry();
         if (newest == null || createdMicros >= newest.getValue().toMicros) {

@@ -30,7 +30,7 @@ final class PositionRows {
 
     private final Map<Key, List<Fill>> fillsByKey = new LinkedHashMap<>();
 
-    /** Adds a fill; call in the journal's order, for a trade's maker before its taker. */
+    /** Adds a fill. Fills must be added in journal order, with a trade's maker before its taker. */
     void fill(
             final long accountId,
             final long instrumentId,

@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.event.TradeDecoder;
 
 /** Translates trades into trade, order, balance, position, candle and ledger entry rows. Not thread safe. */
 final class TradeTranslator {
-    /** Encoding version from which the state machine counts positions. */
+    /** The first encoding version in which the state machine tracks positions. */
     private static final int POSITIONS_SINCE = 2;
 
     private final InstrumentAssets instruments;

@@ -240,7 +240,7 @@ class BitcoinTest extends NetworkHarness {
         btcd.mine(6);
         runUntil(() -> Files.readAllLines(folder.resolve("signed")).size(), 2);
         btcd.mine(1);
-        // The balance of 60 exceeds the hot wallet's maximum of 50, so all but 25 move to cold storage.
+        // The balance of 60 BTC exceeds the hot wallet's maximum of 50 BTC, so all but 25 BTC move to cold storage.
         runUntil("SELECT sum(units) FROM network_coins WHERE account_id = -1", "" + 35 * ONE);
         assertReconciled();
         final ColdReturn back = new ColdReturn(settings);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Contracts that are paid by the wallets, or pay them, can neither stop a network nor falsify its books. */
+/** Checks that a contract that pays or is paid by the hot wallets cannot stall processing or corrupt the records. */
 class ContractRecipientTest extends PayingHarness {
     private static final String EMITS_8_KB = "0x6120005fa0";
     private static final String FAILS_IF_THE_CALL_DID = "5860060157fe5b";

@@ -41,7 +41,9 @@ class DepositBackingTest extends PayingHarness {
         runUntil(() -> watch.health().status(), HealthStatus.UP);
     }
 
-    /** Writing to storage before it self-destructs makes anvil 1.7.1 trace a frame without recipient or value. */
+    /**
+     * If a contract writes to storage and then self-destructs, anvil 1.7.1 traces a frame with no recipient or value.
+     */
     @Test
     void shouldCreditAContractWhoseSelfDestructIsTracedAsBlank() throws Exception {
         anvil.call("anvil_setCode", OUTSIDE, "0x5f5f5f5f3473" + address(ALICE).substring(2) + "5af1" + "5f55" + "30ff");
@@ -70,7 +72,10 @@ class DepositBackingTest extends PayingHarness {
         mineUntil(() -> shown(ALICE), List.of("credited 1", ONE_OF_TWO, "unclaimed 2: refused by the operator"));
     }
 
-    /** The gas that a token's sweep leaves at the address is more than the tracer invents here. */
+    /**
+     * A token sweep leaves unused gas funding at the address. It exceeds the falsely traced payment, but must not count
+     * as backing for it.
+     */
     @ParameterizedTest(name = "history of an earlier version: {0}")
     @ValueSource(booleans = {false, true})
     void shouldCountSweepsButNotGasFunding(final boolean isOldHistory) throws Exception {

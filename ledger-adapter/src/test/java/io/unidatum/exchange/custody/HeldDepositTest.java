@@ -163,7 +163,8 @@ class HeldDepositTest extends EthereumHarness {
             anvil.mine(130);
             runUntil(() -> shown(ALICE), List.of("credited 100"));
 
-            // Bob's deposit was read late, so the balance at the present head has to be confirmed first.
+            // The state of Bob's block was pruned before it was scanned. His balance is therefore read at the current
+            // tip, which must be confirmed first.
             runFor(5);
             assertThat(shown(BOB)).containsExactly("pending 100");
             anvil.mine(130);

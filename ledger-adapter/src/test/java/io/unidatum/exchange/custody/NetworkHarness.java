@@ -137,7 +137,7 @@ abstract class NetworkHarness {
         vault.end(id);
     }
 
-    /** Each of these operators makes a decision on the oldest held item of a kind. */
+    /** Records the given decision by each operator on the oldest held item of a kind. */
     final void decideHeld(final String kind, final State decision, final String... operators) throws SQLException {
         final long number =
                 Long.parseLong(text("SELECT min(held_id) FROM held_items_open WHERE kind = '" + kind + "'"));

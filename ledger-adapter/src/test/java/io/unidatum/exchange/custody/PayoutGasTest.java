@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Payouts follow the node's gas costs, and are refused before they cost anything if they would fail. */
+/** Checks that payouts use the node's gas estimates, and that one that would fail is refused before it incurs a fee. */
 class PayoutGasTest extends PayingHarness {
     @Test
     void shouldPayAnUnusedAddressThatCostsSeventeenTimesATransferToOneself() throws Exception {

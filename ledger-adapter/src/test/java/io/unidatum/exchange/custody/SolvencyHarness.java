@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Alice owns all that the wallets hold, so that no reserve hides a miscounted unit. */
+/** A harness in which Alice's balances equal the wallets' holdings, so that no surplus can hide an accounting error. */
 abstract class SolvencyHarness extends PayingHarness {
     AwkwardToken token;
     GuardedRuns runs;
@@ -45,7 +45,10 @@ abstract class SolvencyHarness extends PayingHarness {
         return runs.run(List.of(settings), watch.hasRecoveredPayments() ? Set.of(settings.name()) : Set.of());
     }
 
-    /** Nothing moves between the two runs, so whatever the first one suspects, the second confirms. */
+    /**
+     * Reconciles twice, and asserts that exactly these assets are paused. No funds move between the runs, so the second
+     * confirms any shortfall that the first finds.
+     */
     final void assertPausedAfterTwoRuns(final String... assets) throws Exception {
         check();
         final Report report = check();

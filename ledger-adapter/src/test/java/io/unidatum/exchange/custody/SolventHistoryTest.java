@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A random history in which no money is lost never pauses withdrawals, at whichever moment it is reconciled. */
+/** Checks that reconciliation never pauses withdrawals at any point of a random history in which no funds are lost. */
 class SolventHistoryTest extends SolvencyHarness {
     private static final int ROUNDS = Integer.getInteger("solvency.rounds", 3);
 

@@ -79,7 +79,7 @@ class StuckWorkerTest {
                 .toList();
     }
 
-    /** Every call blocks until the gate opens, and then fails. */
+    /** Returns a stub whose methods block until the semaphore is released, and then throw the given exception. */
     private static <T> T blocking(final Class<T> type, final Semaphore gate, final Exception failure) {
         return type.cast(
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Sweeps with the default thresholds: 20 USD, and ten times the fee for ether. */
+/** Tests sweeps with the default minimums: 20 USD for the token, and ten times the transaction fee for ether. */
 class SweepTest extends PayingHarness {
     private static final String SWEPT =
             "SELECT string_agg(account_id::text, ' ' ORDER BY account_id) FROM network_deposits WHERE swept_height > 0";

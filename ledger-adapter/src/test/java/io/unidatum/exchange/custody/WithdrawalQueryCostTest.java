@@ -11,7 +11,7 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
-/** A filter on a busy account's withdrawals does not read those that it excludes. */
+/** Checks that a filtered query of a busy account's withdrawals does not read the rows that the filter excludes. */
 class WithdrawalQueryCostTest {
     @Test
     void shouldFindRareWithdrawalsWithoutReadingTheOthers() throws SQLException {

@@ -151,7 +151,7 @@ public abstract class ChainHarness implements AutoCloseable {
 
     // Settlement -----------------------------------------------------------------------------------------------------
 
-    /** {@return the agent that runs now, or null} */
+    /** {@return the running agent, or null if there is none} */
     public abstract SettlementAgent agent();
 
     /** Ends the agent as a crash would. */

@@ -43,7 +43,7 @@ class SettlementCrashTest {
         harness.close();
     }
 
-    /** Steps of deposits, sweeps and payouts have tests of their own. */
+    /** Returns the steps at which to crash. Those of deposits, sweeps and payouts are tested separately. */
     static Stream<Arguments> steps() {
         final EnumSet<SettlementStep> others =
                 EnumSet.of(SettlementStep.BEFORE_FUNDS_COMMIT, SettlementStep.AFTER_FUNDS_COMMIT);
@@ -167,7 +167,10 @@ class SettlementCrashTest {
         }
     }
 
-    /** Crashes strike at different trades in each run, so the seed does not tell which account can afford one. */
+    /**
+     * Books a trade with a random seller who can afford it. The balance must be checked, because the timing of crashes
+     * makes it vary between runs with the same seed.
+     */
     private void trade(final Random random, final long quantity) throws Exception {
         int seller;
         do {

@@ -81,7 +81,7 @@ final class SettlementHarness extends ChainHarness {
 
     // The ledger -------------------------------------------------------------------------------------------------
 
-    /** Books a deposit, or with a negative amount an adjustment. */
+    /** Books a deposit, or an adjustment if the amount is negative. */
     void deposit(final long account, final long amount) throws SQLException {
         try (Connection connection = dataSource().getConnection()) {
             connection.setAutoCommit(false);

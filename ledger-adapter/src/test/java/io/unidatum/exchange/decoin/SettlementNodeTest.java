@@ -74,7 +74,7 @@ class SettlementNodeTest {
         }
         final long elapsedMs = (System.nanoTime() - startNs) / 1_000_000;
         final long windows = harness.number("SELECT count(*) FROM settlement_batches WHERE transfers > 0") - before;
-        // Each non-empty window waits for at least one response, so far fewer than the possible 100 fit into 2 s.
+        // Each non-empty window waits for at least one response from the slow node, which limits the number of windows.
         assertThat(windows).isBetween(1L, elapsedMs / 150 + 1);
         // The agent does not block on the node, so it never posts and opens the next window in the same step.
         assertThat(windows).isLessThanOrEqualTo(trades / 2 + 1);

@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A command of any size is written in batches of a bounded size. */
+/** Checks that a command of any size is written in batches of bounded size. */
 class LargeCommandRowsTest {
     private static final long ACCOUNT = 1001;
     private static final long MARKET = 1;

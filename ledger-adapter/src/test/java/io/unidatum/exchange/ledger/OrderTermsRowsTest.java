@@ -112,10 +112,11 @@ class OrderTermsRowsTest {
                 "order_id, price, quantity, filled_quantity, status, cancel_reason, stop_price, display_quantity,"
                         + " quote_amount, trailing_offset, trailing_rate, linked_order_id, expire_time, triggered_at,"
                         + " reduced_quantity",
-                // An iceberg that two fills, a reduction, an amendment and another reduction have left open.
+                // An iceberg order that is still open after two fills, two reductions and an amendment.
                 "1|10000000000|550000000|300000000|2|-|-|100000000|-|-|-|-|2023-11-14 23:13:20.123456+00|-|250000000",
                 "2|10000000000|300000000|300000000|3|-|-|-|30500000000|-|-|-|-|-|0",
-                // A limit order and its stop, which was amended, then triggered, and cancelled for want of a bid.
+                // A limit order and its stop, which was amended, then triggered, and cancelled because there was no
+                // bid.
                 "3|12000000000|200000000|0|4|13|-|-|-|-|-|4|-|-|0",
                 "4|8900000000|200000000|0|4|3|9100000000|-|-|-|-|3|-|2023-11-14 22:13:20.131456+00|0",
                 "5|8000000000|100000000|0|6|7|8500000000|-|-|-|20000|-|2023-11-14 23:13:20.123456+00|-|0");

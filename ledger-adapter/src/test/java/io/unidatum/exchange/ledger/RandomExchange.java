@@ -46,7 +46,7 @@ final class RandomExchange {
         history.run(commands);
     }
 
-    /** Balances as the state machine has them, {@code account|asset|available|held}. */
+    /** Returns the state machine's balances, each as {@code account|asset|available|held}. */
     List<String> balances() {
         final BalanceStateDecoder decoder = new BalanceStateDecoder();
         return lines(BalanceStateDecoder.TEMPLATE_ID, (buffer, header) -> {
@@ -58,8 +58,9 @@ final class RandomExchange {
     }
 
     /**
-     * Open orders as the state machine has them, {@code id|account|price|quantity|filled|notional|fee|flags}, and the
-     * optional fields: {@code display|expires (us)|waits in}.
+     * Returns the state machine's open orders, each as
+     * {@code id|account|price|quantity|filled|notional|fee|flags|display|expiry|place}. The expiry time is in
+     * microseconds, and the place is {@code book} or {@code trigger}.
      */
     List<String> openOrders() {
         final OrderStateDecoder decoder = new OrderStateDecoder();
@@ -86,7 +87,7 @@ final class RandomExchange {
         });
     }
 
-    /** Limits that accounts have in instruments, {@code account|instrument|quantity|notional|position}. */
+    /** Returns the accounts' per-instrument limits, each as {@code account|instrument|quantity|notional|position}. */
     List<String> limits() {
         final PositionStateDecoder decoder = new PositionStateDecoder();
         return lines(PositionStateDecoder.TEMPLATE_ID, (buffer, header) -> {
@@ -109,7 +110,7 @@ final class RandomExchange {
         });
     }
 
-    /** Markets' own rates, {@code instrument|tier|maker|taker}. */
+    /** Returns the per-instrument fee rates, each as {@code instrument|tier|maker|taker}. */
     List<String> marketFees() {
         final MarketFeesStateDecoder decoder = new MarketFeesStateDecoder();
         return lines(MarketFeesStateDecoder.TEMPLATE_ID, (buffer, header) -> {
@@ -119,7 +120,7 @@ final class RandomExchange {
         });
     }
 
-    /** Tiers that firms have earned, {@code account|tier}. */
+    /** Returns the fee tiers that firms have earned by volume, each as {@code account|tier}. */
     List<String> earnedTiers() {
         final FirmVolumeStateDecoder decoder = new FirmVolumeStateDecoder();
         return lines(FirmVolumeStateDecoder.TEMPLATE_ID, (buffer, header) -> {
@@ -128,7 +129,10 @@ final class RandomExchange {
         });
     }
 
-    /** Maker protections that are on, {@code account|instrument|quantity|window|freeze|frozen until (us)}. */
+    /**
+     * Returns the enabled maker protections, each as {@code account|instrument|quantity|window|freeze|frozen until
+     * (us)}.
+     */
     List<String> protections() {
         final MakerProtectionStateDecoder decoder = new MakerProtectionStateDecoder();
         return lines(MakerProtectionStateDecoder.TEMPLATE_ID, (buffer, header) -> {

@@ -322,7 +322,7 @@ class ReconcilerTest {
         answer(exchange, 200, "{\"balance\":" + chain.getOrDefault(address, 0L) + ".0}");
     }
 
-    /** The first block has the funding, the second the trade's transfer. */
+    /** Serves a block of the fake node. The first block funds the wallets, and the second settles the trade. */
     private void block(final HttpExchange exchange) throws IOException {
         final String height = exchange.getRequestURI().getPath().substring("/block/".length());
         final String id = height.equals("1") ? FUNDING : TX;

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ReconciliationClusterTest {
-    /** Enough for several pages, which are requested concurrently. */
+    /** Enough accounts to fill several pages of balances, which are requested concurrently. */
     private static final int ACCOUNTS = 60;
 
     private static final String FULL_RUNS =

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * A small market that writes its own journal: sellers rest one order each, buyers take half of the oldest, at 100 USD,
- * fee-free for makers and 0.2 % for takers. Its balances are consistent.
+ * A small simulated market that writes its own journal, with consistent balances. Sellers place resting orders at 100
+ * USD, and each buyer fills half of the oldest one. Makers pay no fee, and takers pay 0.2%.
  */
 final class ScriptedMarket {
     private static final int DEC = 1;

@@ -58,7 +58,9 @@ final class TestJournal implements JournalSource {
         return new MemoryFeed(startAfter, handler);
     }
 
-    /** Aeron's rule: a frame that does not fit into the rest of the term begins the next one. */
+    /**
+     * Returns the position after a frame. As in Aeron, a frame that does not fit in the current term starts the next.
+     */
     static long positionAfter(final long position, final int length) {
         final int aligned = BitUtil.align(length + JournalLayout.DATA_HEADER_LENGTH, 32);
         final long offset = position & (JournalLayout.TERM_LENGTH - 1);

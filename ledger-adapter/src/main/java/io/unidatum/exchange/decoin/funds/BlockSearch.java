@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Finds the transfers to an address in the pool and in recent blocks, with one request at a time. Never blocks. */
+/** Finds the transfers to an address in the mempool and in recent blocks, with one request at a time. Never blocks. */
 final class BlockSearch {
     private static final int MAX_FOUND = 20_000;
 
@@ -28,7 +28,7 @@ final class BlockSearch {
     static CompletableFuture<List<NodeTransaction>> start(
             final DecoinNodeClient node, final String address, final long from) {
         final BlockSearch search = new BlockSearch(node, address);
-        // The pool comes first, so that a transfer that moves into a block meanwhile is not missed.
+        // Read the mempool first, so that a transfer that is mined during the search is not missed.
         search.then(node.mempool(), pool -> search.continueAt(from, pool));
         return search.result;
     }

@@ -45,7 +45,10 @@ final class BlockTrigger {
         return 1;
     }
 
-    /** Returns an account that needs a block; null if none does or the scan has not reached the tip. */
+    /**
+     * Returns an account whose deposit or payout needs another block to be confirmed. Returns null if there is none, or
+     * if the scan has not reached the chain tip.
+     */
     private Long waiting(final Connection connection) throws SQLException {
         return Sql.find(
                 connection,

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** The table {@code deposit_addresses}: derives an account's address and records it before it is handed out. */
+/** Derives an account's deposit address, and records it in {@code deposit_addresses} before it is handed out. */
 record DepositAddresses(FundsContext context) {
     private static final String RECORDED = "SELECT address FROM deposit_addresses WHERE account_id = ?";
     private static final String RECORD = """

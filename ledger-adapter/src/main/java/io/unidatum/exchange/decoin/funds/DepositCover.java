@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
  * Otherwise the deposit is held. Never blocks on the node.
  */
 final class DepositCover {
-    /** The node deducts a transfer from the balance as soon as it has accepted it. */
+    /**
+     * Sums the funds that a deposit address must already hold. Outgoing transfers are subtracted once the node has
+     * accepted them, because the node deducts them from the balance at that point.
+     */
     private static final String CLAIMS = """
             WITH here AS (SELECT ?::bigint AS account),
               open AS (SELECT amount + network_fee AS spend, state FROM settlement_transfers, here
@@ -54,7 +57,7 @@ final class DepositCover {
         return covered.contains(deposit.txId());
     }
 
-    /** Requests the balances that these deposits still need. */
+    /** Requests the address balances that are needed to approve these deposits. */
     void request(final List<DepositCredits.Due> due) throws SQLException {
         if (!covered.isEmpty()) {
             covered.retainAll(transfers
@@ -116,7 +119,7 @@ final class DepositCover {
     }
 
     private void pass(final DepositCredits.Due deposit) throws SQLException {
-        // Clearing fails if operators have decided meanwhile.
+        // The hold cannot be cleared if operators have released or rejected the deposit in the meantime.
         if (deposit.hold() != State.HELD
                 || transfers.database().transact(connection -> HeldItems.clear(connection, deposit.item()))) {
             covered.add(deposit.txId());

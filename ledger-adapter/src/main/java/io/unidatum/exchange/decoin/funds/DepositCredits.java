@@ -135,7 +135,7 @@ final class DepositCredits {
         return null;
     }
 
-    /** A deposit with enough confirmations; its hold is null if it has none. */
+    /** A deposit with enough confirmations. {@code hold} is the state of its held item, or null if it has none. */
     record Due(String txId, long account, long amount, int assetId, String address, State hold) {
         boolean isRejected() {
             return hold == State.REJECTED;

@@ -24,7 +24,9 @@ final class PayoutHistory {
     private static final long FORGET_FAILURE_MS = 3_600_000;
     private static final int MAX_DOUBLINGS = 8;
 
-    /** A block from before the withdrawal was requested. The hour allows for clocks that differ. */
+    /**
+     * Selects a block that was mined before the withdrawal was requested. The one-hour margin allows for clock skew.
+     */
     private static final String EARLIER_BLOCK = """
             SELECT block_height FROM settlement_transfers WHERE chain = ? AND state = 'confirmed'
               AND confirmed_at < (SELECT requested_at FROM withdrawals WHERE withdrawal_id = ?) - interval '1 hour'
@@ -102,7 +104,7 @@ final class PayoutHistory {
         lookups.values().removeIf(isObsolete);
     }
 
-    /** A search takes a request for each block, so only one runs at a time. */
+    /** Starts a lookup for an address. Only one block search runs at a time, because it sends a request per block. */
     private void request(final long withdrawalId, final String address, final long nowMs) throws SQLException {
         if (!failures.containsKey(address) || !failures.get(address).isSearchNext()) {
             lookups.put(
@@ -129,7 +131,8 @@ final class PayoutHistory {
     }
 
     /**
-     * Only an address's first failure triggers a node recheck, or a customer's address could keep stalling all payouts.
+     * Records a failed lookup and schedules a retry. Only the first failure for an address triggers a recheck of the
+     * node; otherwise, one customer's address could repeatedly stall all payouts.
      */
     private void onFailure(final Lookup lookup, final String message, final long nowMs) {
         final Failure before = failures.getOrDefault(lookup.address(), Failure.NONE);

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Holds DeCoin blocks with an unparseable transaction that may be a deposit. A release restarts a block's retries, and
- * a rejection stops them.
+ * Records DeCoin blocks as held items if they contain an unparseable transaction that may be a deposit. Held blocks are
+ * read again periodically. Operators can release a block to restart these retries, or reject it to stop them.
  */
 record UnreadableBlocks(ScanRecords records) {
     private static final String NETWORK = "decoin";
@@ -21,7 +21,10 @@ record UnreadableBlocks(ScanRecords records) {
     /** With the default back-off, these attempts take about a day. */
     private static final int MAX_ATTEMPTS = 700;
 
-    /** An attempt counts from its start, so that a block which the node no longer serves backs off too. */
+    /**
+     * Selects the next block to retry, and counts the attempt in advance. The back-off therefore also applies to a
+     * block that the node no longer serves.
+     */
     private static final String NEXT = """
             UPDATE held_items SET checked_at = clock_timestamp(), state = 'held',
                    attempts = CASE state WHEN 'held' THEN attempts + 1 ELSE 1 END,

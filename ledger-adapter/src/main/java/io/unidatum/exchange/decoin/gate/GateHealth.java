@@ -8,7 +8,7 @@ import io.unidatum.exchange.runtime.health.HealthStatus;
 /**
  * The health of the DeCoin gate.
  *
- * @param token the newest term of a ledger adapter.
+ * @param token the highest fencing token received from a ledger adapter.
  * @param ids the number of remembered transfers.
  * @param superseded the number of requests from replaced adapters.
  */

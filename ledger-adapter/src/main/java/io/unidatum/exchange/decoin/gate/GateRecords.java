@@ -23,7 +23,7 @@ import java.util.Map;
  * transfer cannot be made to look new.
  */
 final class GateRecords implements AutoCloseable {
-    /** Ids are not dropped before this age, however many there are. */
+    /** The minimum time for which a transfer id is retained, even if the size limit is exceeded. */
     private static final long MIN_AGE_MS = 60_000;
 
     private static final int REWRITE_AT = 4;
@@ -46,8 +46,8 @@ final class GateRecords implements AutoCloseable {
     /**
      * The record of a posted transfer.
      *
-     * @param timestamp when it was signed, s since 1970.
-     * @param atMs when it was last sent to the node, ms since 1970.
+     * @param timestamp the signing time, in epoch seconds.
+     * @param atMs when it was last sent to the node, in epoch ms.
      * @param status the HTTP status of the node's response: 200 if accepted, 4xx if refused, 0 if unknown.
      */
     record Posted(long timestamp, long atMs, int status, String response) {
@@ -99,7 +99,7 @@ final class GateRecords implements AutoCloseable {
         return posted == null && transfer.timestamp() <= horizon ? new Posted(transfer.timestamp(), 0, 0, "") : posted;
     }
 
-    /** Records a greater token. Returns once it is on the disk. */
+    /** Records a new highest fencing token, and returns once it has been flushed to disk. */
     void token(final long greater) throws IOException {
         final long end;
         synchronized (this) {

@@ -10,7 +10,7 @@ public final class DecoinAddress {
 
     private DecoinAddress() {}
 
-    /** The address of a public key of 64 bytes, x and y. */
+    /** Returns the address of a public key, which is given as its x and y coordinates (64 bytes). */
     public static String of(final byte[] publicKey) {
         return "DEC" + HexFormat.of().formatHex(Secp256k1.hash160(publicKey));
     }

@@ -58,7 +58,7 @@ public final class DecoinNodeClient implements AutoCloseable {
      * Constructs a client whose posts go through a gate; connects when needed.
      *
      * @param onResponse called after each future's completion, from any thread; must not block.
-     * @param gate that posts go to; null to post to the node itself.
+     * @param gate the gate through which to post, or null to post directly to the node.
      */
     public DecoinNodeClient(final URI url, final Duration timeout, final Runnable onResponse, final GateAccess gate) {
         this.gate = gate;
@@ -151,7 +151,7 @@ public final class DecoinNodeClient implements AutoCloseable {
         try {
             maybePosted = GateCode.valueOf(code).maybePosted();
         } catch (final IllegalArgumentException ex) {
-            // An unknown code from a newer gate leaves the post in doubt.
+            // A newer gate may send an unknown code. Assume that the transfer may have reached the node.
         }
         return new PostOutcome(
                 maybePosted ? PostOutcome.Kind.IN_DOUBT : PostOutcome.Kind.NOT_SENT,
@@ -259,7 +259,7 @@ public final class DecoinNodeClient implements AutoCloseable {
                 get("/mempool").thenApply(response -> NodeResponses.transactions(NodeResponses.json(response))));
     }
 
-    /** The validators, which make the blocks: the node's own and those that it knows of. */
+    /** Returns the validators (block producers) known to the node, including its own. */
     public CompletableFuture<List<NodeValidator>> validators() {
         return announced(
                 get("/validators").thenApply(response -> NodeResponses.validators(NodeResponses.json(response))));

@@ -7,7 +7,7 @@ package io.unidatum.exchange.decoin.node;
  * @param oldSeed the number of a retired seed, starting at 1; 0 for the current seed.
  */
 public record KeyPath(Branch branch, int index, int oldSeed) {
-    /** BIP43's purpose for BIP44. */
+    /** The value of the BIP 43 purpose field that identifies a BIP 44 path. */
     static final int PURPOSE = 44;
 
     /** Coin type. DEC is not registered in SLIP-44; this is "DEC" in ASCII, outside the registered range. */

@@ -16,7 +16,10 @@ public final class LocalTransferSigner implements TransferSigner {
 
     private final Map<KeyPath, Key> keys = new ConcurrentHashMap<>();
 
-    /** The public key is kept, too: deriving it costs as much as a signature, and each transfer needs it twice. */
+    /**
+     * A private key with its public key. The public key is cached because deriving it costs as much as a signature, and
+     * each transfer needs it twice.
+     */
     private static final class Key {
         private final BigInteger secret;
         private final byte[] publicKey;

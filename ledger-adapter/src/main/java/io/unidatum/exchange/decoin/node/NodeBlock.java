@@ -18,7 +18,7 @@ public record NodeBlock(
         List<NodeTransaction> transactions,
         List<Unreadable> unreadable) {
     /**
-     * A transaction of an unknown shape. Its id and recipient are null if they are unknown too.
+     * A transaction that could not be parsed. Its id and recipient are null if they could not be extracted.
      *
      * @param excerpt the start of its JSON.
      */

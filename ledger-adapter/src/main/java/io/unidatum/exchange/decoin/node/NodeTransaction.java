@@ -3,10 +3,10 @@ package io.unidatum.exchange.decoin.node;
 /**
  * A transfer as reported by a node.
  *
- * @param id hex; unique only for signed transfers.
- * @param amount base units.
- * @param confirmed in a block; else pending.
- * @param height of its block, -1 while pending.
+ * @param id the id in hex, which is unique only for signed transfers.
+ * @param amount the amount in base units.
+ * @param confirmed true if the transfer is in a block, false if it is pending.
+ * @param height the height of its block, or -1 while it is pending.
  */
 public record NodeTransaction(String id, String sender, String recipient, long amount, boolean confirmed, long height) {
     /**

@@ -9,14 +9,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A transfer as it is signed. Immutable.
+ * The signed fields of a transfer. Immutable.
  *
- * @param sender address, or {@link #SYSTEM}.
- * @param recipient a valid address: the node does not check it.
- * @param amount base units, positive.
- * @param metadata its {@code fee} is a {@code Long} of base units, not negative; the rest is ASCII strings or longs.
- * @param nonce greater than any before it of the same sender.
- * @param timestamp seconds since 1970.
+ * @param sender the sender's address, or {@link #SYSTEM}.
+ * @param recipient the recipient's address. It must be valid, because the node does not check it.
+ * @param amount a positive amount in base units.
+ * @param metadata ASCII strings or longs. The entry {@code fee} is a non-negative {@code Long} in base units.
+ * @param nonce a number greater than all of the sender's earlier nonces.
+ * @param timestamp the signing time, in epoch seconds.
  */
 public record Transfer(
         String sender, String recipient, long amount, SortedMap<String, Object> metadata, long nonce, long timestamp) {
@@ -32,7 +32,7 @@ public record Transfer(
     /**
      * Constructs a transfer.
      *
-     * @throws IllegalArgumentException if a node would refuse it or be jammed by it.
+     * @throws IllegalArgumentException if a node would reject the transfer, or stop producing blocks because of it.
      */
     public Transfer {
         if (!SYSTEM.equals(sender) && !DecoinAddress.isValid(sender)) {
@@ -67,11 +67,10 @@ public record Transfer(
     }
 
     /**
-     * Body for {@code POST /transaction}.
+     * Returns the JSON body for {@code POST /transaction}.
      *
-     * @param publicKey of the sender, 64 bytes.
-     * @param signature of the signed bytes, 64 bytes.
-     * @return JSON.
+     * @param publicKey the sender's 64-byte public key.
+     * @param signature the 64-byte signature of the transfer.
      */
     public String signedBody(final byte[] publicKey, final byte[] signature) {
         final HexFormat hex = HexFormat.of();

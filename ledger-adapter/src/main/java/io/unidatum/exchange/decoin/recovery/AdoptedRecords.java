@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Restores missing records from the chain, in the caller's transaction. It first lists the transfers found in
- * {@code settlement_adoptions}, then derives the lost records from that list.
+ * Restores missing records from the chain, in the caller's transaction. The transfers found on chain are first stored
+ * in {@code settlement_adoptions}, and the lost records are then derived from that table.
  */
 record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddresses own) {
     private static final int BATCH_SIZE = 10_000;
@@ -44,7 +44,7 @@ record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddress
             SELECT ?, ?, ?, ?, ?, ?, ?, 'pending'
             WHERE EXISTS (SELECT FROM deposits WHERE deposit_id = decode(?, 'hex')) ON CONFLICT DO NOTHING""";
 
-    /** Lists the transfers found, replacing the results of any earlier preview. */
+    /** Stores the transfers found on chain in {@code settlement_adoptions}, replacing those of any earlier preview. */
     void list(final List<FoundTransfer> found) throws SQLException {
         Sql.change(connection, "DELETE FROM settlement_adoptions WHERE adopted_at IS NULL AND NOT taken_off");
         Sql.batch(connection, ADD, found, this::listed);
@@ -73,7 +73,10 @@ record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddress
         };
     }
 
-    /** Records the listed transfers, and the wallets, addresses and deposits found in the same blocks. */
+    /**
+     * Restores the records of the transfers in {@code settlement_adoptions}, and of the wallets, addresses and deposits
+     * found in the same blocks.
+     */
     void adopt(final List<FoundTransfer> found, final ChainView chain) throws SQLException {
         recordWallets(found);
         recordAddresses(chain);

@@ -22,7 +22,9 @@ final class AdoptionStatements {
             WHERE a.adopted_at IS NULL AND t.sender_wallet = a.sender_wallet AND t.nonce = a.nonce
               AND t.state <> 'confirmed'""";
 
-    /** Restored batches cover no trades. A new batch covers the trades since the backup again. */
+    /**
+     * Recreates the lost batches without any trades. The trades since the backup are assigned to a new batch instead.
+     */
     private static final String BATCHES = """
             INSERT INTO settlement_batches (batch_id, chain, journal_sequence, after_trade_id, last_trade_id, trades,
               merkle_root, transfers, amount, state, created_at, accepted_at, finished_at)

@@ -22,8 +22,8 @@ final class BalanceCheck {
     private BalanceCheck() {}
 
     /**
-     * Returns false if a wallet has moved funds by a transfer that is in neither. An unrecorded payment from outside
-     * has the same result, which only causes more blocks to be read.
+     * Returns whether the wallets' balances on the node match the records plus the transfers in {@code chain}. An
+     * unrecorded payment from outside also causes a mismatch, which is harmless: the caller just reads more blocks.
      */
     static boolean explainsWallets(final RecoveryContext context, final OwnAddresses own, final ChainView chain)
             throws SQLException {

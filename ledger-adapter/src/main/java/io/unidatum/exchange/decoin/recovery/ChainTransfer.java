@@ -10,9 +10,10 @@ import java.util.TreeMap;
 /**
  * A transfer with all the fields that the node reports, which do not include the nonce.
  *
- * @param id hex.
- * @param amount base units.
- * @param metadata strings and longs; empty if it holds anything else, which the exchange never signs.
+ * @param id the id in hex.
+ * @param amount the amount in base units.
+ * @param metadata string and long values; empty if the transfer has values of another type, which the exchange never
+ *     signs.
  * @param height its block height; -1 while it is pending.
  */
 record ChainTransfer(
@@ -27,9 +28,9 @@ record ChainTransfer(
 
     /** The purpose of a transfer made by the exchange. */
     enum Kind {
-        /** Between custody and clearing wallets. */
+        /** A transfer between custody and clearing wallets. */
         SETTLEMENT("batch"),
-        /** From a deposit address into its custody wallet. */
+        /** A transfer from a deposit address to its custody wallet. */
         SWEEP("sweep"),
         /** The payment of a withdrawal. */
         PAYOUT("withdrawal"),

@@ -46,7 +46,7 @@ final class KnownRecords {
         return known.size() == chain.sent().size() && known.values().stream().noneMatch(KnownTransfer::isFailed);
     }
 
-    /** {@return those of the transfers that are in the records, by id} */
+    /** Looks up the given transfers in the records, and returns those that are found, keyed by id. */
     static Map<String, KnownTransfer> transfers(final Connection connection, final Collection<ChainTransfer> sent)
             throws SQLException {
         final Map<String, KnownTransfer> known = new HashMap<>();

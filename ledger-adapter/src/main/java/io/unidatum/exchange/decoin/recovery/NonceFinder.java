@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
  * transfer. Not thread safe.
  */
 final class NonceFinder {
-    /** The size of the first search. Nonces are sequential, but rejected transfers leave gaps. */
+    /** The number of nonces tried in the first search. Nonces are sequential, but rejected transfers leave gaps. */
     private static final int NEAR = 1_000;
 
     private static final int FAR = 20_000;
@@ -34,7 +34,7 @@ final class NonceFinder {
     private List<Long> zones = zones(0, MIN_ZONE_STEP, MAX_ZONE_STEP);
     private long zoneS;
 
-    /** Takes the lowest nonce that each sender's next transfer can have, by address; 0 where there is none. */
+    /** Creates a finder from the lowest possible next nonce of each sender address. Missing senders start at 0. */
     NonceFinder(final Map<String, Long> next) {
         this.next = new HashMap<>(next);
     }
@@ -94,7 +94,10 @@ final class NonceFinder {
                                 : OffsetDateTime.parse(timestamp.asText()).toEpochSecond()));
     }
 
-    /** A time without a zone in seconds, as if it were UTC; empty if the time is a number or has a zone. */
+    /**
+     * Converts a timestamp without a time zone to epoch seconds, treating it as UTC. Returns empty if the timestamp is
+     * numeric or has a zone.
+     */
     private static Optional<Long> local(final JsonNode timestamp) {
         if (timestamp.isNumber()) {
             return Optional.empty();

@@ -92,8 +92,8 @@ record OwnAddresses(Map<String, Integer> wallets, Map<String, Long> deposits) {
     }
 
     /**
-     * Customers and sub-accounts have separate id ranges, and both may have grown. Sub-accounts have only custody
-     * wallets.
+     * Returns the account ids for which to derive addresses. Customers and sub-accounts have separate id ranges, and
+     * both may have grown since the backup. Sub-accounts have custody wallets but no deposit addresses.
      */
     private static NavigableSet<Long> accounts(final Connection connection, final boolean isSegregated)
             throws SQLException {

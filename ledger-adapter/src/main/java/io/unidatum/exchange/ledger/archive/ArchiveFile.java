@@ -131,7 +131,10 @@ record ArchiveFile(
         }
     }
 
-    /** Loads the rows and records that, in the connection's transaction. Newer columns get their defaults. */
+    /**
+     * Loads the file's rows and marks the file as loaded, in the connection's transaction. Columns that were added
+     * after the export get their default values.
+     */
     void load(final Connection connection, final Path folder) throws SQLException, IOException {
         try (InputStream stored = Files.newInputStream(folder.resolve(name()));
                 InputStream text = new GZIPInputStream(stored, BUFFER_SIZE)) {

@@ -6,7 +6,10 @@ import java.sql.SQLException;
 
 /** Refuses to archive a period whose rows another part of the exchange still needs. Stateless. */
 final class ArchiveGuard {
-    /** An unfinished run cannot show that the ledger is correct, but its differences count. */
+    /**
+     * Tests whether the latest reconciliation reached the given sequence without differences. An unfinished run is
+     * ignored unless it found differences.
+     */
     private static final String IS_RECONCILED = """
             SELECT coalesce((SELECT differences = 0 AND sequence >= ? FROM reconciliation_runs
               WHERE problem IS NULL OR differences > 0 ORDER BY run_id DESC LIMIT 1), false)""";
@@ -19,7 +22,10 @@ final class ArchiveGuard {
               OR EXISTS (
                 SELECT FROM settlement_batches
                 WHERE state IN ('prepared', 'pending') AND trades > 0 AND after_trade_id < ?)""";
-    /** Paused and disabled endpoints do not count, or any customer could prevent archiving for good. */
+    /**
+     * Finds a webhook endpoint that still needs the period's rows. Paused and disabled endpoints are ignored;
+     * otherwise, any customer could block archiving indefinitely.
+     */
     private static final String LAGGING_WEBHOOK = """
             SELECT webhook_id FROM webhooks.endpoint e
             WHERE status = 'active' AND 'fill' = ANY (events) AND position < greatest(

@@ -90,7 +90,10 @@ public record ArchivePeriod(
                         row.getLong("bytes")));
     }
 
-    /** Records the next period, if it ends by the given time and the ledger is a day past it; else returns null. */
+    /**
+     * Records and returns the next period to archive. Returns null unless that period ends by the given time, and at
+     * least 24 hours before the ledger's latest event.
+     */
     static ArchivePeriod addNext(final Connection connection, final Instant before) throws SQLException {
         if (Sql.change(connection, ADD_NEXT, before) == 0) {
             return null;

@@ -62,7 +62,7 @@ public final class HistoryArchive implements AutoCloseable {
         return archive(before, EnumSet.complementOf(EnumSet.of(State.ARCHIVED)));
     }
 
-    /** Works like {@link #archive(Instant)}, but leaves alone what an operator has restored. */
+    /** Works like {@link #archive(Instant)}, but skips periods that an operator has restored. */
     int archiveOnSchedule(final Instant before) throws SQLException, IOException {
         return archive(before, EnumSet.of(State.EXPORTING, State.EXPORTED));
     }
@@ -103,7 +103,8 @@ public final class HistoryArchive implements AutoCloseable {
 
     private int archive(final Instant before, final Set<State> states) throws SQLException, IOException {
         requireRoot();
-        // A partition that lacks an index would have to build it during the swap, under the locks.
+        // Build pending indexes first. Otherwise, they would be built during the partition swap, while it holds its
+        // locks.
         new PendingIndexes(session, progress).build();
         int count = 0;
         for (final ArchivePeriod period : ArchivePeriod.all(connection)) {
@@ -123,7 +124,7 @@ public final class HistoryArchive implements AutoCloseable {
     private void archive(final ArchivePeriod period) throws SQLException, IOException {
         ArchiveGuard.check(connection, period);
         if (period.state() == State.RESTORING) {
-            // The files can be compared only with complete partitions.
+            // Finish the interrupted restore first, because the files are verified against complete partitions.
             restore(period);
         }
         final Path folder = Files.createDirectories(root.resolve(period.folder()));
@@ -137,7 +138,7 @@ public final class HistoryArchive implements AutoCloseable {
         final PartitionSwap swap = new PartitionSwap(session, period, partitions);
         swap.prepare();
         export.verify(partitions);
-        // The export may have taken hours.
+        // Check again, because the export may have taken hours.
         ArchiveGuard.check(connection, period);
         session.transact(() -> {
             if (period.state() == State.EXPORTING) {
@@ -174,7 +175,10 @@ public final class HistoryArchive implements AutoCloseable {
         progress.accept("restored " + period);
     }
 
-    /** The folder is never created, because its absence may mean that a volume is not mounted. */
+    /**
+     * Checks that the archive folder exists. It is never created here, because its absence may mean that a volume is
+     * not mounted.
+     */
     private void requireRoot() {
         if (!Files.isDirectory(root)) {
             throw new ArchiveException("HISTORY_ARCHIVE_DIR " + root + " is not a folder: create or mount it");

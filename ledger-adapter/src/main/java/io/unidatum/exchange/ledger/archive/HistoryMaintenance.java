@@ -25,7 +25,10 @@ public final class HistoryMaintenance implements LedgerCompanion {
     private static final Logger LOGGER = LoggerFactory.getLogger(HistoryMaintenance.class);
     private static final long TICK_S = 60;
     private static final int MAX_SKIPPED_TICKS = 60;
-    /** Single failures are normal: a backup may be running, or the first reconciliation may not have finished. */
+    /**
+     * The number of failures after which health is reported as degraded. Occasional failures are normal: a backup may
+     * be running, or the first reconciliation may not have finished.
+     */
     private static final int DEGRADED_AFTER_FAILURES = 8;
 
     private final ArchiveContext context;

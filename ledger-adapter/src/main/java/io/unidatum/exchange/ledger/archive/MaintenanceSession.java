@@ -8,7 +8,7 @@ import java.time.OffsetDateTime;
 import java.util.Set;
 import javax.sql.DataSource;
 
-/** A connection that holds the lock under which one process at a time changes partitions and indexes. */
+/** A connection that holds the maintenance lock, so that only one process at a time changes partitions and indexes. */
 record MaintenanceSession(Connection connection) implements AutoCloseable {
     static final String SHORT_LOCK_TIMEOUT = "SET LOCAL lock_timeout = '300ms'";
 
@@ -68,7 +68,8 @@ record MaintenanceSession(Connection connection) implements AutoCloseable {
      * Runs a transaction that needs strong locks. Other sessions queue behind a waiting lock request, so it gives up
      * quickly and tries again later.
      *
-     * @param tables first locked against autovacuum, which yields only after a second. That blocks no reads or writes.
+     * @param tables the tables to lock first in SHARE UPDATE EXCLUSIVE mode, which blocks no reads or writes. This lock
+     *     has a longer timeout, because autovacuum takes a second to give way.
      */
     void transactWithLocks(final String tables, final Work work) throws SQLException, IOException {
         for (int attempt = 0; ; attempt++) {
@@ -88,7 +89,10 @@ record MaintenanceSession(Connection connection) implements AutoCloseable {
         }
     }
 
-    /** Waits until no transaction has a snapshot from before this call. A dropped table vanishes from those too. */
+    /**
+     * Waits for all transactions whose snapshots predate this call. Dropping a table is not MVCC-safe, so its rows
+     * would disappear from their snapshots too.
+     */
     void awaitOlderTransactions() throws SQLException {
         final OffsetDateTime now = Sql.find(connection, "SELECT now()", row -> row.getObject(1, OffsetDateTime.class));
         for (int attempt = 0; Sql.is(connection, OLDER_TRANSACTIONS, now); attempt++) {

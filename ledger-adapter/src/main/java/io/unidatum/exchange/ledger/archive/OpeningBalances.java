@@ -4,7 +4,10 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Sums a period file by file, and then adds it to the opening balances in one step. Stateless. */
+/**
+ * Accumulates the totals of an archived period one file at a time, and then adds them to the opening balances
+ * atomically. Stateless.
+ */
 final class OpeningBalances {
     private static final String ENTRIES = """
             INSERT INTO archive_sums SELECT 'ledger_entries', account_id, asset_id, sum(amount) %s
@@ -29,7 +32,10 @@ final class OpeningBalances {
 
     private OpeningBalances() {}
 
-    /** Sums the rows in a file's range, including kept ones. Call in the transaction that records the file. */
+    /**
+     * Sums the rows in a file's key range, including those that stay in the database. Call in the transaction that
+     * records the file.
+     */
     static void add(final Connection connection, final ArchiveFile file) throws SQLException {
         final String rows = file.partition().rows(file.afterKey(), file.lastKey());
         if (file.partition().table().equals("ledger_entries")) {

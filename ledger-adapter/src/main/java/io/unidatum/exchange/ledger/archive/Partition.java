@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
  */
 record Partition(
         String table, String name, String key, String options, boolean isAppendOnly, String bounds, String constraint) {
-    /** Orders come last, so that a restored order always has its fills. */
+    /**
+     * Selects a period's partitions. Those of {@code orders} come last, so that an order is restored only after its
+     * fills.
+     */
     private static final String OF_PERIOD = """
             SELECT table_name, name, key_columns, options, append_only, pg_get_expr(c.relpartbound, c.oid),
               pg_get_partition_constraintdef(c.oid)
@@ -64,7 +67,7 @@ record Partition(
                 + (lastKey == null ? "" : " AND (" + key + ") <= (" + lastKey + ")");
     }
 
-    /** Works like {@link #rows}, but selects only those that leave the database. */
+    /** Works like {@link #rows}, but selects only the rows that archiving removes from the database. */
     String archivedRows(final String afterKey, final String lastKey) {
         return rows(afterKey, lastKey)
                 + orderColumns().stream()
@@ -73,7 +76,7 @@ record Partition(
                         .collect(Collectors.joining());
     }
 
-    /** Returns queries for the rows that stay. Their results may overlap. */
+    /** Returns queries for the rows that stay in the database after archiving. Their results may overlap. */
     List<String> keptRows() {
         return orderColumns().stream()
                 .map(column -> "SELECT * FROM " + name + " WHERE " + column + " IN (SELECT order_id FROM kept_orders)")

@@ -7,7 +7,10 @@ import java.util.stream.Collectors;
 
 /** Replaces a period's partitions with tables that hold only the kept rows, which frees their space at once. */
 record PartitionSwap(MaintenanceSession session, ArchivePeriod period, List<Partition> partitions) {
-    /** The constraint spares ATTACH a scan while it holds its locks. */
+    /**
+     * Creates the table for the kept rows. Its CHECK constraint lets ATTACH PARTITION skip the validation scan, which
+     * would run while the locks are held.
+     */
     private static final String CREATE = """
             DROP TABLE IF EXISTS %1$s_kept;
             CREATE TABLE %1$s_kept (LIKE %1$s INCLUDING ALL, CONSTRAINT bounds CHECK (%2$s)) %3$s""";
@@ -24,7 +27,7 @@ record PartitionSwap(MaintenanceSession session, ArchivePeriod period, List<Part
             CREATE TRIGGER append_only BEFORE UPDATE OR DELETE OR TRUNCATE ON %s
             FOR EACH STATEMENT EXECUTE FUNCTION refuse_change()""";
 
-    /** Copies the kept rows without blocking anyone. */
+    /** Copies the kept rows to the replacement tables, without blocking readers or the writer. */
     void prepare() throws SQLException {
         for (final Partition partition : partitions) {
             session.execute(CREATE.formatted(partition.name(), partition.constraint(), partition.options()));
@@ -39,7 +42,7 @@ record PartitionSwap(MaintenanceSession session, ArchivePeriod period, List<Part
     void commit() throws SQLException, IOException {
         refreshOpenOrders();
         session.transactWithLocks(partitions.stream().map(Partition::name).collect(Collectors.joining(", ")), () -> {
-            // Each batch of the writer begins with this row, so this pauses it between two batches.
+            // The writer updates this row at the start of each batch, so locking it pauses the writer between batches.
             session.execute("SET LOCAL lock_timeout = '10s'; SELECT FROM journal_position FOR UPDATE");
             session.execute(MaintenanceSession.SHORT_LOCK_TIMEOUT);
             refreshOpenOrders();

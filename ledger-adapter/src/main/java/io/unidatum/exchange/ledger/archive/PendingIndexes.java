@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 
 /**
  * Builds the indexes that migrations have queued, while the writer continues. PostgreSQL cannot build a partitioned
- * index concurrently, so each partition's is built by itself and attached. The whole becomes valid with the last one.
+ * index concurrently, so each partition's index is built separately and then attached. The parent index becomes valid
+ * when the last one is attached.
  */
 record PendingIndexes(MaintenanceSession session, Consumer<String> progress) {
     private static final String UNINDEXED_PARTITIONS = """

@@ -16,7 +16,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class AdapterClient implements CommandGateway, AutoCloseable {
     private static final int WINDOW = 256;
 
-    /** Leaves a margin below the cluster's 30 s limit, since the cluster time is only an estimate. */
+    /**
+     * The validity period of a command. It is well below the cluster's 30 s limit, because the client can only estimate
+     * the cluster time.
+     */
     private static final long VALID_FOR_NS = TimeUnit.SECONDS.toNanos(20);
 
     private static final long ATTEMPT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -30,7 +33,10 @@ public final class AdapterClient implements CommandGateway, AutoCloseable {
         this.client = client;
     }
 
-    /** Starts the session in the background. The context has members, key and media driver; the rest is set here. */
+    /**
+     * Starts the session in the background. The caller sets the context's members, key and media driver, and this
+     * method sets the other fields.
+     */
     public static AdapterClient launch(final ClusterClientContext context) {
         context.windowSize = WINDOW;
         context.threadName = "adapter-client";

@@ -102,7 +102,8 @@ public final class ClusterCommands {
                     subject, CompletableFuture.supplyAsync(() -> gateway.execute(command, id, timeoutNs), executor));
             return 1;
         } catch (final RejectedExecutionException ex) {
-            // The pool outlives sessions, so commands of ended ones pile up while the cluster is unreachable.
+            // The executor's queue is full. Commands from earlier sessions accumulate there while the cluster is
+            // unreachable.
             problem = "the cluster does not answer: too many commands are waiting for it";
             return 0;
         }

@@ -5,8 +5,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * The result of searching the ledger for a deposit id. The cluster keeps recent ids only, and credits a deposit if this
- * search covers all that it has forgotten. A restored database therefore credits nothing until it has caught up.
+ * The result of searching the ledger for a deposit id. The cluster retains only recent deposit ids, so it credits a
+ * deposit only if the searched ledger includes every deposit whose id it has evicted. A restored database therefore
+ * credits nothing until it has caught up.
  *
  * @param isBooked whether the ledger has a deposit with this id.
  * @param ledgerSequence the last event in the ledger.
@@ -21,7 +22,7 @@ public record DepositLookup(boolean isBooked, long ledgerSequence) {
         return Sql.find(connection, LOOK_UP, row -> new DepositLookup(row.getBoolean(1), row.getLong(2)), depositId);
     }
 
-    /** The event up to which the id is known not to have been credited. */
+    /** Returns the journal sequence up to which the deposit is known not to have been credited; 0 if it has been. */
     public long checkedSequence() {
         return isBooked ? 0 : ledgerSequence;
     }

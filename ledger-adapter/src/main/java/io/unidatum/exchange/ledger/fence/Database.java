@@ -6,7 +6,10 @@ import javax.sql.DataSource;
 
 /** Runs transactions for the ledger's companions. Each reads one snapshot and commits atomically. */
 public final class Database {
-    /** Set per transaction, since the pool would have to reset a connection-level setting after each use. */
+    /**
+     * Sets the isolation level for one transaction. A connection-level setting would have to be reset by the pool after
+     * each use.
+     */
     private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ";
 
     private final DataSource dataSource;

@@ -25,7 +25,7 @@ public final class Term {
         return new Term(token, true);
     }
 
-    /** A term with token 0 that never ends, for an adapter that is the only one by construction. */
+    /** A term with token 0 that never ends, for use where no second adapter can exist. */
     public static Term unfenced() {
         return new Term(0, false);
     }

@@ -14,8 +14,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class HeldItems {
     /**
-     * An SQL condition for the row {@code h}, which may be missing: the item is not held, or its retry is due. Its
-     * parameter is the first pause in ms, which doubles six times.
+     * An SQL condition that is true if an item is not held, or if its next retry is due. It refers to the item's
+     * {@code held_items} row as {@code h}, which may be null in an outer join. Its parameter is the initial retry delay
+     * in ms. The delay doubles with each attempt, up to 64 times that value.
      */
     public static final String IS_DUE = """
             (h.state IS DISTINCT FROM 'held'
@@ -24,7 +25,10 @@ public final class HeldItems {
     private static final Logger LOGGER = LoggerFactory.getLogger(HeldItems.class);
     private static final String OF_ITEM = " WHERE kind = ? AND item = ?";
 
-    /** A proposal lapses when the reason changes, since it was made on other grounds. */
+    /**
+     * Updates an item that is already held. If the reason has changed, any decision that an operator has proposed is
+     * discarded, because it was based on the old reason.
+     */
     private static final String RENEW = """
             UPDATE held_items SET proposal = CASE WHEN reason = ? THEN proposal END, reason = ?, detail = ?, amount = ?,
               attempts = attempts + 1, checked_at = clock_timestamp()
@@ -42,8 +46,8 @@ public final class HeldItems {
     /**
      * Holds an item, or updates why it is held. An item that operators have decided on stays as it is.
      *
-     * @param reason for the customer, so it must name no node and no other customer.
-     * @param detail for operators.
+     * @param reason the text shown to the customer, which must not identify a node or another customer.
+     * @param detail the text shown to operators.
      */
     public static void hold(final Connection connection, final HeldItem item, final String reason, final String detail)
             throws SQLException {

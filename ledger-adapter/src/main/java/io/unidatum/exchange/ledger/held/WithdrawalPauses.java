@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The table {@code withdrawal_pauses}. Payouts read it before each batch, so a pause binds every ledger adapter. */
+/**
+ * Reads and writes the table {@code withdrawal_pauses}. The table is checked before each batch of payouts, so a pause
+ * applies to every ledger adapter.
+ */
 public final class WithdrawalPauses {
     /** The reason shown to customers for a paused withdrawal. */
     public static final String REASON = "withdrawals of this asset are paused";
@@ -50,7 +53,8 @@ public final class WithdrawalPauses {
     }
 
     /**
-     * Pauses an asset, unless it is paused already, or operators have accepted such a shortfall by resuming.
+     * Pauses withdrawals of an asset. Does nothing if they are already paused, or if operators have resumed them
+     * despite an uncovered shortfall of at least this size.
      *
      * @return whether a new pause has begun.
      */

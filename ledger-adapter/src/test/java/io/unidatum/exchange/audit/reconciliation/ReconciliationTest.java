@@ -8,7 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ReconciliationTest {
-    /** Otherwise no alert would fire if the first run never finished. */
+    /** The reported age must grow from start-up, or no alert would fire if the first run never finished. */
     @Test
     void shouldAgeBeforeTheFirstRunHasEnded() {
         assertThat(new Reconciliation(Duration.ZERO, null, List.of(), Set::of, false)

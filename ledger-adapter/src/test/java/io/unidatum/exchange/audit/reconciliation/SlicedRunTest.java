@@ -12,7 +12,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs over a ledger that is several slices long. Each run and turn uses new objects, as another adapter would. */
+/**
+ * Tests reconciliation of a ledger that spans several slices. The objects are recreated whenever a run starts or
+ * resumes, as they would be after another adapter took over.
+ */
 class SlicedRunTest {
     private static final int ACCOUNTS = 300;
     private static final SliceSize SIZE = new SliceSize(149, 300);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The internal endpoints over real sockets. */
+/** Tests the internal endpoints over real sockets. */
 @Execution(ExecutionMode.CONCURRENT)
 class FundsEndpointsTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();

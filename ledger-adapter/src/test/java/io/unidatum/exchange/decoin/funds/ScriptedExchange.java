@@ -52,7 +52,10 @@ public final class ScriptedExchange implements CommandGateway {
     private long deposits;
     private long ends;
 
-    /** Starts above 0, as in an exchange that has run for years, so that every sender must search the ledger. */
+    /**
+     * The sequence up to which deposit ids have been evicted. It starts above 0, as in a long-running exchange, so that
+     * every deposit requires a ledger lookup.
+     */
     private long forgottenSequence = 1;
 
     private boolean lagging;

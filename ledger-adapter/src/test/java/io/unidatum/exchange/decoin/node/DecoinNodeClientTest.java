@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The client against a node over HTTP. */
+/** Tests the client against a node over HTTP. */
 class DecoinNodeClientTest {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final KeyPath PATH = new KeyPath(KeyPath.Branch.CUSTODY, 0);

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Archives and restores four generated months on a real PostgreSQL. */
 class HistoryArchiveTest {
     private static final int TRADES_PER_MONTH = 40;
-    /** Not a multiple of eight, so that files end within an event's entries. */
+    /** This is not a multiple of eight, so that some events have their ledger entries split across two files. */
     private static final int ROWS_PER_FILE = 201;
 
     private static final List<String> TABLES =
@@ -240,7 +240,10 @@ class HistoryArchiveTest {
         void run(HistoryArchive archive) throws SQLException, IOException;
     }
 
-    /** Repeats an action, breaking its connection at each step that it has not reached before. Returns their number. */
+    /**
+     * Repeats an action until it succeeds, terminating its connection whenever it reaches a step for the first time.
+     * Returns the number of steps at which it was interrupted.
+     */
     private int crashAtEachStep(final Action action) throws Exception {
         final Set<String> seen = new HashSet<>();
         while (true) {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
-/** The upgrade of a database that is in use. */
+/** Tests building new indexes while the database is in use. */
 class PendingIndexesTest {
     private static final String WAITING_BUILD = " FROM pg_stat_activity WHERE datname = current_database()"
             + " AND query LIKE 'CREATE INDEX CONCURRENTLY%' AND wait_event = 'virtualxid'";

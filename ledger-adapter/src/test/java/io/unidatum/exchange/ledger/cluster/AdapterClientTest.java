@@ -16,7 +16,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The adapter's commands against a real node. */
+/** Tests the adapter's commands against a real cluster node. */
 class AdapterClientTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int DEC = 1;

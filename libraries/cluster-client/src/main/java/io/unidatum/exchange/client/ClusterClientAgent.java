@@ -251,7 +251,8 @@ final class ClusterClientAgent implements Agent, EgressListener {
         } else if (header.templateId() == ClusterTimeDecoder.TEMPLATE_ID) {
             clusterTime.wrapAndApplyHeader(buffer, offset, header);
             if (ProgressNotice.matches(clusterTime)) {
-                // This does not postpone the next keep-alive, which the cluster still needs.
+                // A progress notice shows that the cluster is alive, but does not postpone this client's next
+                // keep-alive.
                 lastResponseNs = nowNs;
                 return;
             }

@@ -200,7 +200,7 @@ final class CommandWindow {
         }
     }
 
-    /** Handles the response to a test of an order, as {@link #onBalances} does. */
+    /** Handles the response to a TestOrder, as {@link #onBalances} does. */
     void onOrderTested(final OrderTestedDecoder response) {
         final PendingCommand command = find(response.requestIdHigh(), response.requestIdLow());
         if (command != null && command.listener instanceof FutureVerdict test) {

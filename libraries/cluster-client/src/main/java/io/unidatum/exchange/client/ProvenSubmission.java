@@ -13,7 +13,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * thread.
  */
 final class ProvenSubmission {
-    /** Allows for late rejects of unsigned copies that arrive after the signed command was sent. */
+    /**
+     * The maximum number of submissions of one command. It allows for rejects of unsigned copies that arrive after the
+     * signed command was sent.
+     */
     private static final int MAX_ATTEMPTS = 3;
 
     private final SubmissionQueue submissions;

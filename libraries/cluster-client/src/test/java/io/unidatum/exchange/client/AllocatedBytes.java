@@ -10,10 +10,10 @@ public final class AllocatedBytes {
     private AllocatedBytes() {}
 
     /**
-     * Runs a piece of work until it is warm, then once more to measure it.
+     * Runs a task repeatedly to warm it up, and then once more to measure it.
      *
-     * @param work to run.
-     * @return bytes that the last run allocated.
+     * @param work the task to run.
+     * @return the number of bytes that the last run allocated.
      */
     public static long of(final Runnable work) {
         for (int i = 0; i < 20; i++) {

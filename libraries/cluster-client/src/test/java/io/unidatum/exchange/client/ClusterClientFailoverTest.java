@@ -184,7 +184,10 @@ class ClusterClientFailoverTest {
                 ONE);
     }
 
-    /** Order id by the upper half of the request id, from the journal; fails if an id has two orders. */
+    /**
+     * Reads the accepted orders from the journal, and maps the upper half of each request id to its order id. Fails if
+     * one request created two orders.
+     */
     private Map<Long, Long> acceptedOrders(final List<Told> told) {
         final long until = told.stream()
                 .mapToLong(each -> each.result == null ? 0 : each.result.lastSequence())

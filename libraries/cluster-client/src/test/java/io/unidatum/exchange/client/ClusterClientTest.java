@@ -148,7 +148,7 @@ class ClusterClientTest {
             await().until(() -> client.status().connected());
             final long session = client.clusterSessionId();
 
-            // Nothing is sent here, so each response after a silence is to a query of the client's own.
+            // The test sends no commands here, so any new response must be to the client's keep-alive query.
             for (int i = 0; i < 2; i++) {
                 final long ageNs = await().until(
                                 () -> client.status().lastAnswerAgeNs(),

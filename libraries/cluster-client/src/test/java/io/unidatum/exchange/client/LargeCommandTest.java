@@ -25,7 +25,10 @@ import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A slow journal makes a mass cancel last as long as one of millions of orders: longer than any session's timeout. */
+/**
+ * Tests a mass cancel that outlasts every session timeout. A slowed journal simulates the time that cancelling millions
+ * of orders would take.
+ */
 @Slow
 @Timeout(180)
 class LargeCommandTest implements JournalHandler {

@@ -9,7 +9,7 @@ import java.util.concurrent.Future;
 
 /** A request to a node that runs on another thread while its caller makes further ones. Closing cancels it. */
 public final class AsyncRequest<T> implements AutoCloseable {
-    /** Callers wait for their requests, which keeps the number of threads at a few for each node. */
+    /** The pool is unbounded, but callers wait for their requests, so it needs only a few threads per node. */
     private static final ExecutorService THREADS = Executors.newCachedThreadPool(task -> {
         final Thread thread = new Thread(task, "node-request");
         thread.setDaemon(true);

@@ -26,7 +26,10 @@ public final class JsonRpc {
 
     private static final long MAX_STREAMED_BYTES = 1L << 30;
 
-    /** Enough for the largest batch to shrink to a single call. */
+    /**
+     * The number of rate-limited attempts after which a request fails. Each halves the batch, and this many are enough
+     * to reduce the largest batch to a single call.
+     */
     private static final int MAX_RATE_LIMITS = 6;
 
     private static final int MAX_TIMEOUTS = 2;
@@ -132,7 +135,7 @@ public final class JsonRpc {
                     shrink(wanted, size);
                     throw ex;
                 }
-                // Halving the batch after a timeout could incur several more timeouts.
+                // After a timeout, go straight to single calls, because halving could incur several more timeouts.
                 size = ex.kind() == Kind.TIMEOUT ? 1 : Math.max(1, size / 2);
             }
         }

@@ -38,7 +38,10 @@ public record NetworkAsset(
     private static final int COIN_DECIMALS = 18;
     private static final int MAX_DECIMALS = 36;
 
-    /** 1,000 sat pay for spending an output, which takes 68 vB, at up to 14 sat/vB. */
+    /**
+     * The floor for the default minimum output, unless the minimum deposit is lower. 1,000 sat covers the fee for
+     * spending an output (68 vB) at up to 14 sat/vB.
+     */
     private static final BigDecimal MINIMUM_OUTPUT = new BigDecimal("0.00001");
 
     /**

@@ -22,7 +22,7 @@ public final class PaymentRequest {
     /** The account whose deposit address is swept or funded; 0 for none. */
     public int account;
 
-    /** One of the wallets, or the cold address. */
+    /** The recipient's address, which must be a hot wallet or the cold address. */
     public String recipient;
 
     public String asset;

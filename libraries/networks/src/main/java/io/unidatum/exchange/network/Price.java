@@ -10,7 +10,7 @@ import java.math.BigInteger;
  * @param priorityFee the part of that fee that goes to the block producer.
  */
 public record Price(long gas, BigInteger maxFee, BigInteger priorityFee) {
-    /** Nodes accept a replacement only if both fees are at least 10% higher. */
+    /** A replacement's fees as a percentage of the original's. Nodes require both fees to be at least 10% higher. */
     private static final int REPLACEMENT_PERCENT = 113;
 
     private static final int PERCENT = 100;
@@ -32,7 +32,7 @@ public record Price(long gas, BigInteger maxFee, BigInteger priorityFee) {
                 Math.max(gas, sent.gas), maxFee.max(raised(sent.maxFee)), priorityFee.max(raised(sent.priorityFee)));
     }
 
-    /** Whether this price is at least another one in gas and in both fees. */
+    /** Whether the gas limit and both fees are at least as high as those of the other price. */
     public boolean covers(final Price other) {
         return gas >= other.gas && maxFee.compareTo(other.maxFee) >= 0 && priorityFee.compareTo(other.priorityFee) >= 0;
     }

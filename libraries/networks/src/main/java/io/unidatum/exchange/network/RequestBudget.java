@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Decides when calls may be sent to a node: no more in any second than the operator allows, and none while backing off
- * from a rate limit. Each call of a batch counts, as it does at providers. Thread safe.
+ * Limits the rate of calls to a node to the configured number per second, and suspends them while backing off from the
+ * node's own rate limit. Each call in a batch is counted separately, as RPC providers do. Thread safe.
  */
 final class RequestBudget {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
@@ -17,12 +17,15 @@ final class RequestBudget {
     private static final long MAX_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long MAX_RETRY_AFTER_S = 600;
 
-    /** A provider counts all calls to a URL together, whichever part of this process makes them. */
+    /** Budgets are shared by URL across the process, because a provider applies one limit to all calls to a URL. */
     private static final Map<URI, RequestBudget> BY_NODE = new ConcurrentHashMap<>();
 
     private final LongSupplier clockNs;
 
-    /** A ring with one slot for each call of a second: the time from which the slot is free. Empty for no limit. */
+    /**
+     * A ring buffer with one slot for each call allowed per second. Each slot holds the time at which it may be used
+     * again. The array is empty if there is no limit.
+     */
     private long[] freeAtNs = new long[0];
 
     private int nextSlot;
@@ -77,7 +80,10 @@ final class RequestBudget {
         nextPauseNs = Math.min(2 * nextPauseNs, MAX_PAUSE_NS);
     }
 
-    /** Recovers gradually, since a node may serve cheap calls while it still limits expensive ones. */
+    /**
+     * Halves the back-off after a successful call. It is not reset, because a node may serve cheap calls while it still
+     * limits expensive ones.
+     */
     synchronized void onServed() {
         nextPauseNs = Math.max(nextPauseNs / 2, FIRST_PAUSE_NS);
     }

@@ -15,13 +15,16 @@ public record RpcError(int code, String message, String data) implements Seriali
     private static final Pattern RATE = Pattern.compile("rate|request", Pattern.CASE_INSENSITIVE);
     private static final Pattern SIZE = Pattern.compile("response.* too (large|big)", Pattern.CASE_INSENSITIVE);
 
-    /** Requires a matching error code, since a contract can revert with any message. */
+    /** Whether the error reports a rate limit. The code must match, since a contract can revert with any message. */
     boolean isRateLimit() {
         return code == TOO_MANY_REQUESTS
                 || code == LIMIT_EXCEEDED && RATE.matcher(message).find();
     }
 
-    /** Clients have no common code for this. An error that is not recognised only takes a slower path. */
+    /**
+     * Whether the error reports an exceeded size limit. Node implementations share no code for this, so the message is
+     * matched. An unrecognised message only leads to a slower fallback.
+     */
     boolean isSizeLimit() {
         return SIZE.matcher(message).find();
     }

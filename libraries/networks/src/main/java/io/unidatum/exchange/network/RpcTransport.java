@@ -40,10 +40,10 @@ final class RpcTransport {
      */
     private static final long MAX_PAUSE_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Contracts call each other up to 1,024 deep, and each call is an array in an object. */
+    /** The maximum JSON nesting depth. Contract calls nest up to 1,024 deep, and each adds two levels to a trace. */
     private static final int MAX_DEPTH = 4_096;
 
-    /** Large enough for any Bitcoin block in hex. The limit does not apply to skipped strings. */
+    /** The maximum length of a JSON string, which fits any Bitcoin block in hex. Skipped strings are not limited. */
     private static final int MAX_STRING = 8 << 20;
 
     private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
@@ -226,7 +226,7 @@ final class RpcTransport {
                 default -> parser.skipChildren();
             }
         }
-        // Bitcoin nodes send a null result before an error, so a null counts as the result only now.
+        // Bitcoin nodes send "result": null before an error, so accept a null result only if no error followed.
         if (isNull && error == null) {
             try (JsonParser nothing = MAPPER.createParser("null")) {
                 nothing.nextToken();

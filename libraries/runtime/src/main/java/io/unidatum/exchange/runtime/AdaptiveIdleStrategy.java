@@ -19,7 +19,10 @@ public final class AdaptiveIdleStrategy implements IdleStrategy {
     private int idles;
     private long idleSinceNs;
 
-    /** Parks in steps of 100 µs for 2 ms after work, then 3 ms. An idle exchange uses under a third of a core. */
+    /**
+     * Creates a strategy that parks for 100 µs at a time during the first 2 ms after work, and for 3 ms at a time
+     * afterwards. With these values, an idle exchange uses less than a third of a core.
+     */
     public AdaptiveIdleStrategy() {
         this(100_000, 2_000_000, 3_000_000);
     }

@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param path the remainder after the endpoint's own path, without a leading slash; empty for the endpoint itself.
  * @param query parameters by name; the last value wins if a name is repeated.
- * @param body of a command.
+ * @param body the body of a POST request.
  */
 public record JsonRequest(String path, Map<String, String> query, InputStream body) {
     public JsonRequest(final String path, final Map<String, String> query) {

@@ -74,7 +74,10 @@ final class JsonRoute implements HttpHandler {
         }
     }
 
-    /** The server matches by prefix: {@code /internal/deposits} also gets {@code /internal/depositsX}. */
+    /**
+     * Whether a URI is this route's path or lies below it. The JDK's server matches by string prefix, so it also routes
+     * {@code /internal/depositsX} to {@code /internal/deposits}.
+     */
     private boolean below(final URI uri) {
         return uri.getPath().equals(path) || uri.getPath().startsWith(path + "/");
     }

@@ -180,6 +180,6 @@ public final class StatusServer implements AutoCloseable {
                 MAPPER.writeValueAsBytes(response));
     }
 
-    /** The health of a process that could not determine it. */
+    /** The response that is served when building the health report throws an exception. */
     private record Failure(HealthStatus status, String error) implements ComponentHealth {}
 }

@@ -47,7 +47,7 @@ public final class Unchecked {
         });
     }
 
-    /** Returns early if the thread is interrupted. */
+    /** Runs a blocking operation, and returns early if the thread is interrupted. */
     public static void await(final Wait wait) {
         try {
             wait.await();

@@ -13,7 +13,10 @@ import org.agrona.concurrent.SystemNanoClock;
  * the thread that reads the health. Watching starts with the first {@link #progress()}. Thread safe.
  */
 public final class Watchdog {
-    /** Several times the longest deadline of a single call to a node, the vault or the cluster. */
+    /**
+     * The default time without progress after which a worker is considered stuck. It is several times the longest
+     * timeout of a call to a node, the vault or the cluster.
+     */
     public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(2);
 
     private final String worker;

@@ -20,7 +20,7 @@ public record WebhookUrl(boolean isTls, String host, int port, String target) {
     private static final int FIRST_USER_PORT = 1_024;
     private static final int MAX_PORT = 65_535;
 
-    /** The last label begins with a letter, which rules out every way of writing an IP address. */
+    /** Matches a host name. Its last label must begin with a letter, which excludes IP addresses in any notation. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9.-]{1,250}\\.[a-z][a-z0-9-]+");
 
     /**

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 record ClusterSurvey(int clusterSize, List<MemberReport> reports) {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSurvey.class);
 
-    /** Shared because an HTTP client cannot be closed, and created on first use because that is slow. */
+    /** Holds the HTTP client. It is shared because it cannot be closed, and created lazily because creation is slow. */
     private static final class Http {
         private static final JsonClient CLIENT = new JsonClient(Duration.ofSeconds(1));
     }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.client.journal;
 /** Decides whether a {@link StateFollower} starts again from the newest snapshot after a fault, or stops for good. */
 @FunctionalInterface
 public interface FaultPolicy {
-    /** Stops at the first fault. For commands, which report it and exit. */
+    /** Stops at the first fault. Intended for command-line tools, which report the fault and exit. */
     FaultPolicy STOP = fault -> false;
 
     /**

@@ -23,7 +23,10 @@ final class HistoryCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryCheck.class);
 
-    /** A node samples its status periodically and not atomically, so one report may predate the reader's last frame. */
+    /**
+     * The number of surveys that must contradict the reader before it stops. One is not enough: a node samples its
+     * status periodically and not atomically, so a report may predate the reader's last frame.
+     */
     private static final int CONTRADICTIONS_TO_STOP = 3;
 
     private static final int LEADERLESS_SURVEYS_TO_WARN = 30;
@@ -56,7 +59,8 @@ final class HistoryCheck {
         this.delivered = delivered;
         this.stored = stored;
         lastSequence = delivered.sequence();
-        // A consumer with stored data waits for the first result. Most command-line readers end before they need one.
+        // Survey immediately if the consumer has stored data, since it waits for the result. Otherwise, delay the first
+        // survey, because most command-line readers exit before they need one.
         nextSurveyNs = stored.sequence() > 0 ? nowNs : nowNs + INTERVAL_NS;
     }
 
@@ -64,7 +68,8 @@ final class HistoryCheck {
      * Starts a survey if one is due, or evaluates one that has finished.
      *
      * @param memberIds the members that are being read.
-     * @return true if a survey has just shown that the reader receives nothing although the leader has more.
+     * @return true if a survey has just shown that the reader is making no progress although the leader has newer
+     *     events.
      */
     boolean poll(final long nowNs, final List<Integer> memberIds) {
         if (pending == null) {
@@ -95,7 +100,10 @@ final class HistoryCheck {
         return fault;
     }
 
-    /** Whether the last survey found the reader at the leader's end, or found its members following the leader. */
+    /**
+     * Whether the last survey showed that the reader has reached the end of the leader's journal, or that the members
+     * it reads from are following the leader.
+     */
     boolean isConfirmed(final List<Integer> memberIds) {
         if (leader == null || contradictions > 0) {
             return false;

@@ -129,7 +129,10 @@ public final class JournalReader implements Agent, AutoCloseable {
         }
     }
 
-    /** A member that is cut off from the leader would never send the frame that shows whether the histories agree. */
+    /**
+     * Disconnects from members that are cut off from the leader. They would never deliver the next frame, which is
+     * needed to verify that the reader's history matches the leader's.
+     */
     private void leaveStrandedMembers(final long nowNs) {
         for (int i = 0; i < feeds.length; i++) {
             final MemberFeed feed = feeds[i];
@@ -174,7 +177,8 @@ public final class JournalReader implements Agent, AutoCloseable {
     private int pollFeed(final int index, final long nowNs) {
         final MemberFeed feed = feeds[index];
         if (feed == null) {
-            // Without a known position the feeds could begin in different places: the first one finds it.
+            // Open only the first feed until it has found the start position, or the feeds could start at different
+            // frames.
             if (nowNs - retryAtNs[index] >= 0
                     && (index == 0 || merge.delivered().isPositionKnown())) {
                 retryAtNs[index] = nowNs + MAX_RETRY_NS;

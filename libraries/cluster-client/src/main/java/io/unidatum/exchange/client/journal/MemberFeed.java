@@ -190,7 +190,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
             try {
                 session.stopReplay(replaySessionId);
             } catch (final RuntimeException ignored) {
-                // The archive is gone, and the replay with it.
+                // The replay ended with the archive's connection, so there is no need to stop it.
                 replaySessionId = Aeron.NULL_VALUE;
             }
         }

@@ -3,9 +3,9 @@ package io.unidatum.exchange.client.journal;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures how long a polling thread has waited without progress. A long gap between two polls counts for little: it
- * means that this process was paused, as by a collection of a large heap, and could not have received anything. Not
- * thread safe.
+ * Measures how long a polling thread has waited without progress. A gap between two polls counts as at most 100 ms. A
+ * longer gap means that this process was paused, for example by garbage collection, and could not have received
+ * anything. Not thread safe.
  */
 public final class StallTimer {
     private static final long MAX_STEP_NS = TimeUnit.MILLISECONDS.toNanos(100);

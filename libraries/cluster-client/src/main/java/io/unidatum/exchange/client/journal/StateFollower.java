@@ -112,7 +112,7 @@ public final class StateFollower implements Agent, AutoCloseable {
             }
             statusWithoutReader = disconnected(JournalPoint.START, null, problem);
         }
-        // This also spaces out reloads, in case the same fault follows each of them.
+        // Set the delay even after a successful load, so that a recurring fault cannot cause a tight reload loop.
         nextLoadNs = System.nanoTime() + RETRY_NS;
         return 1;
     }

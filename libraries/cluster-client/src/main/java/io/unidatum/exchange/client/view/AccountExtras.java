@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The state that few accounts have. It is allocated on demand, and so is each of its collections. */
+/** Optional account state that most accounts do not need. The object and its collections are allocated on demand. */
 final class AccountExtras {
     /** Shared by all accounts that have none of this state, and never modified. */
     static final AccountExtras NONE = new AccountExtras();
@@ -47,7 +47,10 @@ final class AccountExtras {
         subAccounts.add(subAccount);
     }
 
-    /** Sets the value of an id, or removes it if the value is null. Returns the map to keep, which is sorted by id. */
+    /**
+     * Puts an entry, or removes it if the value is null. The caller must replace its map with the returned one, which
+     * is sorted by id.
+     */
     static <K extends Number, V> Map<K, V> with(final Map<K, V> map, final K id, final V value) {
         final Map<K, V> result = map.isEmpty() ? new TreeMap<>(AccountExtras::compareIds) : map;
         if (value == null) {

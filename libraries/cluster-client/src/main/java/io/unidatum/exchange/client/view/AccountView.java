@@ -28,7 +28,7 @@ public final class AccountView {
     private long[] balances = PackedBalances.NONE;
     private PositionView[] positions = NO_POSITIONS;
     private AccountExtras extras = AccountExtras.NONE;
-    // These three are null while they are empty.
+    // To save memory, the two order chains and the trading volume are null while they are empty.
     private OrderChain openOrders;
     private OrderChain closedOrders;
     private TradingVolume volume;
@@ -52,7 +52,7 @@ public final class AccountView {
         return account;
     }
 
-    /** The account sequence of the account's last event. */
+    /** The sequence number of the account's last event, counted per account. */
     public long accountSequence() {
         return accountSequence;
     }
@@ -126,7 +126,7 @@ public final class AccountView {
         return Integer.toUnsignedLong(maxOrdersPerSecond);
     }
 
-    /** Returns the balance of an asset, or null if there is none. A zero balance is kept only for a while. */
+    /** Returns the balance of an asset, or null if there is none. Zero balances are eventually evicted. */
     public BalanceView balance(final int assetId) {
         return PackedBalances.get(balances, account, assetId);
     }
@@ -234,9 +234,9 @@ public final class AccountView {
     }
 
     /**
-     * The global sequence of the last deposit, withdrawal or end of a withdrawal, or transfer within a master's firm;
-     * after a state image, the image's sequence, which may be later. It also covers the last change of any evicted zero
-     * balance.
+     * Returns the global sequence of the account's last deposit or withdrawal event or, for a master account, of the
+     * last transfer within its firm. The result is an upper bound: it is also raised to the sequence of a loaded state
+     * image, and to that of the last change of an evicted zero balance.
      */
     public long fundsSequence() {
         return fundsSequence;

@@ -19,7 +19,7 @@ public record ApiKeyView(
         boolean enabled,
         long expireTime,
         String networks) {
-    /** Shares the empty allowlist, for which a decoder creates a new string each time. */
+    /** Replaces an empty allowlist with the shared empty string, since the decoder allocates a new one each time. */
     public ApiKeyView {
         networks = networks.isEmpty() ? "" : networks;
     }

@@ -8,7 +8,7 @@ package io.unidatum.exchange.client.view;
  *     changed since.
  */
 public record BalanceView(long account, int assetId, long available, long held, long sequence) {
-    /** Available and held together. */
+    /** Returns the sum of the available and held amounts. */
     public long total() {
         return available + held;
     }

@@ -104,7 +104,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         state.sequence = lastSequence;
         betweenCommands = lastOfCommand;
         events.listener().onFrameEnd(lastSequence, lastOfCommand);
-        // Trim last, so that listeners can look up what this frame has closed.
+        // Trim the cache last, so that listeners can still look up the orders that this frame has closed.
         state.history.trim();
     }
 
@@ -147,8 +147,8 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
     }
 
     /**
-     * How much of each resource the view holds. It holds no remembered requests or deposit ids, so their numbers are
-     * those of the state image or of the last change of capacity.
+     * Returns the current usage of each limited resource. The view does not track cached request outcomes or deposit
+     * ids, so those two counts date from the state image or the last capacity change.
      */
     public Capacity usage() {
         return Capacity.of(state::usage);

@@ -3,15 +3,15 @@ package io.unidatum.exchange.client.view;
 import io.unidatum.exchange.sbe.common.Side;
 
 /**
- * One side of a trade, as its account sees it.
+ * One side of a trade, as its account sees it. Prices and amounts are in units of 10<sup>-8</sup>.
  *
  * @param maker true if the order was resting.
- * @param auction true if a call auction made the trade: both orders rested.
- * @param price 10<sup>-8</sup> quote per base.
- * @param quantity 10<sup>-8</sup> base.
- * @param notional 10<sup>-8</sup> quote.
- * @param fee 10<sup>-8</sup> quote, this fill's share; negative for a rebate.
- * @param time cluster time, ns.
+ * @param auction true if the trade was made in a call auction, where both orders are resting.
+ * @param price the price in the quote asset.
+ * @param quantity the quantity of the base asset.
+ * @param notional the value in the quote asset.
+ * @param fee the fee for this fill in the quote asset; negative for a rebate.
+ * @param time the cluster time in ns.
  */
 public record FillView(
         long tradeId,

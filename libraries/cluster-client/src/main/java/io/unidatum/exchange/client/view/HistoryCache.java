@@ -12,11 +12,11 @@ final class HistoryCache {
     private Entry newest;
     private long bytes;
 
-    /** Something that the view can drop. */
+    /** An evictable item of the view's history. */
     abstract static class Entry {
         private Entry older;
         private Entry newer;
-        /** Zero unless the entry is in the cache. */
+        /** The entry's estimated size, or 0 while it is not in the cache. */
         private int bytes;
 
         /** Drops the data from the view. The entry has already left the cache. */

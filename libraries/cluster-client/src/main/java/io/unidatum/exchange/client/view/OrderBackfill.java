@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * The history of an order before a state image, which the image does not contain.
  *
- * @param lastSequence of its last event, or of a later one.
- * @param updatedTime of that event, cluster time, ns.
- * @param triggeredTime when its trigger fired, cluster time, ns; 0 if it has not.
+ * @param lastSequence an upper bound on the sequence of the order's last event.
+ * @param updatedTime the cluster time of that event, in ns.
+ * @param triggeredTime the cluster time in ns at which its trigger fired; 0 if it has not.
  * @param fills its fills, oldest first; those after the image are ignored.
  */
 public record OrderBackfill(

@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * An account's open or closed orders, linked through the orders themselves. Unlike a table, it gives its memory back
- * when the orders are gone. It cannot be modified through the collection interface.
+ * An intrusive linked list of an account's open or closed orders. Unlike a hash table, it retains no memory after its
+ * orders are removed. It cannot be modified through the collection interface.
  */
 final class OrderChain extends AbstractCollection<OrderView> {
     private OrderView first;
@@ -28,7 +28,7 @@ final class OrderChain extends AbstractCollection<OrderView> {
         return walk(first, true).iterator();
     }
 
-    /** Returns an order and all that follow or precede it in its chain; empty for null. */
+    /** Streams a chain forwards or backwards, beginning with {@code start}. The stream is empty if that is null. */
     static Stream<OrderView> walk(final OrderView start, final boolean forwards) {
         return Stream.iterate(
                 start, Objects::nonNull, order -> forwards ? order.nextInAccount : order.previousInAccount);

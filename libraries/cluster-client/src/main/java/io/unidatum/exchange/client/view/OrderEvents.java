@@ -56,7 +56,7 @@ final class OrderEvents {
                 order.account(), order.instrumentId(), order.side(), accepted.available(), accepted.held());
     }
 
-    /** The order joins the back of its level. */
+    /** Moves an order to the back of its price level, with the given displayed quantity. */
     private void onDisplayed(final long orderId, final long displayed) {
         final OrderView order = state.orders.get(orderId);
         if (order != null) {
@@ -81,8 +81,8 @@ final class OrderEvents {
                             ? new OrderListing(terms.listId(), terms.listType(), terms.listSize(), terms.clientListId())
                             : OrderListing.NONE));
             if (order.specialTerms().list().isExit(order.orderId())) {
-                // An exit that spends its entry's proceeds is exempt from spending limits. Events do not identify the
-                // exempt exits, so treat the key as unknown.
+                // An exit order that spends the proceeds of its entry order is exempt from spending limits. Events do
+                // not show which exits are exempt, so treat the charged API key as unknown.
                 order.chargedKey(0);
             }
             touched(order);

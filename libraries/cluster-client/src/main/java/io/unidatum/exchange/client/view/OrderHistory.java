@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** An order's entry in the history cache. It stands for the fills of an open order, or for all of a closed one. */
+/**
+ * An order's entry in the history cache. Evicting it drops only the fills of an open order, but drops a closed order
+ * entirely.
+ */
 final class OrderHistory extends HistoryCache.Entry {
     private static final int ENTRY_BYTES = 112;
     private static final int FILL_BYTES = 120;

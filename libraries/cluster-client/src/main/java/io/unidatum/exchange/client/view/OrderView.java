@@ -54,7 +54,7 @@ public final class OrderView {
     private long lastSequence;
     private Extras extras = Extras.NONE;
 
-    /** The state that plain limit and market orders do not have. */
+    /** Additional state for orders other than plain limit and market orders. */
     private static final class Extras {
         /** Shared by all plain orders, and never modified. */
         private static final Extras NONE = new Extras();
@@ -82,7 +82,7 @@ public final class OrderView {
         this.side = (byte) side.value();
         this.orderType = (byte) orderType.value();
         this.timeInForce = (byte) timeInForce.value();
-        // A decoder creates a new string even for an absent id.
+        // Share the empty string, because the decoder allocates a new one for each absent id.
         this.clientOrderId = clientOrderId.isEmpty() ? "" : clientOrderId;
         this.acceptedTime = acceptedTime;
         this.updatedTime = acceptedTime;

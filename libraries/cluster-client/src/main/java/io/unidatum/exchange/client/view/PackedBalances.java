@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Stores an account's balances in one array, sorted by asset id. A method that changes it returns the array to keep.
+ * Stores an account's balances in one array, sorted by asset id. Methods that modify it may return a new array, which
+ * the caller must use from then on.
  */
 final class PackedBalances {
     static final long[] NONE = {};

@@ -14,7 +14,7 @@ public final class RestingOrders {
 
     RestingOrders() {}
 
-    /** The price that trades first, in 10<sup>-8</sup> quote per base; 0 if the side is empty. */
+    /** Returns a side's best price, in units of 10<sup>-8</sup> quote per base; 0 if the side is empty. */
     public long bestPrice(final Side side) {
         final NavigableMap<Long, OrderView> levels = levels(side);
         return levels.isEmpty() ? 0 : levels.firstKey();

@@ -210,7 +210,10 @@ final class ViewState {
         }
     }
 
-    /** Drops a closed order. The rest of its list keeps its client order id, for reporting the end of the list. */
+    /**
+     * Evicts a closed order. The other orders of its list retain its client order id, which is needed to report the
+     * list's completion.
+     */
     void forget(final OrderView order) {
         orders.remove(order.orderId());
         ordersByClientId.remove(order);

@@ -45,7 +45,7 @@ class FrameReaderTest {
     void shouldNameAnEncodingVersionThatItDoesNotKnow() {
         final TestFrames frames = new TestFrames();
         frames.next(1, 7);
-        // The field follows the first sequence, the time, the hash and the count.
+        // The encoding version follows the first sequence, the time, the hash and the count.
         frames.buffer().putShort(8 + 26, (short) EncodingVersions.LAST);
         reader.wrap(frames.buffer(), 0, frames.length());
         for (final short unknown : new short[] {0, (short) (EncodingVersions.LAST + 1)}) {

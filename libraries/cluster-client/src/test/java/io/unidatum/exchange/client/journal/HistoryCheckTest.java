@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** The reader has read up to sequence 10 from member 1 of three. */
+/** Tests the history check for a reader that has read up to sequence 10 from member 1 of a three-node cluster. */
 class HistoryCheckTest {
     private static final List<Integer> SOURCES = List.of(1);
     private static final JournalPoint EARLIER = new JournalPoint(9, 900, -9);

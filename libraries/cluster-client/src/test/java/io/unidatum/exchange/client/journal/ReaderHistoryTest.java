@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A reader of three real nodes, which stay idle after they have lost history. */
+/** Tests a reader against three real nodes that lose part of their history and then produce no further events. */
 @Execution(ExecutionMode.CONCURRENT)
 class ReaderHistoryTest {
     private final ExchangeTestCluster cluster = ExchangeTestCluster.launch(3);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The follower is stepped by hand against a real archive. */
+/** Tests the follower against a real archive, running its duty cycle on the test's thread. */
 class StateFollowerTest {
     private static final JournalPoint SNAPSHOT = new JournalPoint(20, JournalLayout.TERM_LENGTH, 7);
     private static final JournalPoint OTHER_HISTORY = new JournalPoint(20, JournalLayout.TERM_LENGTH, 8);

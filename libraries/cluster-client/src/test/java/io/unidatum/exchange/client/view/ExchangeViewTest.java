@@ -71,7 +71,7 @@ class ExchangeViewTest {
         assertThat(view.order(resting).fills()).singleElement().satisfies(fill -> assertThat(fill.maker())
                 .isTrue());
         assertThat(view.instrument("DEC/USD").lastPrice()).isEqualTo(100 * ONE);
-        // 0.1 % of the maker's and 0.2 % of the taker's 400 USD.
+        // The fee account receives a 0.1% maker fee and a 0.2% taker fee on a notional of 400 USD.
         assertThat(view.account(ReservedAccounts.FEES)
                         .balance(StateMachineFixture.USD)
                         .available())

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
-/** Passes the events of a state machine's frames on, as a journal reader would. */
+/** Delivers the events in a state machine's frames to a handler, as a journal reader would. */
 final class FrameEvents implements JournalSink {
     private final List<JournalHandler> handlers = new ArrayList<>();
     private final FrameReader frame = new FrameReader();
@@ -19,7 +19,7 @@ final class FrameEvents implements JournalSink {
         handlers.add(handler);
     }
 
-    /** Passes a snapshot on, as a reader of state images would. */
+    /** Delivers the state machine's snapshot to a handler, as loading a state image would. */
     static void snapshot(final ExchangeStateMachine machine, final SnapshotMessageHandler handler) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         machine.takeSnapshot((buffer, offset, length) -> {

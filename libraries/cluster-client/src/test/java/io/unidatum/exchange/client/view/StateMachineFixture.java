@@ -12,7 +12,10 @@ import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.concurrent.TimeUnit;
 
-/** The real state machine with four assets, two instruments and some accounts, its events passed on as they happen. */
+/**
+ * Runs the real state machine with four assets, two instruments and some accounts, and delivers its events
+ * synchronously.
+ */
 final class StateMachineFixture {
     static final long ONE = 100_000_000L;
     static final long FIRST_ACCOUNT = 1_001;

@@ -8,7 +8,7 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.testing.property.Property;
 import org.junit.jupiter.api.Test;
 
-/** The view under random commands of every kind, of either encoding version. */
+/** Tests the view with random commands of every kind, in both encoding versions. */
 class ViewOfEverythingTest {
     @Test
     void shouldBeWhatTheStateMachineIs() {

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.common.Side;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A view's present state as lines of text, to be compared whole. History is left out: an image has none. */
+/** Renders a view's current state as text for comparison. History is omitted, because a state image contains none. */
 public final class ViewText {
     private ViewText() {}
 

@@ -51,12 +51,12 @@ public final class Addresses {
         return cold;
     }
 
-    /** The wallets and the cold address. */
+    /** Returns the addresses of the hot wallets and, if it is set, the cold address. */
     public List<String> all() {
         return Stream.concat(wallets.stream(), Stream.ofNullable(cold)).toList();
     }
 
-    /** The address of any key on this network. */
+    /** Returns a public key's address on this network. */
     public String of(final Bip32PublicKey key) {
         return settings.isBitcoin()
                 ? BitcoinAddress.of(key.compressed(), BitcoinChain.of(settings.chain()))

@@ -220,7 +220,10 @@ public final class Bitcoin implements Network {
         return coins;
     }
 
-    /** Each output costs a fee to spend, so tiny ones do not count however many there are. */
+    /**
+     * Sums one transaction's outputs by address. Outputs below the minimum are ignored, however many there are, because
+     * each costs a fee to spend.
+     */
     private List<Arrival> deposits(final List<Coin> ofOneTransaction) {
         final Map<String, Long> sums = new LinkedHashMap<>();
         ofOneTransaction.stream()

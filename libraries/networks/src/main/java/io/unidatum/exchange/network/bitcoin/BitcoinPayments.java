@@ -37,7 +37,7 @@ public final class BitcoinPayments {
         chain = BitcoinChain.of(network.chain());
     }
 
-    /** The median of the nodes' estimates, and the highest of their pools' minimums. */
+    /** Returns the median of the nodes' fee estimates, and the highest of their minimum mempool fee rates. */
     public FeeRates feeRates() throws NodeException {
         final List<FeeRates> all = AsyncRequest.each(nodes, BitcoinPayments::feeRates);
         final long[] estimates = all.stream()
@@ -52,7 +52,7 @@ public final class BitcoinPayments {
 
     private static FeeRates feeRates(final JsonRpc node) throws NodeException {
         final JsonNode smart = optional(node, "estimatesmartfee", BLOCKS);
-        // btcd has only the older method.
+        // Fall back to estimatefee, because btcd does not support estimatesmartfee.
         final JsonNode estimate = smart.isMissingNode() ? optional(node, "estimatefee", BLOCKS) : smart.path("feerate");
         return new FeeRates(
                 rate(estimate), rate(optional(node, "getmempoolinfo").path("mempoolminfee")));
@@ -83,7 +83,10 @@ public final class BitcoinPayments {
         }
     }
 
-    /** Converts BTC/kvB to sat/vB; 0 for none. The bounds keep an extreme estimate from overflowing a fee. */
+    /**
+     * Converts a fee rate from BTC/kvB to sat/vB. Returns 0 if the rate is missing or not positive. The result is
+     * capped so that an extreme estimate cannot overflow a fee calculation.
+     */
     private static long rate(final JsonNode perKilobyte) {
         if (perKilobyte.decimalValue().signum() <= 0) {
             return 0;

@@ -101,7 +101,7 @@ public final class BitcoinTransfer {
         return Base64.getEncoder().encodeToString(psbt.toByteArray());
     }
 
-    /** A part of a PSBT with a single entry. */
+    /** Encodes a PSBT key-value map that has a single entry. */
     private static byte[] section(final byte key, final byte[] value) {
         return joined(List.of(new byte[] {1, key}, withLength(value), new byte[] {0}));
     }

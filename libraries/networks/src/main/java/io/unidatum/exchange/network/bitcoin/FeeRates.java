@@ -3,8 +3,8 @@ package io.unidatum.exchange.network.bitcoin;
 /**
  * The fee rates reported by the nodes, in sat/vB.
  *
- * @param estimate for confirmation within a few blocks; 0 if no node has one.
- * @param poolMinimum below which a node's pool rejects transactions; 0 if no node reports it.
+ * @param estimate the estimated rate for confirmation within a few blocks; 0 if no node has an estimate.
+ * @param poolMinimum the rate below which a node's mempool rejects transactions; 0 if no node reports it.
  */
 public record FeeRates(long estimate, long poolMinimum) {
     /** The initial rate when no node has an estimate. A rejected or stuck payment is replaced at a higher rate. */

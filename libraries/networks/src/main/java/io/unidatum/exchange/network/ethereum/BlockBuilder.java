@@ -45,9 +45,10 @@ final class BlockBuilder {
     }
 
     /**
-     * Adds the ether that a successful transaction moved. Its own value never depends on the trace.
+     * Adds the ether that a successful transaction moved. The top-level amount is always taken from the transaction
+     * itself, not from the trace.
      *
-     * @param trace null if there is none.
+     * @param trace the transaction's trace, or null if there is none.
      */
     void addEther(final BlockBody.Transaction transaction, final CallTraces.Trace trace) {
         final String to = trace == null ? transaction.to() : trace.outer().to();
@@ -55,7 +56,8 @@ final class BlockBuilder {
             add(transaction.id(), ether, new Movement(transaction.from(), to, transaction.value()));
         }
         if (trace != null) {
-            // Wallets have no code and make no calls, but a faulty tracer can repeat their payment as one.
+            // Ignore internal calls from hot wallets. They have no code, so such a call can only be a faulty tracer's
+            // duplicate of the top-level payment.
             trace.inner().stream()
                     .filter(movement -> !wallets.contains(address(movement.from())))
                     .filter(movement -> !mayInflateTheReserve(movement))
@@ -88,8 +90,9 @@ final class BlockBuilder {
     }
 
     /**
-     * Tracers have reported self-destruct payments that never happened, and unlike a deposit, the reserve is not
-     * checked against a balance. If the payment is real, reconciliation notes it as a surplus.
+     * Whether a movement is a self-destruct payment to a hot wallet or the cold address. These are ignored, because
+     * tracers have reported some that never happened and, unlike deposits, they are not verified against a balance.
+     * Reconciliation reports a real one as a surplus.
      */
     private boolean mayInflateTheReserve(final Movement movement) {
         return movement.isSelfDestruct()

@@ -40,7 +40,9 @@ final class BlockDetails {
     private final Map<String, NodeException> receiptFailures = new HashMap<>();
     private final Map<String, String> traceFailures = new HashMap<>();
 
-    /** Stands in for missing receipts, by transaction; null unless the filtered logs have been read. */
+    /**
+     * Token transfers by transaction id, used where a receipt is missing. Null until the block's logs have been read.
+     */
     private Map<String, List<TokenTransfer>> logs;
 
     private boolean isTraced;
@@ -61,7 +63,10 @@ final class BlockDetails {
         }
     }
 
-    /** Completes the receipts, or fails if the node has none: it is then behind, or has pruned the block. */
+    /**
+     * Fetches any receipts that the block-level response lacks. Fails if the node has none at all, which means that it
+     * is lagging or has pruned the block.
+     */
     void completeReceipts(final Reply<Optional<List<Receipt>>> ofBlock) throws NodeException {
         if (ofBlock.succeeded()) {
             ofBlock.result()
@@ -146,7 +151,10 @@ final class BlockDetails {
         }
     }
 
-    /** Only events make a receipt large, and a transaction that fails has none. */
+    /**
+     * Whether a transaction made a payment although its receipt is too large to read. An oversized receipt implies
+     * success, because only events make a receipt large and a failed transaction emits none.
+     */
     private boolean hasPaidWithALargeReceipt(final Transaction transaction) {
         final String id = transaction.id();
         return receiptFailures.get(id).isTooLarge()
@@ -154,7 +162,10 @@ final class BlockDetails {
                 && (transaction.value().signum() > 0 || logs != null && logs.containsKey(id));
     }
 
-    /** The recipient chooses the size of a payout's receipt. Without it, the highest possible fee is booked. */
+    /**
+     * Adds a payout whose receipt is too large to read, which a recipient contract can cause by emitting many events.
+     * The actual fee is unknown, so the maximum fee is recorded.
+     */
     private void addPayout(final BlockBuilder block, final Transaction transaction) {
         final String id = transaction.id();
         final List<TokenTransfer> transfers = logs == null ? List.of() : logs.getOrDefault(id, List.of());
@@ -169,7 +180,8 @@ final class BlockDetails {
     }
 
     /**
-     * The logs and the trace provide everything but the fee, which matters only for the exchange's own transactions.
+     * Adds a transaction from its logs and trace. These provide everything but the fee, which matters only for the
+     * exchange's own transactions.
      */
     private void addWithoutReceipt(final BlockBuilder block, final Transaction transaction) {
         final String id = transaction.id();
@@ -215,7 +227,7 @@ final class BlockDetails {
         }
     }
 
-    /** A trace counts only if it agrees with the transaction and its receipt. */
+    /** Accepts a trace only if it is consistent with the transaction and its receipt. */
     private void accept(final String id, final Trace trace) {
         final Transaction transaction = transactions.get(id);
         final Receipt receipt = receipts.get(id);

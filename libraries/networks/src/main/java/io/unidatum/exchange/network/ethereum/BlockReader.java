@@ -26,7 +26,10 @@ final class BlockReader {
     /** Limits the gas in a run of blocks. This bounds memory, since each retained item costs thousands of gas. */
     private static final long MAX_GAS = 100_000_000;
 
-    /** A run ends early if fallbacks make it slow, so that what has been read is recorded. */
+    /**
+     * The time limit for reading a run of blocks. If fallback requests make a run slow, it ends early so that the
+     * caller can record the blocks read so far.
+     */
     private static final long MAX_RUN_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final String BLOCK = "eth_getBlockByNumber";
@@ -36,7 +39,7 @@ final class BlockReader {
     private final List<String> wallets;
     private final Receipts receipts;
 
-    /** The mean of the last run, which avoids requesting blocks that will not fit into the next. */
+    /** The mean gas per block in the last run, used to estimate how many blocks fit into the next run's gas limit. */
     private volatile long gasPerBlock = 1;
 
     BlockReader(final NetworkSettings settings, final JsonRpc node, final List<String> wallets) {

@@ -68,7 +68,7 @@ final class CallTraces {
                 case FIELD_NAME -> open.element().readField(parser);
                 case END_OBJECT -> open.pop().end(open.peek(), inner);
                 case END_ARRAY -> {
-                    // The fields of the open frame continue after its calls.
+                    // The array of nested calls has ended. More fields of the enclosing call may follow.
                 }
                 default -> open.element().isUnderstood = false;
             }
@@ -114,7 +114,7 @@ final class CallTraces {
             }
         }
 
-        /** Ends the call; the transaction's own call has no caller. */
+        /** Completes this call. {@code caller} is null for the transaction's top-level call. */
         void end(final Frame caller, final List<Movement> movements) throws NodeException {
             if (fields.has("error")) {
                 movements.subList(firstMovement, movements.size()).clear();
@@ -147,7 +147,7 @@ final class CallTraces {
                     && !fields.has("value");
         }
 
-        /** Returns false if it is unclear what the call moved. */
+        /** Adds the ether that this call transferred, if any. Returns false if the transfer cannot be determined. */
         private boolean addMovement(final List<Movement> movements) {
             final String type = fields.text("type");
             if (NON_VALUE_CALL_TYPES.contains(type) || "0x0".equals(fields.text("value")) || isBlankSelfDestruct()) {

@@ -129,7 +129,7 @@ public final class Ethereum implements Network {
         return known.height();
     }
 
-    /** A header without a hash must not look like a block that has been replaced. */
+    /** Returns a header's hash. A missing hash is an error, so that it is not mistaken for a reorg. */
     private static String hash(final JsonNode header) throws NodeException {
         if (!header.path("hash").isTextual()) {
             throw Fields.malformed("the block's hash");

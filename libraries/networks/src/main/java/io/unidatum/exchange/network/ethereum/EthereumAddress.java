@@ -17,7 +17,7 @@ public final class EthereumAddress {
 
     private EthereumAddress() {}
 
-    /** The address of a public key of 64 bytes, x and y. */
+    /** Returns the address of a public key, which is given as its x and y coordinates (64 bytes). */
     public static String of(final byte[] publicKey) {
         final byte[] hash = keccak(publicKey);
         return checked(HexFormat.of().formatHex(hash, hash.length - LENGTH, hash.length));

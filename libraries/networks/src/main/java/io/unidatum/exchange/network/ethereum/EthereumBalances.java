@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Reads balances from one node, in batches. A node without an archive has them only for recent blocks. Thread safe. */
+/** Reads balances from one node, in batches. Only archive nodes have balances for old blocks. Thread safe. */
 public final class EthereumBalances {
     private static final String BALANCE_OF = "0x70a08231" + "0".repeat(24);
     private static final int PREFIX = 2;

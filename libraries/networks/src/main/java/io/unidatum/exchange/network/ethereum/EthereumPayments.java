@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Prices and simulates payments on one EVM node. Gas is estimated each time, since forks change its costs. Clients
- * share neither codes nor wording for a failed execution, so the cause is isolated with a control call that differs in
- * one respect, such as the recipient. Blocks for a bounded time. Thread safe.
+ * Prices and simulates payments on one EVM node. Gas is estimated each time, since forks change its costs. Node
+ * implementations report a failed execution with different codes and messages, so the cause is isolated with a control
+ * call that differs in one respect, such as the recipient. Blocks for a bounded time. Thread safe.
  */
 public final class EthereumPayments {
     /** A margin on gas estimates, since a contract may need more gas by the time the transaction is mined. */
@@ -34,7 +34,7 @@ public final class EthereumPayments {
     private static final int HEX = 16;
     private static final int ADDRESS_BYTES = 20;
 
-    /** Keeps the arithmetic on estimates from overflowing. */
+    /** The maximum bit length of a gas estimate, which prevents overflow in calculations. */
     private static final int MAX_GAS_BITS = 48;
 
     private static final String REFUSED = "the network refuses to pay this address";
@@ -75,7 +75,7 @@ public final class EthereumPayments {
     public Price price(final long gas) throws NodeException {
         final BigInteger priority = Quantity.read(node.call("eth_maxPriorityFeePerGas"));
         final JsonNode newest = node.call("eth_getBlockByNumber", "latest", false);
-        // Enough for six full blocks in a row, each of which raises the base fee by an eighth.
+        // Double the base fee. This covers about six consecutive full blocks, each of which raises it by 12.5%.
         final BigInteger base = Quantity.read(newest.path("baseFeePerGas")).shiftLeft(1);
         return new Price(gas, base.add(priority), priority);
     }
@@ -104,7 +104,10 @@ public final class EthereumPayments {
         return controlled(() -> simulate(call, price), () -> simulate(baseline.call(), control), failure -> REFUSED);
     }
 
-    /** The gas that a signed payment needs now. One that would fail still has to be included, to free its nonce. */
+    /**
+     * Estimates the gas limit for replacing a signed payment. If the payment would now fail, returns the intrinsic gas,
+     * because it must still be mined to consume its nonce.
+     */
     public long replacementGas(
             final String sender, final String recipient, final NetworkAsset asset, final BigInteger units)
             throws NodeException {
@@ -139,13 +142,17 @@ public final class EthereumPayments {
             if (call.asset().contract() == null) {
                 throw ex;
             }
-            // Some tokens move only between addresses that their issuer has listed.
+            // Fall back to a self-transfer, because some tokens can be sent only to addresses on their issuer's
+            // allowlist.
             final Call toSelf = call.to(call.sender());
             return new Baseline(toSelf, estimate(toSelf.fields()));
         }
     }
 
-    /** The gas for a transaction of the same size that runs no code. On rollups it follows the price of L1. */
+    /**
+     * Estimates the gas for a transaction of the same size that runs no code. On rollups, this varies with the L1 gas
+     * price.
+     */
     private long intrinsicGas(final Call call) throws NodeException {
         final Map<String, Object> fields = call.fields();
         fields.put("to", unusedAddress());
@@ -176,7 +183,10 @@ public final class EthereumPayments {
         return price;
     }
 
-    /** Runs a request. An error is a refusal if the control succeeds, and the request then fails again. */
+    /**
+     * Sends a request. If the node returns an error, sends the control request to rule out a general failure, and then
+     * retries once. A second error is reported as a refusal.
+     */
     private static <T> T controlled(
             final AsyncRequest.Request<T> request,
             final AsyncRequest.Request<?> control,
@@ -202,7 +212,7 @@ public final class EthereumPayments {
         }
     }
 
-    /** Random, because anyone could fund a fixed address and so lower the baseline. */
+    /** Returns a random address. Anyone could fund a fixed one, which would lower the baseline gas estimate. */
     private static String unusedAddress() {
         final byte[] bytes = new byte[ADDRESS_BYTES];
         RANDOM.nextBytes(bytes);

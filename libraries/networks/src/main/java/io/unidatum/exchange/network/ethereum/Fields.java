@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
  * memory. A field that is required but missing is an error, never a zero.
  */
 final class Fields {
-    /** Several times as many transactions or transfers as 200 million gas can pay for. */
+    /**
+     * The maximum number of items kept from a response, above which it is rejected. This is several times the number of
+     * transactions or transfers that fit into a block of 200 million gas.
+     */
     static final int MAX_ITEMS = 100_000;
 
     /** The length of a 32-byte word in hex, including the 0x prefix. */
@@ -36,7 +39,10 @@ final class Fields {
         return read(parser, wanted, (name, fields) -> parser.skipChildren());
     }
 
-    /** Reads an object, and passes every field that is neither wanted nor null to a reader, which must consume it. */
+    /**
+     * Reads an object and keeps the wanted fields. Any other non-null field is passed to {@code other}, which must
+     * consume its value.
+     */
     static Fields read(final JsonParser parser, final Set<String> wanted, final OtherField other) throws IOException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             throw malformed("an object");
@@ -109,7 +115,7 @@ final class Fields {
         return !text(name).isEmpty();
     }
 
-    /** The value in lower case; empty if there is none. */
+    /** Returns a field's value in lower case, or an empty string if the field is missing. */
     String text(final String name) {
         return values.getOrDefault(name, "");
     }

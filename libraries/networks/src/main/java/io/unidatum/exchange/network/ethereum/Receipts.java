@@ -24,7 +24,7 @@ final class Receipts {
             Set.of("transactionHash", "blockHash", "status", "gasUsed", "effectiveGasPrice", "l1Fee");
     private static final Set<String> LOG = Set.of("address", "transactionHash");
 
-    /** Assets by contract, in lower case. */
+    /** Maps lower-case contract addresses to asset names. */
     private final Map<String, String> tokens = new HashMap<>();
 
     record Receipt(
@@ -50,7 +50,7 @@ final class Receipts {
         }
     }
 
-    /** The call for the transfers of listed tokens in a block; empty if none is listed. */
+    /** Builds the call that fetches a block's Transfer logs for the listed tokens; empty if no token is listed. */
     Optional<RpcCall> filteredLogs(final String block) {
         final Map<String, Object> filter =
                 Map.of("blockHash", block, "address", tokens.keySet(), "topics", List.of(TRANSFER));

@@ -21,9 +21,9 @@ public final class TransferSimulation {
     }
 
     /**
-     * Returns the reason why a transfer would fail after a recent block; empty if it would succeed. Clients word
-     * failures in many ways, so any error counts. Read the sender's balance at that height first, to rule out a node
-     * without the state.
+     * Simulates a transfer on the state of a recent block, and returns the reason for its failure; empty if it
+     * succeeds. Any RPC error counts as a failure, since node implementations word them differently. The caller should
+     * first read the sender's balance at that height, to confirm that the node has the state.
      *
      * @throws NodeException if the node does not respond, or its response is not understood.
      */

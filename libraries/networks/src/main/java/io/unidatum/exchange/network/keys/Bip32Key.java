@@ -33,7 +33,7 @@ public final class Bip32Key {
         return new Bip32Key(child, node.child(number, point, halves.right()));
     }
 
-    /** The key at a path below this one. */
+    /** Derives the descendant key at the given path, relative to this key. */
     public Bip32Key descend(final int... numbers) {
         Bip32Key key = this;
         for (final int number : numbers) {

@@ -20,7 +20,10 @@ record Bip32Node(int depth, int parent, int number, ECPoint point, byte[] chainC
     private static final byte[] SEED_KEY = "Bitcoin seed".getBytes(StandardCharsets.US_ASCII);
     private static final int HALF = 32;
 
-    /** The halves of a derivation's HMAC: the master key or the child's offset from its parent, and the chain code. */
+    /**
+     * The two halves of a derivation's HMAC. The left half is the master key, or a child key's offset from its parent.
+     * The right half is the chain code.
+     */
     record Halves(BigInteger left, byte[] right) {}
 
     static Halves ofSeed(final byte[] seed) {

@@ -12,12 +12,12 @@ import java.util.HexFormat;
 public final class SignedMessages {
     private static final int ETHEREUM_HEADER = 27;
     private static final int NATIVE_SEGWIT_HEADER = 39;
-    /** Longer messages have another length prefix on Bitcoin. */
+    /** The maximum message length, which keeps Bitcoin's length prefix to a single byte. */
     private static final int MAX_LENGTH = 127;
 
     private SignedMessages() {}
 
-    /** EIP-191's {@code personal_sign} of an ASCII text, in hex. */
+    /** Signs an ASCII message as {@code personal_sign} does (EIP-191), and returns the signature in hex. */
     public static String ethereum(final BigInteger secret, final String message) {
         final String prefixed = "\031Ethereum Signed Message:\n" + message.length() + message;
         final Secp256k1.Signature signed =
@@ -25,7 +25,7 @@ public final class SignedMessages {
         return "0x%064x%064x%02x".formatted(signed.r(), signed.s(), ETHEREUM_HEADER + signed.recovery());
     }
 
-    /** BIP-137's signature of a short ASCII text by a P2WPKH address, in Base64. */
+    /** Signs a short ASCII message for a P2WPKH address (BIP 137), and returns the signature in Base64. */
     public static String bitcoin(final BigInteger secret, final String message) {
         if (message.length() > MAX_LENGTH) {
             throw new IllegalArgumentException("the message has more than " + MAX_LENGTH + " characters");

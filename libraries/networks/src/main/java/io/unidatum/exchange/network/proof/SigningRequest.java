@@ -14,8 +14,8 @@ public record SigningRequest(Statement statement, List<Holder> holders) {
     /**
      * The vault's response.
      *
-     * @param key Ed25519 public key, in hex like the signature.
-     * @param holders a signature for each, in order; null where the vault lacks the key.
+     * @param key the Ed25519 public key that signed the statement. The key and the signature are in hex.
+     * @param holders one signature per requested address, in order; an element is null if the vault lacks that key.
      */
     public record Signatures(String key, String signature, List<String> holders) {}
 }

@@ -36,7 +36,10 @@ public record Diagnosis(
         return this;
     }
 
-    /** Returns the part's diagnosis if it is stuck, and otherwise this one: a stuck worker takes the whole down. */
+    /**
+     * Returns the part's diagnosis if the part is stuck, and otherwise this one. A single stuck worker thus marks the
+     * whole component as DOWN.
+     */
     public Diagnosis unlessStuck(final DiagnosedHealth part) {
         return part.diagnosis().stuck ? part.diagnosis() : this;
     }

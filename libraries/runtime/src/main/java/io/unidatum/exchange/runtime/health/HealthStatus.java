@@ -9,9 +9,9 @@ public enum HealthStatus {
     /** Working, but impaired. */
     DEGRADED,
     DOWN,
-    /** A journal reader that is deliberately idle. */
+    /** The status of a journal reader that is deliberately idle. */
     PAUSED,
-    /** A dependency that this deployment does not have. */
+    /** The status of a dependency that this deployment does not use. */
     NOT_CONFIGURED,
     /** Not reported, or reported with a value that this build does not know. */
     UNKNOWN;

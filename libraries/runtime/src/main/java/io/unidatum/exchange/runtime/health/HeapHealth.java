@@ -3,8 +3,8 @@ package io.unidatum.exchange.runtime.health;
 /**
  * The {@code heap} object of a health response.
  *
- * @param liveBytes in use after the last garbage collection.
- * @param neededBytes for the exchange's capacity; 0 if that is unknown or irrelevant.
+ * @param liveBytes the heap in use after the last garbage collection.
+ * @param neededBytes the heap that the exchange's configured capacity requires; 0 if that is unknown or irrelevant.
  * @param setting the name of the setting that sizes the heap.
  * @param problem null if the heap is large enough.
  * @param profile the capacity profile that the process was started with; may be null.
@@ -19,7 +19,7 @@ public record HeapHealth(
         String problem,
         String profile,
         Object model) {
-    /** Whether this heap lowers the given status: a starved process is DEGRADED at best. */
+    /** Whether the given status must be lowered from UP to DEGRADED because the process is starved of heap. */
     public boolean degrades(final HealthStatus status) {
         return starved && status == HealthStatus.UP;
     }

@@ -31,7 +31,7 @@ public record NodeHealth(
         long factsAgeMs,
         Long restoredSequence)
         implements DiagnosedHealth {
-    /** Elections and the Raft log. {@code leaderId} is null unless the node is active in a term. */
+    /** The state of elections and of the Raft log. {@code leaderId} is null unless the node is active in a term. */
     public record Consensus(
             Integer leaderId,
             boolean election,
@@ -57,7 +57,7 @@ public record NodeHealth(
     /** The limit and usage of each resource, by its label. */
     public record Resources(Map<String, Long> limits, Map<String, Long> usage, int markets, boolean volumeTiers) {}
 
-    /** Sessions, back pressure and clock skew. */
+    /** Statistics on client sessions, back pressure and clock skew. */
     public record Flow(
             int sessions,
             long egressDropped,
@@ -92,7 +92,9 @@ public record NodeHealth(
             boolean orderEntrySuspended,
             String damagedFile,
             boolean damaged) {
-        /** False for an older build, which does not check for room. */
+        /**
+         * Whether the node lacks disk space for a snapshot. Returns false for older builds, which do not report this.
+         */
         public boolean lacksSnapshotRoom() {
             return Boolean.FALSE.equals(snapshotRoom);
         }

@@ -16,7 +16,7 @@ public record SettlementHealth(
     /** The name of the section. */
     public static final String SECTION = "decoin";
 
-    /** Settlement pays only while it is running. */
+    /** The state of settlement. Transfers are sent only in the running state. */
     public enum State {
         RUNNING,
         WAITING,

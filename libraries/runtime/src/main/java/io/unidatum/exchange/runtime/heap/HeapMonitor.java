@@ -77,7 +77,9 @@ public final class HeapMonitor implements AutoCloseable {
         return pressure.liveBytes();
     }
 
-    /** The heap that the capacity needs, or 0 if that is unknown or does not depend on the capacity. */
+    /**
+     * Returns the heap size that the exchange's capacity requires, or 0 if it is unknown or independent of capacity.
+     */
     public long neededBytes() {
         return neededBytes;
     }

@@ -21,7 +21,10 @@ final class HeapPressure {
     private static final double FULL_HEAP = 0.9;
     private static final double FULL_OLD_GENERATION = 0.95;
 
-    /** One such collection proves nothing: a concurrent collector also leaves what was allocated while it ran. */
+    /**
+     * The number of consecutive collections that must leave the heap nearly full before the process counts as starved.
+     * One is not enough, because a concurrent collector does not free objects allocated while it runs.
+     */
     private static final int STARVED_COLLECTIONS = 3;
 
     private final long maxBytes;

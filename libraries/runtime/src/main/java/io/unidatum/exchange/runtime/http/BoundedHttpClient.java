@@ -46,7 +46,10 @@ public final class BoundedHttpClient {
 
     /** The settings of a client. They must not be changed once it has been constructed. */
     public static final class Context {
-        /** Shorter than the deadline, so that a request that was never sent is not reported as one in doubt. */
+        /**
+         * The connect timeout. It is shorter than the overall timeout, so that a failure to connect is reported as
+         * such, and not as a request that may have reached the server.
+         */
         public Duration connectTimeout;
 
         /** The maximum number of concurrent calls to each server. A streamed call counts until its headers arrive. */
@@ -61,7 +64,10 @@ public final class BoundedHttpClient {
         private final Duration timeout;
         private final long maxBytes;
 
-        /** The timeout runs from the call to the last byte of the response; the size is that of the body. */
+        /**
+         * Creates settings with a timeout, measured from the call to the last byte of the response, and a maximum body
+         * size.
+         */
         public Context(final Duration timeout, final long maxBytes) {
             this.timeout = timeout;
             this.maxBytes = maxBytes;
@@ -96,7 +102,7 @@ public final class BoundedHttpClient {
         return await(call(request, BodyHandlers.ofByteArray(), context.maxBytes));
     }
 
-    /** Returns at once. The result completes by the deadline, on a thread that its dependents must not block. */
+    /** Sends a request without blocking. The future completes by the deadline; its dependent stages must not block. */
     public CompletableFuture<HttpResponse<String>> sendAsync(final HttpRequest request) {
         return call(request, BodyHandlers.ofString(), context.maxBytes);
     }

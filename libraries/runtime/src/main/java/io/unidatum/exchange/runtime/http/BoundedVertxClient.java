@@ -35,7 +35,7 @@ public final class BoundedVertxClient {
     /** The status of a response, and its Retry-After header or null. */
     public record Status(int code, String retryAfter) {}
 
-    /** The size limit applies to each response's body. */
+    /** Creates a client that limits each response body to {@code maxBytes}. */
     public BoundedVertxClient(
             final Vertx vertx, final HttpClientOptions options, final PoolOptions pool, final int maxBytes) {
         this.vertx = vertx;
@@ -50,8 +50,8 @@ public final class BoundedVertxClient {
     /**
      * Sends a request.
      *
-     * @param body null for none.
-     * @param timeout from this call to the last byte of the response.
+     * @param body the request body, or null if there is none.
+     * @param timeout the time allowed from this call to the last byte of the response.
      */
     public Future<Response> send(final RequestOptions options, final String body, final Duration timeout) {
         return call(options, body, timeout, this::read);

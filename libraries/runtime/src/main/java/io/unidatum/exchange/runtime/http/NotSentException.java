@@ -2,7 +2,7 @@ package io.unidatum.exchange.runtime.http;
 
 import java.io.IOException;
 
-/** There was no connection, so the server has not seen the request and another one may be tried. */
+/** Thrown when no connection could be made. The server has not seen the request, so it is safe to retry. */
 public final class NotSentException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -17,9 +17,12 @@ import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A response body whose reads fail after a deadline; those of the JDK's stream can block for ever. One reader only. */
+/**
+ * A response body stream whose reads fail after a deadline, unlike the JDK's, which can block indefinitely. Only one
+ * thread may read it.
+ */
 final class StreamedBody extends InputStream implements BodySubscriber<InputStream> {
-    /** Holds at most one chunk and the end, since the next chunk is requested only when one has been taken. */
+    /** Holds at most one chunk and the end marker, since the next chunk is requested only after one has been taken. */
     private final BlockingQueue<Chunk> chunks = new LinkedBlockingQueue<>();
 
     private final CompletableFuture<Subscription> subscription = new CompletableFuture<>();

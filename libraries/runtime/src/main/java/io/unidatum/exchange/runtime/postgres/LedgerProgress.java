@@ -10,7 +10,10 @@ public final class LedgerProgress {
     /** The channel on which the active ledger adapter listens. */
     public static final String CHANNEL = "ledger_wanted";
 
-    /** A replica cannot notify; its readers wait for the next commit. */
+    /**
+     * Reads the ledger's sequence, and notifies the adapter if it is behind. A replica cannot send notifications, so
+     * its readers wait for the next regular commit.
+     */
     private static final String REQUEST = "SELECT sequence, CASE WHEN sequence < ? AND NOT pg_is_in_recovery()"
             + " THEN pg_notify('" + CHANNEL + "', '') END FROM public.journal_position WHERE consumer = 'ledger'";
 

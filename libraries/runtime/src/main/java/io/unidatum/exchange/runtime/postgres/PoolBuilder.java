@@ -26,7 +26,10 @@ public final class PoolBuilder {
         timeouts(CONNECTION_TIMEOUT_MS, VALIDATION_TIMEOUT_MS);
     }
 
-    /** Keeps one connection open for a command. If it cannot connect, its first use fails with the driver's error. */
+    /**
+     * Creates a single-connection pool for a command-line tool. It connects on first use, and reports a failure with
+     * the JDBC driver's error.
+     */
     public static HikariDataSource singleConnection(final DataSource direct) {
         final HikariDataSource pool = new HikariDataSource();
         pool.setDataSource(direct);

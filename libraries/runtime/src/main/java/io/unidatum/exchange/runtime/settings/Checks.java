@@ -53,7 +53,7 @@ public final class Checks {
                 name + " must be at least " + minimum + " characters long");
     }
 
-    /** Checks that no two settings, by name, have the same port. */
+    /** Checks that no two settings use the same port. The map is keyed by setting name. */
     public static void distinctPorts(final Map<String, Integer> ports) {
         final Map<Integer, String> names = new HashMap<>();
         new TreeMap<>(ports).forEach((name, port) -> {
