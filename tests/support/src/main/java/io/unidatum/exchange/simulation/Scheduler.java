@@ -23,7 +23,10 @@ public final class Scheduler {
     private static final int MIN_STEP_NS = 5_000;
     private static final int MAX_STEP_NS = 200_000;
 
-    /** The maximum time by which an idle thread oversleeps, as real threads may. This skips most idle cycles. */
+    /**
+     * The maximum time by which an idle thread may wake up late, as real threads do. Waking late lets the simulation
+     * omit most idle cycles.
+     */
     private static final int MAX_SLACK_NS = 20_000_000;
 
     private static final int LONG_WAIT_NS = 1_000_000;
@@ -43,7 +46,7 @@ public final class Scheduler {
         this.random = random;
     }
 
-    /** Nanoseconds since the simulation began, without those that were skipped. */
+    /** Returns the nanoseconds since the simulation began, excluding the time added by {@code World.skip}. */
     public long nowNs() {
         return nowNs;
     }
@@ -53,7 +56,10 @@ public final class Scheduler {
         events.add(new Event(nowNs + delayNs, eventCount++, action));
     }
 
-    /** Blocks the calling simulated thread until a condition is true or the time is up; returns the condition. */
+    /**
+     * Blocks the calling simulated thread until a condition holds or the timeout expires, and returns whether the
+     * condition holds.
+     */
     public boolean await(final BooleanSupplier condition, final long timeoutNs) {
         final Fiber self = current();
         final long deadlineNs = nowNs + Math.min(timeoutNs, FOREVER);
@@ -91,7 +97,7 @@ public final class Scheduler {
         return current;
     }
 
-    /** Adds a thread that takes steps for as long as they return true. */
+    /** Adds a simulated thread that calls {@code step} repeatedly until it returns false. */
     Fiber spawn(final Host host, final Thread thread, final long delayNs, final BooleanSupplier step) {
         final Fiber fiber = new Fiber(host, thread, step);
         fiber.wakeNs = nowNs + delayNs + stepNs();
@@ -99,7 +105,7 @@ public final class Scheduler {
         return fiber;
     }
 
-    /** The fiber that runs a thread now; null if that has ended. */
+    /** Returns the fiber that currently simulates the given thread, or null if the thread has ended. */
     Fiber fiberOf(final Thread thread) {
         for (int i = fibers.size() - 1; i >= 0; i--) {
             if (fibers.get(i).thread == thread) {
@@ -205,7 +211,10 @@ public final class Scheduler {
         final Thread thread;
         final BooleanSupplier step;
 
-        /** Whether only idling remains in this step. The step can then return at once and wait without a stack. */
+        /**
+         * True if the current step has finished its work and will only idle. The idle call can then return immediately,
+         * so that the fiber waits without occupying a carrier thread.
+         */
         boolean isCycleOver;
 
         /** The fiber that is waiting for this one to end. */
@@ -233,7 +242,7 @@ public final class Scheduler {
 
     private record Event(long atNs, long number, Runnable action) {}
 
-    /** A real thread. */
+    /** A real thread on which the steps of simulated threads run. */
     private final class Carrier extends Thread {
         private final Semaphore turn = new Semaphore(0);
 

@@ -40,7 +40,10 @@ public final class Sockets {
         return file.toString().startsWith(TABLES) ? World.get().network.table() : Files.readAllLines(file, charset);
     }
 
-    /** A separate class, because its {@code open()} differs from the outer one only in its return type. */
+    /**
+     * This is a separate class because its {@code open()} differs from that of the enclosing class only in its return
+     * type.
+     */
     public static final class Selectors {
         private Selectors() {}
 

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /** Stubs for the parts of a node that are not simulated: TCP, signatures, metrics and the process log. */
 public final class Surroundings {
-    /** The key of all nodes. */
+    /** The principal key that all simulated nodes share. */
     public static final PrincipalKey NODE_KEY = new PrincipalKey(14, 0, 0, 14);
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -158,7 +158,7 @@ public final class Surroundings {
         World.get().log(line);
     }
 
-    /** Aeron prints errors when its own log of them is full. The node logs them anyway. */
+    /** Discards the stack traces that Aeron prints when its error log is full. The node logs the same errors itself. */
     @Replaces(Throwable.class)
     public static void printStackTrace(final Throwable error, final PrintStream console) {}
 

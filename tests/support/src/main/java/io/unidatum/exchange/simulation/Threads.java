@@ -18,7 +18,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Stand-ins for threads and for every way in which they wait. */
+/** Simulated replacements for threads and their blocking operations. */
 public final class Threads {
     private static final long YIELD_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final Method AGENT_CYCLE;
@@ -163,7 +163,7 @@ public final class Threads {
         });
     }
 
-    /** Hands a loop to the scheduler, and waits for its end. */
+    /** Has the scheduler run {@code cycle} until it returns false, and blocks the caller until then. */
     private static void repeat(final Cycle cycle) {
         final Fiber loop = scheduler().spawn(World.host(), currentThread(), 0, () -> {
             try {

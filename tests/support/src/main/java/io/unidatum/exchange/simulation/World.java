@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * One simulated run, with its clock, random source, network and processes. Each {@link Rewriter} runs one at a time.
+ * One simulated run, with its clock, random source, network and processes. Only one world can run at a time in each
+ * {@link Rewriter}.
  */
 public final class World {
     private static World running;
@@ -19,7 +20,10 @@ public final class World {
     public final Network network;
     public final ConsensusMessages messages = new ConsensusMessages();
 
-    /** The {@link Rewriter}'s removable methods that return their constant in this run. */
+    /**
+     * The methods that are disabled in this run. The {@link Rewriter} makes each return a constant instead of running
+     * its body.
+     */
     public final Set<String> removedMethods = new HashSet<>();
 
     final SplittableRandom random;
@@ -43,7 +47,9 @@ public final class World {
         return running;
     }
 
-    /** Called on entry to each removable method. */
+    /**
+     * Returns whether a method is disabled in this run. Rewritten code calls this on entry to each removable method.
+     */
     public static boolean isRemoved(final String method) {
         return running.removedMethods.contains(method);
     }
@@ -74,7 +80,7 @@ public final class World {
         return host;
     }
 
-    /** The true time, in ns since 1970. */
+    /** Returns the simulated wall-clock time in ns since the epoch, without any machine's clock offset. */
     public long wallNs() {
         return startWallNs + scheduler.nowNs() + skippedNs;
     }
@@ -91,7 +97,7 @@ public final class World {
         return skippedNs;
     }
 
-    /** A hash over every packet so far, and when it was sent. */
+    /** Returns a hash of all packets sent so far and their send times. */
     public long hash() {
         return hash;
     }

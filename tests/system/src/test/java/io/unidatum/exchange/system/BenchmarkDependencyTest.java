@@ -25,7 +25,10 @@ class BenchmarkDependencyTest {
             .dependOnClassesThat()
             .resideInAnyPackage(ROOT + "cli..", ROOT + "gateway..", ROOT + "marketdata..");
 
-    /** It counts the rows that the gateway's queries read, which is possible only on their own connection. */
+    /**
+     * The retention benchmark may call the gateway's queries directly. It counts the rows that they read, which
+     * requires access to their database connection.
+     */
     @ArchTest
     static final ArchRule RETENTION_KNOWS_ONLY_THE_GATEWAYS_QUERIES = noClasses()
             .that()

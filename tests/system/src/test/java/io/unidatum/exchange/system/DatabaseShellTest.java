@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code shell-db} on a machine without {@code psql}. */
+/** Tests the {@code shell-db} command on a machine without {@code psql}. */
 @ExtendWith(SharedExchange.class)
 class DatabaseShellTest {
     private final RunningExchange exchange;

@@ -181,7 +181,7 @@ class DependencyDirectionTest {
             .dependOnClassesThat()
             .resideInAPackage(ROOT + "cli.operator..");
 
-    /** Scheduled backups and the console also run until they are stopped, so they share that life cycle. */
+    /** {@code Serving} is exempt, because scheduled backups and the console use it to run until they are stopped. */
     @ArchTest
     static final ArchRule OPERATORS_TOOLS_USE_NO_PROCESS_COMMAND = noClasses()
             .that()

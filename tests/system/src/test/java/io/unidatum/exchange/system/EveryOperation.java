@@ -164,7 +164,7 @@ final class EveryOperation {
         ask("GET", account + "maker-protection", "", null);
     }
 
-    /** No sender runs, so nothing is sent. */
+    /** Calls the webhook operations. No webhook sender is running, so nothing is delivered to the URL. */
     private void askWebhooks() throws IOException, InterruptedException {
         final String webhooks = "/api/v1/account/webhooks";
         final String id = ask("POST", webhooks, "", "{'url':'https://hooks.example.test','events':['fill']}")
@@ -210,7 +210,7 @@ final class EveryOperation {
         ask("POST", people + "/stop", "", "{'token':'" + stop + "'}");
     }
 
-    /** {@return the token that undoes the last change} */
+    /** Calls the address book operations, and returns the token with which the user can undo the last change. */
     private String askAddressBook(final String people) throws IOException, InterruptedException {
         final String book = people + "/addresses";
         ask("PUT", book, "", "{'on':true}");

@@ -28,7 +28,7 @@ class EveryOperationTest {
                 () -> buyer.get("/api/v1/settlement/trades/" + tradeId).status() == 200);
 
         assertThat(new EveryOperation(exchange).ask(tradeId)).isEmpty();
-        // The next class must not see the ledger entries of this one's withdrawal among its own.
+        // Wait for the withdrawal to end, so that its ledger entries do not appear during the next test class.
         final Database database = new Database(exchange);
         Await.until(
                 "the withdrawal has ended",

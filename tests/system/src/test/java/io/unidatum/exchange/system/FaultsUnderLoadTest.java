@@ -21,9 +21,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Short forms of drills: leader kill, follower wipe, adapter fencing, all nodes killed, and the kill of databases,
- * gateway, adapters and DeCoin node. Then every acknowledged order, cancel, trade, deposit and withdrawal must be there
- * exactly once, and all nodes, PostgreSQL and the DeCoin node's chain must agree.
+ * Runs short versions of several drills. They kill the leader, wipe a follower, fence an adapter, kill all nodes, and
+ * kill the databases, gateway, adapters and DeCoin node. Afterwards, every acknowledged order, cancel, trade, deposit
+ * and withdrawal must be recorded exactly once, and all nodes, PostgreSQL and the DeCoin chain must agree.
  */
 @ExtendWith(SharedExchange.class)
 class FaultsUnderLoadTest {
@@ -46,7 +46,7 @@ class FaultsUnderLoadTest {
         this.exchange = exchange;
     }
 
-    /** The load trades in the default markets, where other classes would meet its orders. */
+    /** Cancels the load's orders, because other test classes use the same markets and would trade against them. */
     @AfterEach
     void cancelOrders() {
         for (int i = 0; i < ACCOUNTS; i++) {

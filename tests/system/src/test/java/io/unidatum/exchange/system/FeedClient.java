@@ -16,7 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** A subscriber of the public WebSocket that keeps a book as its documentation says. */
+/** A client of the public WebSocket feed that maintains an order book by following the API documentation. */
 final class FeedClient implements WebSocket.Listener, AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -50,7 +50,7 @@ final class FeedClient implements WebSocket.Listener, AutoCloseable {
         return bookSequence;
     }
 
-    /** The book as {@code [[price, quantity], ...]} text, bids then asks, plain decimals. */
+    /** Formats the bids and then the asks as {@code [[price, quantity], ...]}, in plain decimal notation. */
     synchronized String book() {
         return text(bids) + "|" + text(asks);
     }
@@ -62,7 +62,7 @@ final class FeedClient implements WebSocket.Listener, AutoCloseable {
         return builder.toString();
     }
 
-    /** The same text for a REST order book. */
+    /** Formats a REST order book in the same way as {@code book()}, so that the two can be compared. */
     static String restBook(final JsonNode book) {
         return restSide(book.path("bids")) + "|" + restSide(book.path("asks"));
     }

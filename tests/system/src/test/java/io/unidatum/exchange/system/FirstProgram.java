@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The first program that a page of the manual shows: its source, how to run it, and what it prints.
+ * The first example program on a page of the manual.
  *
- * @param source of the program.
- * @param command that compiles and runs it, in the repository's folder.
- * @param output that the page promises.
+ * @param source the program's source code.
+ * @param command the command that compiles and runs it from the repository's root.
+ * @param output the expected output, as shown on the page.
  */
 record FirstProgram(String source, String command, String output) {
     private static final Pattern SOURCE = Pattern.compile("(?s)\n```java\n(.*?)```\n");

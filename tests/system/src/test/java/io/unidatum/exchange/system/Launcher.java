@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** The launcher of the distribution that the build has made. */
+/** Locates the launcher script of the built distribution. */
 final class Launcher {
     private static final Path FILE = Path.of("../../tools/cli/target/exchange/bin/exchange");
     private static final Path CLASSES = FILE.resolveSibling("../lib/classes-" + System.getProperty("java.version")

@@ -46,7 +46,7 @@ record ManualPage(Path file, String prose, List<String> code) {
         return new ManualPage(file.normalize(), prose, code);
     }
 
-    /** Links to files of the repository, as they are written. */
+    /** Returns the page's links to repository files, without resolving them. */
     List<String> links() {
         return LINK.matcher(prose)
                 .results()

@@ -148,7 +148,7 @@ class ManualTest {
                 assertThat(numbersOfRow(measured, row)).as(headline).containsSequence(numbersOfRow(figures, headline)));
     }
 
-    /** Returns the numbers after the first cell of the first row with the given prefix. */
+    /** Finds the first table row that begins with {@code start}, and returns the numbers after its first cell. */
     private static List<String> numbersOfRow(final String text, final String start) {
         final String row = text.lines()
                 .filter(line -> line.startsWith("| " + start))

@@ -22,7 +22,10 @@ final class ObservedMetrics {
     /** Metrics that Prometheus generates itself. */
     private static final Set<String> OWN_METRICS = Set.of("up", "ALERTS");
 
-    /** `run` has no backups, second site or webhook sender: the tests of those parts cover these. */
+    /**
+     * Metrics of backups, the second site and the webhook sender. {@code exchange run} does not start these components,
+     * so their own tests cover the metrics.
+     */
     private static final Set<String> OF_OTHER_PROCESSES = Set.of(
             "exchange_backup_age_seconds",
             "exchange_lease_renewed",
@@ -37,7 +40,7 @@ final class ObservedMetrics {
 
     private ObservedMetrics() {}
 
-    /** All expressions, as they are written. */
+    /** Returns the text of every query expression. */
     static List<String> expressions() throws IOException {
         final List<String> expressions = new ArrayList<>();
         for (final String file : List.of("alerts", "recording")) {

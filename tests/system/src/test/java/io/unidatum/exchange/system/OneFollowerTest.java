@@ -24,7 +24,10 @@ class OneFollowerTest {
             .dependOnClassesThat()
             .belongToAnyOf(StateImage.class);
 
-    /** The ledger resumes at its stored position, and operators' commands print ranges of events. */
+    /**
+     * There are two exceptions: the ledger resumes at its stored position, and operator commands print ranges of
+     * events.
+     */
     @ArchTest
     static final ArchRule ONLY_CONSUMERS_WITH_A_POSITION_READ_THE_JOURNAL_DIRECTLY = noClasses()
             .that()

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Production hosts hold the custody seed, so they get no more code than they need. A jar that is new here is a
- * decision: add it to {@code production-jars.txt}, or keep it out of the launcher's dependencies.
+ * Checks the contents of the production distribution. Production hosts hold the custody seed, so they must run no more
+ * code than they need. A new jar must either be added to {@code production-jars.txt} deliberately or be kept out of the
+ * launcher's dependencies.
  */
 class ProductionDistributionTest {
     private static final Path DISTRIBUTION = Path.of("../../apps/launcher/target/exchange");

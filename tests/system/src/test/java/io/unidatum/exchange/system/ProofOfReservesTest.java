@@ -163,7 +163,7 @@ class ProofOfReservesTest {
     @Test
     void shouldListReservesWithSignatures() {
         final List<String> assets = exchange.ethereum().isPresent() ? List.of("DEC", "ETH", "USD") : List.of("DEC");
-        // The first statements of a new exchange can precede the opening of a network.
+        // A new exchange may publish statements before a network is open, so wait for one that covers all assets.
         final JsonNode newest = await(
                 PUBLIC,
                 found -> found.path("reserves").findValuesAsText("asset").containsAll(assets));

@@ -107,7 +107,7 @@ class SdksTest {
                 new FutureTask<>(() -> run(ENVIRONMENT, "node", BUILT + "/test/auction.js")));
         traders.forEach(trader -> new Thread(trader).start());
         try {
-            // Each trader places its ask last.
+            // Each script places its ask last, so two asks in the book mean that both have placed all their orders.
             Awaitility.await()
                     .until(() -> traders.stream().anyMatch(FutureTask::isDone)
                             || exchange.trader(1001)

@@ -14,15 +14,15 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives all test classes the same exchange as a parameter, since its dozen processes take half a minute to start. It
- * has a standby of the ledger adapter. Each test leaves it running and healthy, and has accounts of its own.
- * Classes run in any order, so a test that asserts on a whole book creates its own market.
+ * Injects one shared exchange into all test classes, because its dozen processes take half a minute to start. The
+ * exchange includes a standby ledger adapter. Each test must use its own accounts and leave the exchange running and
+ * healthy. Classes run in any order, so a test that asserts on a whole book creates its own market.
  */
 final class SharedExchange implements ParameterResolver {
     /** The processes are too short-lived to benefit from the C2 compiler. */
     private static final Map<String, String> QUICK_START = Map.of("EXCHANGE_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
 
-    /** Runs until the last test has ended. */
+    /** Holds the exchange, which keeps running until the last test has ended. */
     private static final class Whole implements AutoCloseable {
         private final Path folder;
         private final RunningExchange exchange;

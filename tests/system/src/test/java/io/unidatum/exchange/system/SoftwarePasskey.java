@@ -53,7 +53,7 @@ final class SoftwarePasskey {
             final KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             final ECPublicKey key = (ECPublicKey) generator.generateKeyPair().getPublic();
-            // COSE: an elliptic key for ES256 on P-256.
+            // The start of a COSE key for ES256 on the P-256 curve.
             data.writeBytes(HexFormat.of().parseHex("a5010203262001215820"));
             data.writeBytes(coordinate(key.getW().getAffineX()));
             data.writeBytes(HexFormat.of().parseHex("225820"));
@@ -62,7 +62,7 @@ final class SoftwarePasskey {
             throw new IllegalStateException(ex);
         }
         final ByteArrayOutputStream object = new ByteArrayOutputStream();
-        // CBOR: fmt none, attStmt empty, authData.
+        // The start of the CBOR attestation object: fmt is "none", attStmt is empty, and authData follows.
         object.writeBytes(HexFormat.of().parseHex("a363666d74646e6f6e656761747453746d74a0686175746844617461"));
         object.write(0x58);
         object.write(data.size());

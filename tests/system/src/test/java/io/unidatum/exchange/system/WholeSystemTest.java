@@ -143,7 +143,7 @@ class WholeSystemTest {
         assertThat(verdict.violations()).isEmpty();
     }
 
-    /** DEC is the quote here, so the rebate is paid in it. */
+    /** Uses a market whose quote asset is DEC, so that the rebate is paid in DEC. */
     @Test
     @Order(3)
     void shouldSettleATransferToASubAccountAndARebate() throws Exception {

@@ -32,7 +32,10 @@ public final class ScannedNetwork {
         return scanner.nextHeight() - 1;
     }
 
-    /** Returns the ledger's interval between the start of the last step and the start of the next, in ms. */
+    /**
+     * Returns the time in ms that the ledger would allow between the starts of two steps; 0 while the scanner is
+     * behind.
+     */
     public long intervalMs() {
         return scanner.isUpToDate() ? NetworkWatch.POLLS_AT_REST * context.pollMs : 0;
     }

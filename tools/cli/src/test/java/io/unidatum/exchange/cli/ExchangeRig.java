@@ -19,7 +19,7 @@ import java.util.Map;
 import org.agrona.CloseHelper;
 import picocli.CommandLine;
 
-/** A node, a publisher and a gateway in this process, and the command line to use them with. */
+/** Runs a node, a market data publisher and a gateway in the test's JVM, and executes CLI commands against them. */
 public final class ExchangeRig implements AutoCloseable {
     private static final int TEST_ACCOUNTS = 100;
 

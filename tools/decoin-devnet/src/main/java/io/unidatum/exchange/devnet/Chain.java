@@ -61,7 +61,10 @@ final class Chain {
         return candidate(transaction -> true);
     }
 
-    /** Returns the transactions that a peer could mine. Signed transfers lose their nonce and key when relayed. */
+    /**
+     * Returns the transactions that a peer could mine. This excludes signed transfers, which lose their nonce and
+     * public key when they are relayed.
+     */
     List<Transaction> peersCandidate() {
         return candidate(transaction -> "system".equals(transaction.sender()));
     }
@@ -185,7 +188,7 @@ final class Chain {
         return transactionCount;
     }
 
-    /** {@return true once a block holds a signed transfer, which peers cannot check and so refuse} */
+    /** {@return true if any block contains a signed transfer} Peers cannot verify such a block and reject it. */
     boolean isSigned() {
         return isSigned;
     }

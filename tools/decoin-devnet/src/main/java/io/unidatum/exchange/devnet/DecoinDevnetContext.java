@@ -43,7 +43,10 @@ public final class DecoinDevnetContext {
                     + "170 to 1000")
     public int transfersPerSecond;
 
-    /** The slowest responses take almost three times the median. Measured on a real node: 3.4, 5.8 and 16 ms. */
+    /**
+     * Simulated response times range from half of this median to almost three times the median. This approximates a
+     * real node, whose responses took from 3.4 ms to 16 ms, with a median of 5.8 ms.
+     */
     @Setting(
             name = "DECOIN_DEVNET_ANSWER_MS",
             min = 0,
@@ -56,7 +59,7 @@ public final class DecoinDevnetContext {
                     + "the default 900000 base units. `run` switches it on by default")
     public boolean raisedStake;
 
-    /** The default matches the real node. */
+    /** The maximum number of transactions per block. The default is the real node's limit. */
     public int maxTransactionsPerBlock = 2_000;
 
     /** Duration of the API stall each time the miner attempts a block over the value cap. */

@@ -30,7 +30,10 @@ final class PythonFloat {
         return (value < 0 ? "-" : "") + mantissa + "e" + (exponent < 0 ? "-" : "+") + magnitude;
     }
 
-    /** The fewest digits that read back as the value; {@code Double.toString} gives more on older JDKs. */
+    /**
+     * Returns the shortest decimal that parses back to the same value. On older JDKs, {@code Double.toString} can
+     * produce more digits.
+     */
     private static BigDecimal shortest(final double value) {
         final BigDecimal exact = new BigDecimal(value);
         for (int digits = 1; digits < MAX_DIGITS; digits++) {

@@ -19,7 +19,9 @@ final class RefusedException extends Exception {
         return new RefusedException(BAD_REQUEST, "", "400: " + detail);
     }
 
-    /** The real node gives no reason beyond this: clients must not parse it. */
+    /**
+     * Creates the generic rejection. The real node gives no more specific reason, so clients must not parse the text.
+     */
     static RefusedException invalid() {
         return refused("Invalid transaction");
     }

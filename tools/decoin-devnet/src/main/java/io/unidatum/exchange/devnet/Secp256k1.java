@@ -33,11 +33,11 @@ final class Secp256k1 {
     }
 
     /**
-     * Verifies a signature. Returns false for malformed input.
+     * Verifies an ECDSA signature. Returns false for malformed input.
      *
-     * @param publicKey x and y, 64 bytes.
-     * @param message that was signed: ECDSA over one SHA-256 of it.
-     * @param signature r and s, 64 bytes.
+     * @param publicKey the x and y coordinates, 64 bytes in total.
+     * @param message the signed message, which is hashed once with SHA-256.
+     * @param signature the r and s values, 64 bytes in total.
      */
     static boolean verify(final byte[] publicKey, final byte[] message, final byte[] signature) {
         if (publicKey.length != KEY_LENGTH || signature.length != KEY_LENGTH) {

@@ -8,13 +8,14 @@ import java.nio.charset.StandardCharsets;
 /**
  * A parsed transfer.
  *
- * @param id hex SHA-256 of the signed bytes: not unique, since minted transfers can be posted again.
- * @param sender address, or one of {@link Minting#MINTERS}.
- * @param recipient whatever was posted: the node does not validate it.
- * @param amount base units.
- * @param fee base units, burned; 0 if it is not an integer.
- * @param poisoned the fee is not a non-negative integer: accepted, but no block with it can be built.
- * @param timestamp seconds since 1970.
+ * @param id the SHA-256 of the signed bytes, in hex. It is not unique, because a minting transfer can be posted again.
+ * @param sender an address, or one of {@link Minting#MINTERS}.
+ * @param recipient the recipient as posted; the node does not validate it.
+ * @param amount the amount in base units.
+ * @param fee the fee to burn, in base units; 0 if the posted fee is not an integer.
+ * @param poisoned true if the posted fee is not a non-negative integer. The node accepts such a transfer, but cannot
+ *     build a block that contains it.
+ * @param timestamp the time in seconds since the epoch.
  */
 record Transaction(
         ObjectNode body,

@@ -105,7 +105,10 @@ final class TransactionParser {
         return value.textValue();
     }
 
-    /** Reads an integer. A whole float is normalised in the body, which invalidates a signature over the float. */
+    /**
+     * Reads an integer field. A value such as 5.0 is replaced by 5 in the body, which invalidates a signature over the
+     * original text.
+     */
     private static long integer(final ObjectNode body, final String field) throws RefusedException {
         final JsonNode value = body.path(field);
         final boolean isWhole = value.isNumber() && value.canConvertToLong() && value.canConvertToExactIntegral();

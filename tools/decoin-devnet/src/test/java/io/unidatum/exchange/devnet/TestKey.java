@@ -13,7 +13,7 @@ import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
 
-/** A key that makes transfers for tests. */
+/** A key pair that signs transfers in tests. */
 record TestKey(BigInteger secret, String publicKey, String address) {
     private static final X9ECParameters CURVE = CustomNamedCurves.getByName("secp256k1");
     private static final int HALF = 32;

@@ -110,7 +110,7 @@ final class DrillRun {
 
     /** Runs the drill under load, verifies the results and returns the exit code. */
     int run(final Body body) throws Exception {
-        // The final verification reconciles; periodic runs would only compete for CPU time.
+        // Disable periodic reconciliation, which would only compete for CPU time. The final verification runs one.
         settings.putIfAbsent("RECONCILE_INTERVAL_S", "0");
         return play((targets, folder, console) -> {
             final LoadSettings load = DrillSettings.load(name, targets.seed());

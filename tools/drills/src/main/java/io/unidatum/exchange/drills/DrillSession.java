@@ -167,7 +167,7 @@ public final class DrillSession implements AutoCloseable {
         startNs = System.nanoTime();
     }
 
-    /** The rate that was requested or chosen, in requests a second. */
+    /** Returns the load's target rate in requests per second, whether configured or chosen by measurement. */
     int rate() {
         return load.settings().rate();
     }
@@ -177,7 +177,7 @@ public final class DrillSession implements AutoCloseable {
         return requestsPerSecond;
     }
 
-    /** The load's lowest rate just before a fault, in requests a second; 0 if it was not measured. */
+    /** Returns the lowest rate measured just before a fault, in requests per second, or 0 if none was measured. */
     long requestsPerSecondBefore() {
         return fullLoad.lowest();
     }
@@ -260,7 +260,10 @@ public final class DrillSession implements AutoCloseable {
         return IntStream.range(0, exchange.copies("GATEWAYS")).mapToObj(exchange::health);
     }
 
-    /** Waits until more orders are acknowledged than can have been in flight already. */
+    /**
+     * Waits until new orders are acknowledged. The required count exceeds the requests now in flight, so responses to
+     * earlier requests cannot satisfy it.
+     */
     void awaitOrders() {
         final int inFlight = load.counts().inFlight();
         final int goal = load.acknowledgements().count() + inFlight + Math.min(ORDERS_BETWEEN, rate());

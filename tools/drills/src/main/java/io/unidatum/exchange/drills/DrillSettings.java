@@ -40,7 +40,7 @@ final class DrillSettings {
                 .withBinary();
     }
 
-    /** The minimum number of requests of a drill whose load has the given rate. */
+    /** Returns the minimum number of requests that a drill must send, given its rate in requests per second. */
     static long operations(final int rate) {
         return number("OPERATIONS", SECONDS_OF_LOAD * rate, 0);
     }
@@ -61,7 +61,7 @@ final class DrillSettings {
                 return value;
             }
         } catch (final NumberFormatException ex) {
-            // Reported below.
+            // Fall through to the error below.
         }
         throw new IllegalArgumentException(name + "=" + text + " must be a whole number from " + min + " on");
     }

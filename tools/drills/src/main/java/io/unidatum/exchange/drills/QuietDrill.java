@@ -13,7 +13,7 @@ final class QuietDrill {
 
     static int run(final String name) throws Exception {
         final long minutes = DrillSettings.number("MINUTES", MINUTES, 1);
-        // Elections during the first, slow requests count too, while the rate is still being chosen.
+        // Take the baseline before the load starts, so that elections during the initial rate search are counted too.
         final AtomicLong atStart = new AtomicLong();
         final DrillRun run = new DrillRun(name, Map.of());
         run.onStarted(exchange -> atStart.set(exchange.cluster().elections()));

@@ -11,9 +11,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The short form of a drill. It runs in a process of its own, so that a hang or a crash does not affect the next one.
+ * A shortened drill that is part of the release drill. It runs in its own process, so that a hang or a crash does not
+ * affect the next part.
  *
- * @param settings that make it short; they override the environment.
+ * @param settings the settings that shorten the drill; they override the environment.
  */
 record ReleasePart(String name, Duration limit, Map<String, String> settings) {
     private static final long CLEAN_UP_S = 90;
@@ -59,7 +60,9 @@ record ReleasePart(String name, Duration limit, Map<String, String> settings) {
         }
     }
 
-    /** Sends SIGTERM first, on which a drill stops its exchange and unmounts its disks. */
+    /**
+     * Stops the drill's process. SIGTERM is sent first, so that the drill can stop its exchange and unmount its disks.
+     */
     private static void stop(final Process process) throws InterruptedException {
         if (!process.isAlive()) {
             return;

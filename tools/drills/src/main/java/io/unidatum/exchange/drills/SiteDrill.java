@@ -162,14 +162,17 @@ final class SiteDrill implements AutoCloseable {
         return HistoryFile.read(history);
     }
 
-    /** Runs the checks of a take-over while the first site trades. */
+    /**
+     * Runs {@code promote --check} while the first site is trading, and records any standby or witness that no longer
+     * grants leases afterwards.
+     */
     private void rehearse() throws IOException {
         console.line("promote --check: " + site.promote(0, true, "--check").strip());
         notGrantingAfterCheck = Stream.concat(site.standbys(), Stream.of(site.witnessHealth()))
                 .filter(health -> !"GRANTING".equals(health.path("leases").asText()))
                 .map(Object::toString)
                 .toList();
-        // The command has competed with the standbys for the processors.
+        // The command competed with the standbys for CPU time, so let them catch up.
         site.awaitFollowing();
     }
 

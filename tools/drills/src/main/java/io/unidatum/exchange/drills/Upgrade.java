@@ -62,7 +62,7 @@ final class Upgrade {
             forward("follower", first);
         }
         withOutage(() -> {
-            // An ordinary election first, which either build may win.
+            // Start with an ordinary election, which a node of either build may win.
             killLeader(targets);
             makeLeader(targets, first, "a leader of the new build commits with only a follower of the old build");
         });
@@ -88,7 +88,10 @@ final class Upgrade {
         session.load().counts().clearErrors();
     }
 
-    /** Makes the only node of its build the leader, so that both other nodes have to catch up across builds. */
+    /**
+     * Makes the given node the leader. It is the only node that runs its build, so both other nodes must catch up from
+     * a leader of a different build.
+     */
     private void makeLeader(final DrillTargets targets, final String node, final String promise) {
         if (targets.leader().equals(node)) {
             killLeader(targets);

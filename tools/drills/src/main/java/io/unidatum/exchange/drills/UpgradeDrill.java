@@ -33,7 +33,8 @@ final class UpgradeDrill {
     /** Rehearses without an older build: a system property makes restarted processes behave as the next build. */
     private static int rehearse(final String name) throws Exception {
         final Map<String, String> settings = new HashMap<>(RunningExchange.copies(2, 2, 2));
-        // The next build is the default, including for operator commands. Processes start with an override.
+        // Make the next build the default, so that operator commands use it too. Until a process is upgraded, an
+        // override keeps it on the current build.
         final String options = System.getenv().getOrDefault(JAVA_OPTIONS, "");
         settings.put(JAVA_OPTIONS, (options + " " + NEXT_BUILD).strip());
         final Map<String, String> present = Map.of(JAVA_OPTIONS, options);

@@ -50,7 +50,7 @@ public final class AwkwardToken {
         return send(TRANSFER + word(to) + EthereumDevnet.word(units));
     }
 
-    /** A frozen address cannot send, but still receives. */
+    /** Freezes or unfreezes an address. A frozen address can receive tokens but cannot send them. */
     public void freeze(final String address, final boolean isFrozen) throws IOException {
         send(SET_BLOCKED + word(address) + word(isFrozen ? 1 : 0));
     }

@@ -207,8 +207,8 @@ public final class EthereumDevnet implements AutoCloseable {
     /**
      * Sends a transaction from a prefunded account, and returns its id.
      *
-     * @param to null to run the data itself, as a contract's constructor.
-     * @param data in hex; such a transaction may cost nearly a whole block's gas. Null for none.
+     * @param to the recipient, or null to execute the data as a contract constructor.
+     * @param data the call data in hex, or null. A transaction with data may use nearly a whole block's gas.
      */
     public String send(final String to, final BigInteger units, final String data) throws IOException {
         return send(to, units, data, BLOCK_GAS);

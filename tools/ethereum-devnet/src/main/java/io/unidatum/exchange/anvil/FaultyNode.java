@@ -91,7 +91,10 @@ public final class FaultyNode implements AutoCloseable {
         throttled.set(count);
     }
 
-    /** Rejects longer batches as geth does, with an error for the first call alone. */
+    /**
+     * Rejects batches of more than {@code maxCalls} calls. As with geth, the response contains only an error for the
+     * first call.
+     */
     public void limitBatches(final int maxCalls) {
         maxBatch = maxCalls;
     }
@@ -111,7 +114,7 @@ public final class FaultyNode implements AutoCloseable {
         return requests.get();
     }
 
-    /** The number of calls so far of the methods that match, whether alone or in batches. */
+    /** Returns the number of calls so far to methods that match the pattern, including calls within batches. */
     public long calls(final String methods) {
         return calls.entrySet().stream()
                 .filter(each -> each.getKey().matches(methods))
@@ -188,7 +191,9 @@ public final class FaultyNode implements AutoCloseable {
                         : response);
     }
 
-    /** The id is added last, since a lie may replace the whole response. */
+    /**
+     * Adds the request's id to a response. This is the last step, because {@code lie} may replace the whole response.
+     */
     private static String withId(final JsonNode call, final String response) {
         return response.startsWith("{\"")
                 ? "{\"jsonrpc\":\"2.0\",\"id\":" + call.path("id") + "," + response.substring(1)

@@ -12,7 +12,7 @@ public enum Quirk {
     TRACE_TIMEOUTS,
     /** Has pruned the first block, as reth may have. */
     PRUNED_HISTORY,
-    /** Has balances and traces only for the newest 128 blocks, as geth has without an archive. */
+    /** Serves balances and traces only for the latest 128 blocks, as geth does when it is not an archive node. */
     PRUNED_STATE,
     /** Does not have the method {@code eth_getBlockReceipts}. */
     NO_BLOCK_RECEIPTS,

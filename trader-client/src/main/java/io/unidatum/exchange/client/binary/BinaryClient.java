@@ -51,10 +51,10 @@ public final class BinaryClient implements AutoCloseable {
     /**
      * Starts a client for one gateway with an API key, without private events.
      *
-     * @param host of the gateway.
+     * @param host the gateway's host name or address.
      * @param port the gateway's binary port.
-     * @param tls null for plain TCP.
-     * @param apiKeyId of the API key.
+     * @param tls the TLS context, or null for plain TCP.
+     * @param apiKeyId the API key's id.
      * @param secret the API key's 32-byte secret.
      * @return the running client.
      */

@@ -118,8 +118,8 @@ public final class BinaryClientContext {
      * Enables cancel-on-disconnect: orders are cancelled if the client stays disconnected for longer than the grace
      * period. Within that period, the client resumes the logical connection automatically.
      *
-     * @param logicalConnectionId to open or resume, 0 for a new one.
-     * @param gracePeriod ns, 0 to 300 s.
+     * @param logicalConnectionId the logical connection to open or resume, or 0 for a new one.
+     * @param gracePeriod the grace period in nanoseconds, from 0 to 300 seconds.
      * @return this.
      */
     public BinaryClientContext cancelOnDisconnect(final long logicalConnectionId, final long gracePeriod) {

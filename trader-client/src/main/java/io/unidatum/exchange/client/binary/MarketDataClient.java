@@ -85,7 +85,7 @@ public final class MarketDataClient implements AutoCloseable {
     /**
      * Starts a client, which connects in the background and keeps the JVM alive until it is closed.
      *
-     * @param tls null for none.
+     * @param tls the TLS context, or null for plain TCP.
      */
     public static MarketDataClient launch(
             final List<GatewayAddress> gateways,

@@ -12,7 +12,10 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** An order book, by price level or order by order, kept from {@code Book} messages. Not thread safe. */
+/**
+ * An order book that is maintained from {@code Book} messages. It holds either price levels or individual orders. Not
+ * thread safe.
+ */
 public final class PublicBook {
     private static final Comparator<Entry> BY_PRICE = Comparator.comparingLong(Entry::price);
 

@@ -136,7 +136,7 @@ final class ApiReference {
             final String name = reference.substring(reference.lastIndexOf('/') + 1);
             return "[" + name + "](#" + name.toLowerCase(Locale.ROOT) + "-object)";
         }
-        // OpenAPI 3.0 ignores a description beside a reference, so a described reference is wrapped.
+        // OpenAPI 3.0 ignores a description next to a $ref, so such references are wrapped in a one-element allOf.
         final List<Object> parts = list(schema.get("allOf"));
         if (parts.size() == 1) {
             return type(map(parts.get(0)));

@@ -29,7 +29,7 @@ final class ErrorCatalogue {
                 throw new IllegalArgumentException("errors.md, " + row.text(0) + ": retry must be one of " + RETRIES);
             }
             for (final String code : row.codes()) {
-                // An anchor belongs to the first row that has the code.
+                // Only the first row with a given code has an anchor. Later rows link to their section instead.
                 final boolean isFirst =
                         entries.stream().noneMatch(entry -> entry.code().equals(code));
                 final String address = "/docs/errors#" + (isFirst ? code : row.section());

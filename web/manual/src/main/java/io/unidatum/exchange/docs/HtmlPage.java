@@ -52,7 +52,10 @@ final class HtmlPage {
 
     private HtmlPage() {}
 
-    /** Renders a page. Its moved anchors become links, which the page's script follows. */
+    /**
+     * Renders a page. Each anchor whose content has moved becomes a link to the new location, which the page's script
+     * follows.
+     */
     static String of(final Page page, final Contents contents, final Map<String, String> moved) {
         // An empty header cell labels nothing, so render it as a data cell.
         final StringBuilder text =
@@ -66,7 +69,10 @@ final class HtmlPage {
         return FRAME.formatted(escape(page.title()), page.name(), navigation(page, contents), page.name(), text);
     }
 
-    /** Whether a code span in the first cell of a row can be linked to: a code, a number, an alert or a setting. */
+    /**
+     * Returns whether a code span in a row's first cell gets an anchor. Error codes, numbers, alert names and setting
+     * names do.
+     */
     static boolean isAnchor(final String code) {
         return code.matches("[A-Z]\\w+|-?\\d+");
     }

@@ -14,7 +14,10 @@ final class Links {
 
     private Links() {}
 
-    /** Points a page's links at the served files. A link to any other file of the repository becomes its path. */
+    /**
+     * Rewrites a page's links to point to the served files. A link to a repository file that is not served is replaced
+     * by text that gives the file's path.
+     */
     static String toServed(final String markdown, final String source, final Map<String, String> served) {
         return CODE_OR_LINK
                 .matcher(markdown)
@@ -27,7 +30,7 @@ final class Links {
         final String path =
                 Path.of(source).resolveSibling(link.group(3)).normalize().toString();
         if (text.equals("API reference")) {
-            // The repository has only the OpenAPI file from which this page is made.
+            // The API reference is generated from the OpenAPI file, so the repository has no page to link to.
             return "[" + text + "](" + ApiReference.NAME + ".md)";
         }
         if (!served.containsKey(path)) {

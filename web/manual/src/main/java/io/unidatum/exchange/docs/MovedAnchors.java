@@ -11,7 +11,10 @@ final class MovedAnchors {
     private final List<String[]> moves;
     private final Map<String, Page> pages;
 
-    /** Parses one old and one new address per line. The anchor {@code *} stands for all rows of the new page. */
+    /**
+     * Parses a list with an old and a new address on each line. An old anchor of {@code *} redirects the anchors of all
+     * table rows that are now on the new page.
+     */
     MovedAnchors(final String list, final Map<String, Page> pages) {
         this.moves = list.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))

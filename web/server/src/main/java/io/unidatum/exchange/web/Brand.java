@@ -94,7 +94,7 @@ public final class Brand {
         }
     }
 
-    /** The variables that theme.css takes the colours from. */
+    /** Returns the CSS custom properties from which theme.css reads the brand colours. */
     String style() {
         return ":root {" + variables("accent", accent) + variables("up", up) + variables("down", down) + " }\n";
     }

@@ -31,17 +31,17 @@ public final class DocsPages {
 
     private DocsPages() {}
 
-    /** The one instance of a process, so that each file is in memory at most once. */
+    /** Returns the shared instance, which ensures that each file is held in memory at most once. */
     public static DocsPages get() {
         return PAGES;
     }
 
-    /** A page in Markdown; empty if the manual has none of this name. */
+    /** Returns a page's Markdown source, or empty if the manual has no such page. */
     public static Optional<String> markdown(final String page) {
         return Optional.of(page + ".md").filter(NAMES::contains).map(DocsPages::text);
     }
 
-    /** Adds the manual to a router. On a gateway, its requests have passed the general checks. */
+    /** Adds the manual's routes to a router. On a gateway, the router's common request checks run first. */
     public void add(final Router router) {
         router.route(FOLDER + "*")
                 .method(HttpMethod.GET)
@@ -60,7 +60,7 @@ public final class DocsPages {
     private void serve(final RoutingContext ctx) {
         final String path = ctx.request().path();
         if (path.length() < FOLDER.length()) {
-            // Links between the pages are relative to the folder.
+            // Redirect to add the trailing slash, because links between pages are relative to the folder.
             ctx.response().setStatusCode(302).putHeader("Location", "docs/").end();
             return;
         }

@@ -87,7 +87,10 @@ final class PageFiles {
         return pages.get(name).get(language);
     }
 
-    /** The English texts of a page and its scripts. A page carries only its own translations, to load quickly. */
+    /**
+     * Returns the English texts that a page and its scripts use. To load quickly, a page embeds the translations of
+     * these texts only.
+     */
     Set<String> textsOf(final String page) {
         final String html = resource(page);
         final String scripts = REFERENCE

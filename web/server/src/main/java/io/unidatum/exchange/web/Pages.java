@@ -31,7 +31,10 @@ public final class Pages {
         files = new PageFiles(brand);
     }
 
-    /** Adds the trading page at {@code /} and the other public pages to the public router, behind its checks. */
+    /**
+     * Adds the trading page at {@code /} and the other public pages to the public router. The router's request checks
+     * apply to them.
+     */
     public void addTrading(final Router router) {
         add(router, "/", ctx -> translated(ctx, PageFiles.TRADING));
         add(router, "/status", ctx -> translated(ctx, PageFiles.STATUS));
@@ -89,7 +92,8 @@ public final class Pages {
         if (file == null) {
             ctx.next();
         } else {
-            // During an upgrade the page may come from one gateway and its files from another.
+            // During an upgrade, a page from another gateway may request a different version. That response must not be
+            // cached.
             write(ctx, file, version.equals(files.version()) ? CACHE_IMMUTABLE : "no-store");
         }
     }

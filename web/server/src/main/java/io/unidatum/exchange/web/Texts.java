@@ -40,7 +40,10 @@ record Texts(Map<String, Map<String, String>> byLanguage) {
         return new Texts(byLanguage);
     }
 
-    /** Finds the texts that a page and its scripts use, in the form that the table's first column has. */
+    /**
+     * Finds the translatable texts in a page and its scripts. Interpolated values become numbered placeholders, as in
+     * the English column of the table.
+     */
     static Set<String> usedIn(final String html, final String scripts) {
         final Set<String> used = new HashSet<>();
         IN_PAGE.matcher(html).results().forEach(found -> used.add(found.group(1)));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Production uses no version of a library that has a vulnerability on the list. */
+/** Checks that no production library has a version with a listed vulnerability. */
 class AdvisoryListTest {
     static final Path LIST = Path.of("src/test/resources/advisories.tsv");
 

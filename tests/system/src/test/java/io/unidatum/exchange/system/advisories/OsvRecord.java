@@ -9,7 +9,7 @@ import java.util.Set;
 final class OsvRecord {
     private OsvRecord() {}
 
-    /** The ranges that affect one of these libraries; none if the advisory was withdrawn. */
+    /** Returns the affected version ranges of the given libraries, or an empty list if the advisory was withdrawn. */
     static List<Advisory> advisories(final JsonNode osv, final Set<String> libraries) {
         final List<Advisory> found = new ArrayList<>();
         if (osv.has("withdrawn")) {
@@ -33,7 +33,10 @@ final class OsvRecord {
         return found;
     }
 
-    /** Each version that introduces the vulnerability is followed by the one that ends it, if there is one. */
+    /**
+     * Adds one advisory per version range. A range starts at an {@code introduced} event and ends at the next
+     * {@code fixed} or {@code last_affected} event, if there is one.
+     */
     private static void add(
             final List<Advisory> found, final String library, final JsonNode osv, final JsonNode events) {
         String introduced = null;

@@ -55,7 +55,10 @@ final class Flows {
         return flow.build("touch");
     }
 
-    /** Picks a new price a tenth closer to the touch, plus or minus one tick. It rarely crosses. */
+    /**
+     * Picks a new price that is 10 % closer to the best price, plus or minus one tick. The moved order rarely crosses
+     * the spread.
+     */
     private static long moved(final FlowBuilder flow, final int id) {
         final BookSide side = flow.open().isSell(id) ? BookSide.SELL : BookSide.BUY;
         final long distance = Math.abs(flow.open().price(id) - flow.best(side.opposite(), MIDDLE));

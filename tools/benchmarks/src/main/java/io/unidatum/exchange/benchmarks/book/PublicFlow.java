@@ -47,7 +47,10 @@ enum PublicFlow {
         return generate(PUBLISHED_ORDERS, PUBLISHED_SEED);
     }
 
-    /** Orders are priced along a random walk, the buys in its first half, and arrive shuffled. */
+    /**
+     * Generates the flow. Order prices follow a random walk, whose first half prices the buys and whose second half
+     * prices the sells. The orders are then shuffled.
+     */
     Flow generate(final int orders, final int seed) {
         final Draws draws = new Draws(seed);
         final double[] weights = depthWeights();
@@ -138,7 +141,8 @@ enum PublicFlow {
         }
 
         /**
-         * Decides whether a message is sent. If so, also draws its unused delay to keep the random sequence in step.
+         * Decides at random whether a message is sent. If it is, this also draws a delay and discards it, so that the
+         * random sequence stays identical to that of the public benchmark.
          */
         boolean happens(final double probability) {
             final boolean happens = chance(probability);

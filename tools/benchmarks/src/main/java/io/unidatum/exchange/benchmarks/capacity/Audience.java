@@ -36,7 +36,10 @@ final class Audience implements AutoCloseable {
         client = vertx.createWebSocketClient(new WebSocketClientOptions().setMaxConnections(2 * size.webSockets()));
     }
 
-    /** Opens all sockets, and waits until each shows bids. Earlier sockets must have been closed by the gateway. */
+    /**
+     * Opens all sockets, and waits until each has received bids. The gateway must already have closed any sockets from
+     * an earlier call.
+     */
     void connect() throws TimeoutException {
         viewers.clear();
         while (viewers.size() < size.webSockets()) {
@@ -59,7 +62,7 @@ final class Audience implements AutoCloseable {
                 .await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** Waits until no socket shows a bid. Returns the problems, if any. */
+    /** Waits until no client's book contains a bid, and returns descriptions of any problems. */
     List<String> awaitEmptyBooks() {
         return Await.problems("empty books", TIMEOUT, () -> viewers.stream().allMatch(each -> each.bids.isEmpty()));
     }

@@ -35,7 +35,10 @@ final class BulkSender implements AutoCloseable {
     private static final long BACK_OFF_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final int WINDOW = 1024;
 
-    /** Every node spends half a millisecond on a signature, so a long queue of signed commands would expire. */
+    /**
+     * The maximum number of signed commands in flight. A node takes about 0.5 ms to verify a signature, so commands in
+     * a longer queue could expire.
+     */
     private static final int SIGNED_WINDOW = 64;
 
     private final CommandEncoder encoder = new CommandEncoder();
@@ -51,7 +54,9 @@ final class BulkSender implements AutoCloseable {
         Await.until("a session as " + role, TIMEOUT, () -> client.status().connected());
     }
 
-    /** Call this once the exchange verifies signatures. */
+    /**
+     * Limits the signed commands in flight to {@code SIGNED_WINDOW}. Call this once the exchange verifies signatures.
+     */
     void expectProofs() {
         requiresProofs = true;
     }
@@ -72,12 +77,15 @@ final class BulkSender implements AutoCloseable {
         }
     }
 
-    /** Sends commands and counts their outcomes. Those that find the request table full are sent again. */
+    /** Sends commands and counts their outcomes. Commands that are rejected as {@code OVERLOADED} are retried. */
     Map<RejectReason, Long> send(final long count, final Series series) {
         return send(count, series, VALIDITY, true);
     }
 
-    /** Sends each command once, to be remembered for the given time, and counts the outcomes. */
+    /**
+     * Sends commands without retrying, and counts their outcomes. Each occupies the exchange's request table for the
+     * {@code validity} period.
+     */
     Map<RejectReason, Long> flood(final long count, final Series series, final Duration validity) {
         return send(count, series, validity, false);
     }

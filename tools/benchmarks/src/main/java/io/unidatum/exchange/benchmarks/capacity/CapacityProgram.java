@@ -25,7 +25,10 @@ public final class CapacityProgram {
 
     private static final int SCALE = 10;
 
-    /** Runs on one machine differ up to twofold. Work that is quadratic in the size would differ tenfold. */
+    /**
+     * The factor allowed for noise when runs are compared. Timings on one machine vary by up to a factor of two,
+     * whereas work that is quadratic in the size would add a factor of ten.
+     */
     private static final int TOLERANCE = 2;
 
     private static final int SMALL_WEBSOCKETS = 2000;

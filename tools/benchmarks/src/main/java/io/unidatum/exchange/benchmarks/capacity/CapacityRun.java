@@ -72,7 +72,10 @@ final class CapacityRun {
         undisturbed("reconcile_again", this::reconcile);
     }
 
-    /** Ends the import, which ran under an encoding version without signatures, and sets the limits. */
+    /**
+     * Switches to the encoding version that supports capacity limits, and sets them. The initial data was loaded under
+     * an older version, which does not require signed commands.
+     */
     private void upgrade() {
         exchange.run(0, "admin", "encoding-version", Integer.toString(EncodingVersions.CAPACITY));
         operator.expectProofs();

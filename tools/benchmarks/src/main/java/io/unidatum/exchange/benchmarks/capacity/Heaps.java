@@ -29,7 +29,7 @@ final class Heaps {
                 new TreeMap<>(exchange.processes().all()).entrySet()) {
             final String name = process.getKey();
             final ProcessHandle handle = ProcessHandle.of(process.getValue()).orElseThrow();
-            // The launcher's descendants are all the other processes.
+            // Skip the launcher: the measurement includes descendants, so it would count all other processes again.
             if (!handle.parent().equals(Optional.of(ProcessHandle.current()))) {
                 results.figure("resident." + name, Memory.mebibytes(List.of(handle.pid())), "MiB");
             }

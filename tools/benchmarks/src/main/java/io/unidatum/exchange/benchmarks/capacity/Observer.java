@@ -30,7 +30,7 @@ final class Observer {
         return counts(0, "limits");
     }
 
-    /** The usage after all commands that have been acknowledged. */
+    /** Returns the exchange's resource usage once it reflects every acknowledged command. */
     Capacity usage() {
         Unchecked.await(() -> Thread.sleep(HEALTH_REFRESH.toMillis()));
         exchange.cluster().awaitWhole(TIMEOUT);

@@ -27,7 +27,10 @@ record Overload(
     private static final long EXCESS = 100;
     private static final Duration LONGEST_VALIDITY = Duration.ofSeconds(29);
 
-    /** An order is checked against the limits on orders, positions and balances, so those are filled in reverse. */
+    /**
+     * Exceeds each limit in turn. The exchange checks a new order against the limits on orders, positions and balances,
+     * in that order. They are exhausted in reverse order so that one rejection does not mask another.
+     */
     void run() {
         final List<String> orders = takeShare();
         pushBalances();
@@ -77,9 +80,13 @@ record Overload(
         return orders;
     }
 
-    /** Deposits are never refused, so they pass the limit. Orders that would add a balance must then be refused. */
+    /**
+     * Exceeds the limit on balances with deposits, which are never rejected. Orders that would create another balance
+     * must then be rejected.
+     */
     private void pushBalances() {
-        // The ids are new, so the ledger has none of them. Stating that lets the cluster forget older ids.
+        // The deposit ids are new, so mark them as checked against the ledger up to its current sequence. This allows
+        // the cluster to evict older ids.
         final long checked = new Database(exchange).sequence();
         operator.apply(room(Resource.BALANCES) + EXCESS, (command, i) -> Population.deposit(
                         command, population.customer(i), Population.SPARE)
@@ -91,7 +98,7 @@ record Overload(
                         EXCESS, (command, i) -> population.bid(command, i).instrumentId(population.untradedMarket(i))));
     }
 
-    /** Rejected orders are remembered like any other, but leave no further trace. */
+    /** Fills the request table with invalid orders. Each occupies an entry in the table but creates no other state. */
     private void pushRequests() {
         final Map<RejectReason, Long> outcomes = gateway.flood(
                 limits.requests() + EXCESS,

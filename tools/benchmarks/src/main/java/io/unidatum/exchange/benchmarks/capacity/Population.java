@@ -16,14 +16,15 @@ import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Generates the markets, customers and orders of a run. Each market has a base asset and a seller of its own. Customers
- * hold the common quote asset, and go round the markets from a starting point that depends on their number.
+ * Generates the markets, customers and orders of a run. Each market has its own base asset and its own seller.
+ * Customers hold the common quote asset. Each customer's orders cycle through the markets, starting at one that depends
+ * on the customer's number.
  */
 final class Population {
     static final String CASH_NAME = "CASH";
     static final int CASH = 10;
 
-    /** An asset that nobody holds until the limit on balances is tested. */
+    /** An asset that no account holds until the limit on balances is tested. */
     static final int SPARE = 11;
 
     /** A test account that also holds the quote asset, for withdrawals over REST. */
@@ -35,7 +36,7 @@ final class Population {
     private static final long FIRST_SELLER = 10_000;
     private static final long FIRST_KEY = 1_000_000;
 
-    /** Customers are numbered like those who sign up, since small ids take less memory. */
+    /** Customer ids are in the same range as those of real sign-ups. Small ids would understate the memory use. */
     private static final long FIRST_CUSTOMER = ReservedAccounts.FIRST_PERSON + 100_000;
 
     private static final long FUNDS = 10_000 * Decimal8.ONE;
@@ -118,7 +119,10 @@ final class Population {
         gateway.apply(room(Resource.ORDERS), this::bid);
     }
 
-    /** Encodes a resting bid. For low indexes, the customer has already traded in its market. */
+    /**
+     * Encodes a bid below the ask price. The index selects the customer and the market. {@code trade()} uses the same
+     * mapping, so a bid with an index that it has used needs no new position or balance.
+     */
     NewOrderEncoder bid(final CommandEncoder command, final long index) {
         return order(command, customer(index), market(index % customers + index / customers))
                 .side(Side.BUY)
@@ -126,7 +130,7 @@ final class Population {
                 .quantity(LOT);
     }
 
-    /** The market that a customer would reach last, and so has never traded in. */
+    /** Returns a market in which the customer has not traded: the last one in that customer's cycle. */
     int untradedMarket(final long index) {
         return market(index % customers + size.markets() - 1);
     }

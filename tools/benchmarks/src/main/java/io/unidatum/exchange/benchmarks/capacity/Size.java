@@ -12,12 +12,12 @@ import io.unidatum.exchange.protocol.Resource;
 record Size(String name, Capacity limits, int markets, int webSockets) {
     private static final long HEADROOM = 1000;
 
-    /** The default limits of the small JVM profile. */
+    /** Returns a size with the default limits of the small JVM profile. */
     static Size small(final Capacity defaults, final int webSockets) {
         return new Size("small", defaults, 50, webSockets);
     }
 
-    /** A production exchange, or the given fraction of one. */
+    /** Returns the size of a production exchange, scaled down by {@code divisor}. */
     static Size large(final String name, final Settings settings, final int divisor) {
         final long accounts = settings.number("ACCOUNTS", 1_000_000, 100_000) / divisor;
         final long orders = settings.number("ORDERS", 2_000_000, 100_000) / divisor;
@@ -38,7 +38,10 @@ record Size(String name, Capacity limits, int markets, int webSockets) {
                 settings.count("WEBSOCKETS", 10_000, 100) / divisor);
     }
 
-    /** The usage that filling aims for. The rest is left for the traders who observe the later steps. */
+    /**
+     * Returns the usage up to which a resource is filled. The remaining capacity is left for the orders that probe the
+     * exchange during later steps.
+     */
     long filled(final Resource resource) {
         return limits.get(resource) - Math.min(HEADROOM, limits.reserve(resource) / 2);
     }

@@ -82,7 +82,8 @@ public final class Benchmarks implements TaskCatalogue {
                         CACHE_MIB  size of the history cache; default: 256
                         """,
                         ViewProgram.class,
-                        // References take 8 bytes, as under ZGC, but this collector reports the live heap exactly.
+                        // Disable compressed references to match ZGC's object sizes, but use the serial collector,
+                        // which reports the live heap exactly.
                         "-Xms3g -Xmx3g -Xmn256m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:-UseCompressedOops"),
                 forked(
                         "cluster",

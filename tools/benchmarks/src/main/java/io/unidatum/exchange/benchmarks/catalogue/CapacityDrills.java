@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.task.Task;
 import io.unidatum.exchange.runtime.task.TaskCatalogue;
 import java.util.List;
 
-/** The catalogue of drills that test the exchange at size. */
+/** The catalogue of drills that test the exchange at its capacity limits. */
 public final class CapacityDrills implements TaskCatalogue {
     @Override
     public String kind() {

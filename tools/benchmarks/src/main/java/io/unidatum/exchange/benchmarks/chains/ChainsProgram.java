@@ -77,8 +77,8 @@ public final class ChainsProgram {
     }
 
     /**
-     * Follows a growing chain and returns the height scanned. Lag is sampled at its peak, just before a step's blocks
-     * count as scanned.
+     * Scans a growing chain and returns the height reached. The lag is sampled just before each step's blocks are
+     * counted as scanned, which is when it is highest.
      */
     private long keepUp(final ScannedNetwork reader, final ScriptedNode node) throws Exception {
         final long beganNs = System.nanoTime();

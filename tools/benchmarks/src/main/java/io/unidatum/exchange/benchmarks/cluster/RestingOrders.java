@@ -30,7 +30,10 @@ final class RestingOrders {
     private static final long LOWEST_PRICE = 10 * Decimal8.ONE;
     private static final long FUNDS = 100_000_000 * Decimal8.ONE;
 
-    /** Short, so that the requests of the fill have expired by the end of the warm-up. */
+    /**
+     * The validity period of the orders that fill the book. It is short so that their request ids have expired by the
+     * end of the warm-up.
+     */
     private static final long FILL_VALID_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long VALID_NS = TimeUnit.SECONDS.toNanos(28);

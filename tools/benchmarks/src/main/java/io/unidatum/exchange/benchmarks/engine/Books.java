@@ -32,7 +32,7 @@ final class Books {
         }
     }
 
-    /** Bids of an instrument are book 2i, asks 2i + 1. */
+    /** Returns the index of one side's book: 2i for the bids of instrument i, and 2i + 1 for its asks. */
     static int book(final int instrument, final boolean buy) {
         return 2 * instrument + (buy ? 0 : 1);
     }
@@ -41,7 +41,10 @@ final class Books {
         return count;
     }
 
-    /** Best price of a book: -1 if there are no bids, the number of ticks if there are no asks. */
+    /**
+     * Returns the best price of a book. An empty bid book returns -1, and an empty ask book returns the number of
+     * ticks.
+     */
     int best(final int book) {
         return best[book];
     }

@@ -86,7 +86,7 @@ public final class OrderCycle {
         return buffer;
     }
 
-    /** The offset in the buffer at which a command begins, and so where the one before ends. */
+    /** Returns the buffer offset at which a command starts, which is also the end of the previous command. */
     public int offset(final int index) {
         return offsets[index];
     }

@@ -120,7 +120,10 @@ final class Twin {
         }
     }
 
-    /** The index, from 0, of one of the two instruments that an account trades; they are spread evenly. */
+    /**
+     * Returns the zero-based index of an account's first or second instrument. Accounts are spread evenly over the
+     * instruments.
+     */
     static int instrumentOf(final Shape shape, final int account, final int which) {
         return (int) ((account + which * (1 + (long) account / shape.instruments() * 7L)) % shape.instruments());
     }

@@ -1,6 +1,6 @@
 /**
- * The whole state machine under a generated flow of commands: decoding, idempotency, accounts, holds, matching, fees,
- * the journal frames.
+ * Benchmarks the whole state machine with a generated flow of commands. This covers decoding, idempotency, accounts,
+ * holds, matching, fees and journal encoding.
  *
  * <p>Start with {@link io.unidatum.exchange.benchmarks.engine.EngineProgram}.
  */

@@ -96,7 +96,8 @@ public final class PathProgram {
         final RunningExchange exchange = cleanup.add(new RunningExchange(
                 Path.of(System.getenv("EXCHANGE_HOME"), "bin", "exchange"), folder.resolve("data"), own));
         exchange.start();
-        // Batches outrun the default limit. With few orders and accounts, the heaps have room for this one.
+        // Batched orders would exceed the default limit on remembered requests. The heaps have room for a higher limit,
+        // because the benchmark has few open orders and accounts.
         exchange.run(0, "admin", "capacity", "--requests=1500000", "--force");
         final Map<String, Long> pids = new HashMap<>(exchange.processes().all());
         pids.put(LOAD, ProcessHandle.current().pid());

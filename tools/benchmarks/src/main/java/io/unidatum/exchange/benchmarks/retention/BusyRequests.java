@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
-/** Runs the gateway's queries for pages of 100 rows of the busy account. Stateless. */
+/** Runs the gateway's history queries for the busy account, with a page size of 100 rows. Stateless. */
 final class BusyRequests {
     private static final int REPETITIONS = 9;
     private static final Span NEWEST = Span.newest(100);

@@ -26,7 +26,10 @@ final class DiskWatch implements AutoCloseable {
         thread.scheduleWithFixedDelay(this::check, 0, 1, TimeUnit.SECONDS);
     }
 
-    /** Ends the process unless a folder has room for this many bytes and the reserve. Shutdown hooks clean up. */
+    /**
+     * Exits the process unless the folder's disk has {@code bytes} free in addition to {@code RESERVE}. Shutdown hooks
+     * do the cleanup.
+     */
     static void require(final Path folder, final long bytes) {
         final long free = folder.toFile().getUsableSpace();
         if (free < bytes + RESERVE) {

@@ -8,20 +8,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** The figures of one size, and how each may grow when the ledger is ten times as large. */
+/**
+ * The measurements for one ledger size, with limits on how much each may grow when the ledger is ten times as large.
+ */
 final class Measurements {
     private final String size;
     private final Map<String, Figure> figures = new LinkedHashMap<>();
 
     /**
-     * A kind of figure. Times may grow three times as much as their job, because the larger ledger may not fit in
-     * memory. Differences below the floor are noise.
+     * A kind of measurement, with its unit, its allowed growth factor and an absolute allowance for noise. The factor
+     * for a duration is three times the growth of the work, because the larger ledger may not fit in memory.
      */
     enum Kind {
         SPACE("GB", 12, 0.01),
-        /** The duration of a job that is ten times as large. */
+        /** The duration of a job whose work is proportional to the size of the ledger. */
         PROPORTIONAL_TIME("s", 30, 1),
-        /** The duration of a job that has the same size. */
+        /** The duration of a job whose work does not depend on the size of the ledger. */
         CONSTANT_TIME("s", 3, 1),
         REQUEST_TIME("ms", 3, 20),
         REQUEST_ROWS("rows", 2, 500);
@@ -43,7 +45,7 @@ final class Measurements {
         this.size = size;
     }
 
-    /** Prints a figure that the verdict does not consider. */
+    /** Prints a figure for information only; it cannot fail the benchmark. */
     void print(final String name, final double value, final String unit) {
         Figures.print("retention." + size + "." + name, value, unit);
     }
@@ -60,7 +62,7 @@ final class Measurements {
         return result;
     }
 
-    /** Describes the figures that have grown faster than their job. */
+    /** Describes each measurement that has grown more than allowed, compared with a ledger of a tenth of the size. */
     List<String> excessOver(final Measurements tenth) {
         final List<String> excess = new ArrayList<>();
         figures.forEach((name, figure) -> {

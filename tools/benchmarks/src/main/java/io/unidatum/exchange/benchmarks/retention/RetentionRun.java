@@ -23,7 +23,10 @@ record RetentionRun(DataSource source, DataSource pool, Path archiveFolder, Meas
               + (SELECT sum(hash_record(r)) FROM trades_2024_02_01 r)
               + (SELECT sum(hash_record(r)) FROM orders_2024_02_01 r)""";
 
-    /** A second full reconciliation takes minutes at full size, so it is optional. */
+    /**
+     * Runs all measurements. {@code repeatsFullRun} adds a second full reconciliation after archiving, which takes
+     * minutes on the largest ledger.
+     */
     void run(final long trades, final long accounts, final boolean repeatsFullRun) throws Exception {
         final long startNs = System.nanoTime();
         final GeneratedLedger ledger = new GeneratedLedger(source, accounts).addMonths(MONTHS, trades / MONTHS);
@@ -38,7 +41,8 @@ record RetentionRun(DataSource source, DataSource pool, Path archiveFolder, Meas
         reconcile("reconcile_quick", false);
         ledger.markReconciled();
         archiveAndRestore();
-        // One month is still archived, and another is both restored and part of the opening balances.
+        // At this point one month is still archived. A second month has been restored, but is also included in the
+        // opening balances.
         reconcile("reconcile_quick_after_archive", false);
         if (repeatsFullRun) {
             reconcile("reconcile_full_after_archive", true);

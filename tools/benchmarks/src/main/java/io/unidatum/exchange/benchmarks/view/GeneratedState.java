@@ -37,8 +37,8 @@ final class GeneratedState {
     private final int levels;
 
     /**
-     * Starts an image in which orders are spread evenly over the accounts, and over so many price levels in each
-     * market.
+     * Starts loading a state image. Its orders will be spread evenly over the accounts and over {@code levels} price
+     * levels per market.
      */
     GeneratedState(final ExchangeView view, final int accounts, final int levels) {
         this.view = view;
@@ -102,7 +102,7 @@ final class GeneratedState {
                 .place(OrderPlace.BOOK));
     }
 
-    /** Cancels the first orders in one command. */
+    /** Applies the events of one mass cancel that removes the given number of orders, starting with the oldest. */
     void cancel(final int orders) {
         final OrderCancelledEncoder event = new OrderCancelledEncoder().wrap(buffer, 0);
         event.side(Side.BUY)

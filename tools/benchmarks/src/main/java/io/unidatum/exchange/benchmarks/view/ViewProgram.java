@@ -30,7 +30,7 @@ public final class ViewProgram {
 
         final ExchangeView view = new ExchangeView(settings.number("CACHE_MIB", 256, 0) * MIB);
         final GeneratedState state = new GeneratedState(view, accounts, settings.count("LEVELS", 1_000, 1));
-        // A gateway indexes the keys a second time, for its event loops.
+        // Include the second index of API keys that a gateway keeps for its event loops.
         final ShardedMap<ApiKeyView> directory = new ShardedMap<>();
         final ViewProgram heap = new ViewProgram();
         heap.measureEach("view.idle_account", accounts, state::addAccount);

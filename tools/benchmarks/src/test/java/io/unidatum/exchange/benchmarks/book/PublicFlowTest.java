@@ -29,7 +29,7 @@ class PublicFlowTest {
         assertThat(adapter.bestPrice(true)).isEqualTo(Long.MAX_VALUE);
         assertThat(adapter.play(2)).isEqualTo(3);
 
-        // The layout that the adapter's C code reads.
+        // The adapter's C code depends on this exact layout.
         assertThat(Arrays.copyOf(adapter.reports(), 12))
                 .containsExactly(0x5_0000_0008L, 7, 100, 0, 0x2_0000_0010L, 8, 101, 0, 0x2_0000_0011L, 8, 100, 7);
         assertThat(adapter.bestPrice(true)).isEqualTo(100);

@@ -45,9 +45,10 @@ final class QuoteLadder {
         mid = initialMid;
     }
 
-    /** Takes one step of the walk, and resizes one level. */
+    /** Advances the mid price by one step of the random walk, and changes the quantity of one level. */
     void move(final JsonNode ticker) {
-        // A user's order may have swept one side and now rest beyond it. Following it keeps the book two-sided.
+        // A user's order may have consumed all quotes on one side and be resting beyond them. Move the mid price to
+        // that order, so that the book keeps both bids and asks.
         if (ticker.path("bid").isTextual()) {
             mid = Math.max(mid, Decimal8.parse(ticker.path("bid").asText()) / instrument.step());
         }
@@ -64,8 +65,8 @@ final class QuoteLadder {
     }
 
     /**
-     * Builds the maker's mass quote. The engine accepts all of its levels or none, so each side ends where its budget
-     * does. Budgets have 8 decimals.
+     * Builds the maker's mass quote. The engine accepts either all levels or none, so each side includes only the
+     * levels that its budget covers. Budgets have 8 decimals.
      */
     ObjectNode massQuote(final long baseBudget, final long quoteBudget) {
         final ObjectNode body = JsonNodeFactory.instance.objectNode();

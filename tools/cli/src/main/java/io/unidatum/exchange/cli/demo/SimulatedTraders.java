@@ -11,7 +11,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Keeps the markets of a development exchange moving, from a background thread, until it is closed. Thread safe. */
+/**
+ * Trades continuously in the markets of a development exchange, on a background thread, until it is closed. Thread
+ * safe.
+ */
 public final class SimulatedTraders implements AutoCloseable {
     /** The test account that quotes both sides of every market. */
     public static final long MAKER = 1052;
@@ -76,7 +79,7 @@ public final class SimulatedTraders implements AutoCloseable {
         try {
             tradeUntilClosed(gateways).call(new RestRequest("DELETE", "/api/v1/orders?all=true", MAKER, null, null));
         } catch (final UserError ex) {
-            // The gateway has already stopped, which leaves the quotes to the dead-man timer.
+            // The gateway has already stopped. The dead-man timer will cancel the quotes.
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
         } finally {
@@ -84,7 +87,7 @@ public final class SimulatedTraders implements AutoCloseable {
         }
     }
 
-    /** Returns the gateway that is in use at the end. */
+    /** Trades until this object is closed, and returns the client of the gateway that was last in use. */
     private RestClient tradeUntilClosed(final List<RestClient> gateways) throws InterruptedException {
         final TradingRounds rounds = new TradingRounds(new Random(), events);
         int gateway = 0;

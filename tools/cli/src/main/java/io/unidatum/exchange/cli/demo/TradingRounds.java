@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * the two accounts' holdings, so neither drifts towards zero. Not thread safe.
  */
 final class TradingRounds {
-    /** Limits the load on an exchange with many markets, which then take turns. */
+    /** Limits the load on an exchange with many markets. Successive rounds cycle through the markets. */
     private static final int MAX_MARKETS_PER_ROUND = 8;
 
     private static final int TRADE_PERCENT = 30;
@@ -47,14 +47,15 @@ final class TradingRounds {
      * @throws UserError if the exchange is unavailable.
      */
     void play(final RestClient rest) {
-        // If this process is killed, the quotes must not stay in a book that is no longer labelled as simulated.
+        // Renew the dead-man timer. If this process is killed, its quotes must not remain in a book that is no longer
+        // labelled as simulated.
         final ObjectNode timer = JsonNodeFactory.instance.objectNode().put("timeout_ms", DEAD_MAN_TIMEOUT_MS);
         send(rest, new RestRequest("POST", "/api/v1/account/cancel-all-after", SimulatedTraders.MAKER, timer, null));
 
         final JsonNode markets = rest.get("/api/v1/market/symbols", 0).path("symbols");
         final Map<String, Long> makerFunds = balances(rest, SimulatedTraders.MAKER);
         final Map<String, Long> takerFunds = balances(rest, SimulatedTraders.TAKER);
-        // Each market may use one share of an asset; the extra share covers fees.
+        // Divide each balance equally among the markets, and keep one extra share for fees.
         final int shares = markets.size() + 1;
         for (int i = 0; i < Math.min(MAX_MARKETS_PER_ROUND, markets.size()); i++) {
             final JsonNode market = markets.get((int) (turn++ % markets.size()));

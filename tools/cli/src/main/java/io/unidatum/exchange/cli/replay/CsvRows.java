@@ -14,10 +14,10 @@ import org.apache.commons.csv.CSVRecord;
 
 /** Rows of a CSV file of whole numbers, with errors that name the file and the line. Not thread safe. */
 final class CsvRows implements AutoCloseable {
-    /** Units of 10<sup>-8</sup> in a LOBSTER price step of 1/10,000. */
+    /** Converts a LOBSTER price, in units of 1/10,000 dollar, to units of 10<sup>-8</sup>. */
     static final long UNITS_PER_PRICE_STEP = 10_000;
 
-    /** Largest price, in LOBSTER's steps. */
+    /** The maximum price, in LOBSTER's units of 1/10,000 dollar. */
     static final long MAX_PRICE = 9_000_000_000L;
 
     private final Path file;

@@ -18,7 +18,7 @@ final class LobsterBook implements AutoCloseable {
     private final CsvRows rows;
     private final long sizeUnit;
 
-    /** Opens a file; the unit is the quantity of one share, with 8 decimals. */
+    /** Opens a file. {@code sizeUnit} is the order quantity that represents one share, with 8 decimals. */
     LobsterBook(final Path file, final long sizeUnit) throws IOException {
         rows = new CsvRows(file);
         this.sizeUnit = sizeUnit;

@@ -46,7 +46,7 @@ final class LobsterMessages implements AutoCloseable {
         if (direction != 1 && direction != -1) {
             throw rows.error(record, "direction is not 1 or -1: " + direction);
         }
-        // Halts carry no size and a price of -1, 0 or 1.
+        // Validate only messages that change the book. A trading halt has no size, and a price of -1, 0 or 1.
         final boolean acts = type <= LobsterMessage.EXECUTION;
         if (acts && size <= 0) {
             throw rows.error(record, "size is not positive: " + size);

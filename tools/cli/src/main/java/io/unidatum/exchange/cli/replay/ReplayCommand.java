@@ -133,7 +133,7 @@ public final class ReplayCommand extends BaseCommand implements UsesRunningSetti
                 return new ReplayOptions(file, bookFile, symbol, unit, window, effectiveRate);
             }
         } catch (final NumberFormatException | ArithmeticException ex) {
-            // Reported below.
+            // Fall through to the error below.
         }
         throw new UserError("--size-unit is not a positive number of at most 8 decimals: " + sizeUnit);
     }

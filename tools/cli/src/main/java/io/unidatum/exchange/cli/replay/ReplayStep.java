@@ -5,10 +5,10 @@ import io.unidatum.exchange.cli.rest.RestRequest;
 /**
  * The exchange request for one recorded message.
  *
- * @param request to send, null for {@link Kind#NONE}.
- * @param order concerned, null for {@link Kind#NONE} and {@link Kind#TAKE}.
- * @param quantity of the order before a {@link Kind#REDUCE} or {@link Kind#CANCEL}.
- * @param newQuantity of the order after a {@link Kind#REDUCE}.
+ * @param request the request to send; null for {@link Kind#NONE}.
+ * @param order the affected order; null for {@link Kind#NONE} and {@link Kind#TAKE}.
+ * @param quantity the order's quantity before a {@link Kind#REDUCE} or {@link Kind#CANCEL}.
+ * @param newQuantity the order's quantity after a {@link Kind#REDUCE}.
  */
 record ReplayStep(Kind kind, RestRequest request, ReplayOrder order, long quantity, long newQuantity) {
     static final ReplayStep NOTHING = new ReplayStep(Kind.NONE, null, null, 0, 0);

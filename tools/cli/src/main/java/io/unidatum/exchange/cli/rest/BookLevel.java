@@ -4,7 +4,7 @@ import io.unidatum.exchange.protocol.Decimal8;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A price level, with 8 decimals; price and quantity are 0 if there is none. */
+/** A price level. Price and quantity have 8 decimals; both are 0 in {@code NONE}, which represents an empty side. */
 public record BookLevel(long price, long quantity) {
     public static final BookLevel NONE = new BookLevel(0, 0);
 

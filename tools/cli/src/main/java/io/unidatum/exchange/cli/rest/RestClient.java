@@ -122,7 +122,10 @@ public final class RestClient implements AutoCloseable {
         return options;
     }
 
-    /** Must run on the event loop, so that the body handler is attached before any data arrives and is lost. */
+    /**
+     * Sends the request and reads its response. This must run on the event loop; otherwise data could arrive, and be
+     * lost, before the body handler is attached.
+     */
     static Future<RestResponse> exchange(final HttpClientRequest open, final RestRequest request) {
         final Future<HttpClientResponse> sent =
                 request.body() == null ? open.send() : open.send(request.body().toString());

@@ -17,7 +17,7 @@ public record RestRequest(String method, String path, long account, JsonNode bod
         return new RestRequest("GET", path, account, null, null);
     }
 
-    /** Escapes a value for a query. */
+    /** URL-encodes the value of a query parameter. */
     public static String escape(final String value) {
         return URLEncoder.encode(value, StandardCharsets.UTF_8);
     }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.rest;
 
-/** The best level of both sides; {@link BookLevel#NONE} for an empty one. */
+/** The best bid and the best ask. An empty side is represented by {@link BookLevel#NONE}. */
 public record TopOfBook(BookLevel bid, BookLevel ask) {
     @Override
     public String toString() {

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Tells the user of {@code run}, who does not see the processes' logs, that load could exhaust a heap. */
+/**
+ * Builds console warnings for processes whose heap could be exhausted under load. The user of {@code run} does not see
+ * the processes' logs.
+ */
 final class CapacityWarnings {
     private CapacityWarnings() {}
 

@@ -34,7 +34,8 @@ record LocalEthereum(Path program, Path folder, String host, int port) {
      */
     static Optional<LocalEthereum> find(
             final EthereumSettings settings, final Path folder, final String host, final int port) {
-        // Do not add a node to an exchange created without one: its ETH and USD are booked manually.
+        // Do not add an Ethereum node to an exchange that was created without one, because that exchange's ETH and USD
+        // balances are booked manually.
         if (settings.program == null && !Files.exists(folder) && Files.exists(folder.resolveSibling("node-0"))) {
             return Optional.empty();
         }

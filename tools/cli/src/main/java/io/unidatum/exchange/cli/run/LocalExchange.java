@@ -62,7 +62,7 @@ final class LocalExchange {
         this.given = given;
         this.folder = folder;
         this.host = options.network.connectHost();
-        // Fall back to a free port, so that scripts that run several exchanges need not set this one.
+        // Fall back to a free port, so that scripts that run several exchanges need not set ACCOUNTS_PORT.
         this.accountsPort = port("ACCOUNTS_PORT", options.accounts.get().port);
         // Anyone can mint funds on the development node, so it is used only with test accounts.
         this.ethereum = given.isGiven("NETWORKS_FILE") || !testAccounts()

@@ -35,7 +35,10 @@ import picocli.CommandLine.Mixin;
 public final class RunCommand extends BaseCommand implements ReportsSettings {
     private static final Duration TRADING_INTERVAL = Duration.ofSeconds(1);
 
-    /** Kept short because the supervisor, which is stopped next, still restarts processes in the meantime. */
+    /**
+     * The time allowed for the simulated traders to stop. It is short because the supervisor is stopped afterwards, and
+     * keeps restarting processes until then.
+     */
     private static final Duration TRADING_STOP_TIMEOUT = Duration.ofSeconds(1);
 
     @Mixin
@@ -148,7 +151,7 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         final Map<String, String> settings = new HashMap<>(exchange.settings());
         settings.put("CLUSTER_MEMBER_ID", "0");
         if (exchange.ethereum().isPresent()) {
-            // This file is written once the development node runs.
+            // The networks file cannot be validated yet, because it is written after the development node has started.
             settings.remove("NETWORKS_FILE");
         }
         for (final String process : processes) {

@@ -6,8 +6,8 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The time at which {@code run} gives up starting. A large exchange may replay its log for longer than any fixed
- * timeout, so the timeout begins again whenever the start makes progress. Thread safe.
+ * The deadline after which {@code run} abandons start-up. A large exchange may replay its log for longer than any fixed
+ * timeout, so the timeout is reset whenever start-up makes progress. Thread safe.
  */
 final class StartDeadline {
     private static final long SAMPLE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);

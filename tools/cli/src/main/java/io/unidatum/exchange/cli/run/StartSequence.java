@@ -175,8 +175,8 @@ final class StartSequence {
     }
 
     /**
-     * Waits until the exchange is healthy. After a timeout, accepting orders is enough, because a DeCoin node can be
-     * down for days.
+     * Waits until the exchange is healthy. After a timeout, it prints a warning and continues if the exchange at least
+     * accepts orders, because a DeCoin node can be down for days.
      */
     private void awaitHealthy() throws InterruptedException {
         final long healthyByNs = System.nanoTime() + HEALTHY_TIMEOUT_NS;
@@ -193,7 +193,10 @@ final class StartSequence {
         }
     }
 
-    /** All instances of a process have the same heap, so the first stands for the others. */
+    /**
+     * Prints capacity warnings. All instances of a journal reader have the same heap size, so only the first is
+     * queried.
+     */
     private void warnOfCapacity() {
         final List<ProcessReport> readers = List.of(
                 ProcessReport.fetch(ProcessNames.GATEWAY, exchange.gatewayStatus(0)),

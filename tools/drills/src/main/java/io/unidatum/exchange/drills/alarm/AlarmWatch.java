@@ -20,7 +20,7 @@ public final class AlarmWatch {
     private static final Duration MAX_FOR_DURATION = Duration.ofMinutes(15);
 
     private static final Duration RESOLVE_TIMEOUT = Duration.ofMinutes(4);
-    /** This exceeds the five-minute lookback window of some rules. */
+    /** The maximum wait for lingering alerts to resolve. It exceeds the five-minute lookback window of some rules. */
     private static final Duration LINGER_TIMEOUT = Duration.ofMinutes(8);
 
     private static final Duration HEALTHY = Duration.ofMinutes(2);

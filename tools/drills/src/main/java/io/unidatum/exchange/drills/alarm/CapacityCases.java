@@ -34,7 +34,10 @@ final class CapacityCases {
                 .follow("raise its setting and restart the gateway", target -> restart(target, Map.of(WEBSOCKETS, "")));
     }
 
-    /** With hardly any old generation, every collection is a full one, yet the gateway does not run out of memory. */
+    /**
+     * Gives the gateway a tiny old generation, so that every collection is a full one but it does not run out of
+     * memory.
+     */
     static AlarmCase starvedGateway() {
         return AlarmCase.when(
                         "the gateway's live objects overflow a small heap's old generation",
@@ -50,7 +53,7 @@ final class CapacityCases {
                 });
     }
 
-    /** The socket stays open until the gateway restarts. */
+    /** Limits the gateway to one WebSocket and opens one, which stays open until the gateway restarts. */
     private static void fillWebSockets(final AlarmTestExchange target) {
         restart(target, Map.of(WEBSOCKETS, "1"));
         final RunningExchange exchange = target.exchange();

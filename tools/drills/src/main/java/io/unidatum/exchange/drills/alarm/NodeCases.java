@@ -19,7 +19,10 @@ import java.util.stream.IntStream;
 /** Alert cases for node outages, corruption, brief pauses, clock skew and misbehaving cluster clients. */
 final class NodeCases {
     private static final Duration WRONG_BY = Duration.ofSeconds(10);
-    /** Together with the exchange's own sessions, this is above 180 but below the limit of 200. */
+    /**
+     * The number of extra sessions to open. With the exchange's own sessions, the total exceeds the alert threshold of
+     * 180 but stays below the limit of 200.
+     */
     private static final int MANY_SESSIONS = 184;
 
     /** This pause is longer than the heartbeat timeout but shorter than the scrape timeout. */

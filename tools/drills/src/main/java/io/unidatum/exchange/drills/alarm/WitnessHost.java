@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** Runs a newly installed witness that no site reaches. */
+/** Runs a newly installed witness to which no site connects. */
 final class WitnessHost implements Fault {
     private final RunningExchange exchange;
     private final Path folder;

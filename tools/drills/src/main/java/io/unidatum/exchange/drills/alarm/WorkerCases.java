@@ -11,7 +11,10 @@ final class WorkerCases {
     private static final String WORKER = "withdrawal-checks";
     private static final String STATE_MACHINE = "exchange";
 
-    /** This exceeds the alert's threshold, its {@code for} duration and a scrape interval together. */
+    /**
+     * The length of a stall. It exceeds the sum of the alert's threshold, its {@code for} duration and one scrape
+     * interval.
+     */
     private static final Duration STALL = Duration.ofSeconds(12);
 
     private static final Duration BETWEEN_STALLS = Duration.ofSeconds(1);
@@ -31,7 +34,10 @@ final class WorkerCases {
                 .follow("restart the process", debugger::restart);
     }
 
-    /** The thread runs now and then, because a snapshot's pause is reported only when it has ended. */
+    /**
+     * Stalls a follower's state machine thread repeatedly. The thread is resumed between stalls, because a snapshot's
+     * pause is reported only after it has ended.
+     */
     static AlarmCase stalledStateMachine() {
         final WorkerCases debugger = new WorkerCases();
         return AlarmCase.when(

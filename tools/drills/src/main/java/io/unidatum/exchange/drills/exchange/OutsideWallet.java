@@ -19,7 +19,9 @@ import org.bouncycastle.crypto.signers.PlainDSAEncoding;
 final class OutsideWallet {
     private static final ECDomainParameters CURVE = new ECDomainParameters(CustomNamedCurves.getByName("secp256k1"));
 
-    /** The node's canonical JSON. A request calls the last member {@code transaction_type}. */
+    /**
+     * The canonical JSON that is signed. In the request body, the {@code type} field is named {@code transaction_type}.
+     */
     private static final String SIGNED = """
             {"amount": %d, "metadata": {"fee": 0}, "nonce": 1, "recipient": "%s", "sender": "%s", "timestamp": %d, \
             "type": "standard"}""";
@@ -51,7 +53,7 @@ final class OutsideWallet {
                         .formatted(hex.formatHex(publicKey), hex.formatHex(signer.generateSignature())));
     }
 
-    /** The coordinates x and y, without the byte that names their encoding. */
+    /** Returns the public key's x and y coordinates, without the leading format byte. */
     private static byte[] publicKey(final BigInteger secret) {
         final byte[] point = CURVE.getG().multiply(secret).getEncoded(false);
         return Arrays.copyOfRange(point, 1, point.length);

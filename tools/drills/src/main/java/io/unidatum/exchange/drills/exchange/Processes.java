@@ -121,7 +121,7 @@ public final class Processes {
     /** Suspends a process with SIGSTOP, or resumes it with SIGCONT. */
     public void freeze(final long pid, final boolean frozen) {
         Unchecked.run(() -> {
-            // The shell has kill built in, whereas a minimal system lacks the program.
+            // Use the shell's built-in kill, because a minimal system may not have the executable.
             final Process signal =
                     new ProcessBuilder("sh", "-c", "kill " + (frozen ? "-STOP " : "-CONT ") + pid).start();
             if (signal.waitFor() != 0) {

@@ -11,8 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Stops a node, and flips a bit of its journal's first event. With a snapshot the node does not need that event to
- * start, so it finds the damage only once it runs. After kill -9 it would check that file at its start, and repair it.
+ * Stops a node gracefully and flips a bit in the first event of its journal. A node that starts from a snapshot does
+ * not read that event, so it detects the damage only while running. SIGKILL is not used, because the node would then
+ * check and repair the file during start-up.
  */
 public final class DamagedJournal extends Stop {
     private final Path archive;

@@ -14,17 +14,23 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Flips a bit of the last term in a stopped follower's {@code recording.log}, starts the follower, and restarts the
- * leader after more trading. If the follower believed its file, its short log would win that election, and the other
- * nodes would discard acknowledged orders.
+ * Flips a bit of the last term id in a stopped follower's {@code recording.log}, starts the follower, and restarts the
+ * leader after more trading. If the follower trusted the corrupt file, it would win that election despite its shorter
+ * log, and the other nodes would discard acknowledged orders.
  */
 public final class DamagedTerm implements Fault {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
-    /** Flipping one of these would raise the term by so little that the next elections could overtake it. */
+    /**
+     * The bits of the term id that are never flipped. They would raise it so little that the next elections could
+     * overtake it.
+     */
     private static final long LOW_BITS = 0b11;
 
-    /** Only the entries of Aeron's standby snapshots are longer, and the exchange takes none. */
+    /**
+     * The length of a {@code recording.log} entry in bytes. Entries for Aeron's standby snapshots are longer, but the
+     * exchange does not use them.
+     */
     private static final int ENTRY_LENGTH = 64;
 
     private final RunningExchange exchange;

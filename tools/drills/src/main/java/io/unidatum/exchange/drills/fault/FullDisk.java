@@ -18,9 +18,12 @@ import java.util.List;
  */
 public final class FullDisk implements Fault {
     private static final int BLOCK = 1 << 16;
-    /** This is shorter than the 10 s timeout after which Aeron's components detect a silent failure. */
+    /**
+     * The time within which the node must stop serving. It is shorter than the 10 s timeout after which Aeron's
+     * components detect a silent failure.
+     */
     private static final Duration AT_ONCE = Duration.ofSeconds(5);
-    /** The exit takes longer, because the process waits for Aeron's components to time out. */
+    /** The time within which the process must exit. It first waits for Aeron's components to time out. */
     private static final Duration ENDED = Duration.ofSeconds(30);
 
     private final RunningExchange exchange;

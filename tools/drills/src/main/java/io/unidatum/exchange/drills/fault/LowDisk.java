@@ -20,7 +20,7 @@ import java.util.concurrent.Callable;
  * space is freed. No node may exit.
  */
 public final class LowDisk implements Fault {
-    /** This is below the free space that Aeron requires by default to start a recording. */
+    /** The default free space to leave. It is less than Aeron requires by default to start a recording. */
     private static final int LEFT_MEGABYTES = 100;
     /** An account reserved for this fault's probe orders. */
     private static final long ACCOUNT = 1_099;

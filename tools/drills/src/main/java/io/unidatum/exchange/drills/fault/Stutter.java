@@ -29,7 +29,10 @@ public final class Stutter implements Fault {
         this(victim + " (" + role + ")", () -> freezer(exchange.processes(), victim), pause, runs);
     }
 
-    /** Creates the fault for any victim. {@code findFreezer} supplies the switch that suspends and resumes it. */
+    /**
+     * Creates the fault for an arbitrary target. {@code findFreezer} supplies a callback that suspends the target when
+     * passed true and resumes it when passed false.
+     */
     public Stutter(
             final String victim,
             final Supplier<Consumer<Boolean>> findFreezer,

@@ -66,7 +66,10 @@ public final class VolatileDisk implements AutoCloseable {
         return disk;
     }
 
-    /** Describes a missing prerequisite, if any. The FUSE program is not run, so a bug in it cannot cause a skip. */
+    /**
+     * Describes a missing prerequisite, if any. This does not run the FUSE program, so a bug in that program fails the
+     * drill instead of causing it to be skipped.
+     */
     public static Optional<String> unavailableReason() {
         if (!Files.exists(Path.of(FUSE_HEADERS, "fuse.h")) || !Files.isWritable(Path.of("/dev/fuse"))) {
             return Optional.of("a disk that loses power needs /dev/fuse and libfuse3-dev");

@@ -22,7 +22,10 @@ public sealed interface JournalEvent {
             long sequence, String requestId, long account, int assetId, long change, long available, long held)
             implements JournalEvent {}
 
-    /** A withdrawal ended. {@code left} is the amount that left the exchange; the house is account 2. */
+    /**
+     * A withdrawal ended. {@code left} is the amount that left the exchange, and the house fields refer to the
+     * exchange's own account 2.
+     */
     record WithdrawalEnded(
             long sequence,
             String requestId,

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Compares credits with the amounts that addresses actually received: the balance, plus what their own transactions
- * spent, minus gas funding. It uses neither traces nor the exchange's records. No reorg may occur while it is in use.
+ * Compares the ledger's credits with the amounts that deposit addresses actually received. The amount received is an
+ * address's balance, plus what its own transactions spent, minus the ether that the exchange sent it for gas. This
+ * calculation uses neither traces nor the exchange's records. No reorg may occur while the judge is in use.
  */
 public final class BalanceJudge {
     private static final String BALANCE_OF = "0x70a08231" + "0".repeat(24);
@@ -25,7 +26,10 @@ public final class BalanceJudge {
     private final Map<String, BigInteger> netOutflows = new HashMap<>();
     private long height;
 
-    /** Customers send from the node's own accounts, so ether from any other sender is the exchange's gas funding. */
+    /**
+     * Creates a judge that treats the node's prefunded accounts as the customers. Ether from any other sender counts as
+     * gas funding by the exchange.
+     */
     public BalanceJudge(final EthereumDevnet node) throws IOException {
         this.node = node;
         node.call("eth_accounts").forEach(account -> customers.add(key(account.asText(), null)));

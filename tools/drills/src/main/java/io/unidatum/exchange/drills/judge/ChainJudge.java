@@ -81,7 +81,10 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
         return wrong;
     }
 
-    /** A pause takes two reconciliations, so two more have to finish before its absence means anything. */
+    /**
+     * Returns a violation for each withdrawal pause. A pause is triggered only after two reconciliations, so this first
+     * waits for two more to finish.
+     */
     private List<String> pauses() throws SQLException {
         final Database database = new Database(exchange);
         final String since = "SELECT count(*) FROM reconciliation_runs WHERE problem IS NULL AND run_id > "

@@ -35,8 +35,8 @@ record JournalJudge(RunningExchange exchange, Duration timeout) {
     }
 
     /**
-     * Returns the current highest sequence once all members reach it. The target is fixed, as background events
-     * continue.
+     * Waits until all members reach the sequence that is highest at the time of the call, and returns it. The target
+     * must be fixed, because background events keep advancing the sequence.
      */
     private long awaitEverywhere() {
         final long sequence = lastSequences().reduce(0, Math::max);

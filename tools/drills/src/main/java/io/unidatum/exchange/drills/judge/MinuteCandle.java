@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.protocol.Decimal8;
 
 /**
- * Prices and volume of a minute, in units of 10<sup>-8</sup>.
+ * A one-minute candle. Prices and volume are in units of 10<sup>-8</sup>.
  *
- * @param open price of the first trade.
- * @param close price of the last trade.
+ * @param open the price of the first trade.
+ * @param close the price of the last trade.
  */
 public record MinuteCandle(long open, long high, long low, long close, long volume, long trades) {
     /** Reads a candle from a gateway's JSON. */

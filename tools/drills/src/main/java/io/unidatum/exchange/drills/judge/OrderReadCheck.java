@@ -40,7 +40,10 @@ final class OrderReadCheck {
                 .toList();
     }
 
-    /** Checks the reads that are due before the command with this sequence range is replayed. */
+    /**
+     * Checks the reads that must be compared with the current replay state. Call this before replaying each command,
+     * with that command's sequence range.
+     */
     void before(final long firstSequence, final long lastSequence) {
         while (nextAt < bySequence.size() && bySequence.get(nextAt).response().sequence() < firstSequence) {
             compare(bySequence.get(nextAt++));

@@ -40,7 +40,10 @@ final class ReadCheck {
                 .toList();
     }
 
-    /** Checks the reads that are due before the command with this sequence range is replayed. */
+    /**
+     * Checks the reads that must be compared with the current replay state. Call this before replaying each command,
+     * with that command's sequence range.
+     */
     void before(final long firstSequence, final long lastSequence) {
         while (nextAt < atSequence.size() && atSequence.get(nextAt).response().sequence() < lastSequence) {
             final Operation read = atSequence.get(nextAt++);

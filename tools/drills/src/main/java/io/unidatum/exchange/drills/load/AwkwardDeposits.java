@@ -14,7 +14,7 @@ import java.util.function.LongFunction;
 
 /** Sends deposits through random contracts and in non-standard tokens. None may cause the exchange a loss. */
 public final class AwkwardDeposits {
-    /** The first account reserved for these deposits; it and later accounts get no ordinary ones. */
+    /** The first of the accounts that are reserved for these deposits and receive no ordinary ones. */
     public static final int FIRST_ACCOUNT = 1061;
 
     public static final int LAST_ACCOUNT = 1100;
@@ -85,7 +85,7 @@ public final class AwkwardDeposits {
         return targets;
     }
 
-    /** Runs a contract of each generator, and deposits one of the tokens. */
+    /** Runs one random contract from each generator, and deposits the next non-standard token. */
     public void send() throws IOException {
         for (final RandomContracts generator : generators) {
             generator.send(node);

@@ -6,7 +6,7 @@ import java.math.BigInteger;
 /**
  * A deposit address to which a drill sends an asset.
  *
- * @param contract of a token with 6 decimals; null for ether.
+ * @param contract the address of the token contract, or null for ether. The token must have 6 decimals.
  */
 public record DepositTarget(long account, String address, String asset, String contract, Credit credit) {
     /** The part of the received amount that must be credited. */

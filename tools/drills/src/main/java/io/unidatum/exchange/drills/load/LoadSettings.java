@@ -21,7 +21,7 @@ public record LoadSettings(
     /** First of the test accounts that {@code exchange run} sets up. */
     public static final int FIRST_TEST_ACCOUNT = 1001;
 
-    /** Stands for a rate that the load chooses when it starts, by measuring what the machine sustains. */
+    /** A special rate value that makes the load measure, at start-up, which rate the machine can sustain. */
     public static final int MEASURED_RATE = 0;
 
     /**

@@ -118,7 +118,7 @@ public final class RacingLoad implements AutoCloseable {
         return settings.at(rate);
     }
 
-    /** Describes a load that has started, with the settings that repeat it. */
+    /** Describes the running load, including the seed and rate needed to repeat it. */
     public String description() {
         return "load: " + settings() + ", SEED=" + settings.seed() + " RATE=" + rate + " (" + reasonForRate + ")";
     }
@@ -142,7 +142,7 @@ public final class RacingLoad implements AutoCloseable {
     private RateSearch.Sample sampleAt(final int trialRate) {
         final OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         rate = trialRate;
-        // Each call reports the load since the previous one.
+        // Start a new measurement interval: getCpuLoad() reports the CPU load since its previous call.
         system.getCpuLoad();
         final long startNs = System.nanoTime();
         final long before = counts.answered();

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Generates EVM programs that pay deposit addresses through nested calls, and take some of it back by reverting. They
- * create the contracts that they call. The same seed gives the same programs.
+ * Generates EVM programs that pay deposit addresses through nested calls, some of which revert. Each program creates
+ * the contracts that it calls. The same seed produces the same programs.
  */
 public final class RandomContracts {
     /** Every amount is a multiple of this, which is above the minimum deposit. */
@@ -53,7 +53,10 @@ public final class RandomContracts {
     private final boolean selfDestructs;
     private final List<String> installed = new ArrayList<>();
 
-    /** Pays the targets, with or without SELFDESTRUCT, which some tracers report wrongly. */
+    /**
+     * Creates a generator of programs that pay the target addresses. {@code selfDestructs} allows them to use
+     * SELFDESTRUCT, which some tracers report incorrectly.
+     */
     public RandomContracts(final long seed, final List<String> targets, final boolean selfDestructs) {
         random = new Random(seed);
         this.targets = targets;

@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Raises a load step by step to find the highest rate that leaves processor time for a process to restart. Peak
- * throughput would be a poor guide: the exchange batches its work, so it fills the processors long before its peak.
+ * Raises the request rate step by step to find the highest one that leaves enough CPU time for a process to restart.
+ * Peak throughput would be a poor guide, because the exchange batches its work and saturates the CPUs long before it
+ * reaches that peak.
  */
 final class RateSearch {
     /**
-     * The candidate rates per second. The lowest is used even without headroom, as a slower drill would prove little.
+     * The candidate rates in requests per second. The lowest is used even if it leaves no spare CPU time, because a
+     * slower drill would prove little.
      */
     private static final List<Integer> RATES = List.of(50, 75, 110, 170, 250, 400, 700, 1_100);
 
@@ -18,14 +20,14 @@ final class RateSearch {
     private static final int GOOD_SECONDS = 2;
     private static final int MAX_SECONDS_PER_STEP = 5;
 
-    /** The first step also waits for the JIT compilers of the newly started processes. */
+    /** The first step may take longer, because the newly started processes are still being JIT-compiled. */
     private static final int MAX_SECONDS_OF_FIRST_STEP = 15;
 
     /**
      * The measurements of one second.
      *
-     * @param answered requests a second that received their last response.
-     * @param processorLoad of the whole machine, from 0 to 1; negative if unknown.
+     * @param answered the number of requests per second that received their final response.
+     * @param processorLoad the CPU load of the whole machine, from 0 to 1; negative if unknown.
      */
     record Sample(double answered, double processorLoad) {
         boolean sustains(final int rate) {

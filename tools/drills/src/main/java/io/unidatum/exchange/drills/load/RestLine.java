@@ -24,7 +24,7 @@ final class RestLine implements Line {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     /** The retry window. Ids are remembered for 25 s of cluster time, which also passes while there is no leader. */
     private static final long RETRY_WINDOW_NS = TimeUnit.SECONDS.toNanos(16);
-    /** This exceeds the gateway's own response deadline of 8 s. */
+    /** The request timeout, which exceeds the gateway's own response deadline of 8 s. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);

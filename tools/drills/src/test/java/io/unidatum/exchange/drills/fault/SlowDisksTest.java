@@ -31,7 +31,7 @@ class SlowDisksTest {
 
         assertThat(writingMs(disks, "position")).isGreaterThanOrEqualTo(400);
 
-        // An append that was delayed would not finish before the test gives up.
+        // Appends must not be delayed. If this one were, the test would time out.
         disks.set(NODE, Duration.ofHours(1), Duration.ZERO);
         assertThat(writingMs(disks, "end")).isLessThan(Duration.ofHours(1).toMillis());
     }
@@ -56,7 +56,10 @@ class SlowDisksTest {
         return Long.parseLong(response);
     }
 
-    /** Writes like the archive or like a log file, and prints the elapsed milliseconds. */
+    /**
+     * Performs a positional write, as the archive does, or an append, as a logger does, and prints the elapsed
+     * milliseconds.
+     */
     static final class Writer {
         private Writer() {}
 

@@ -16,7 +16,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The drill proves nothing unless its disks really lose what was not flushed. */
+/** Checks that a simulated power cut really loses unflushed writes, since the drill depends on that. */
 class VolatileDiskTest {
     private static final int LENGTH = 256 * 1024;
     private static final int SECTOR = 512;

@@ -98,7 +98,7 @@ class HistoryRecorderTest {
 
     @Test
     void shouldKnowARequestIdFromItsKey() {
-        // SHA-256 of "1001:rent-2026-11", its first 16 bytes.
+        // The expected id is the first 16 bytes of the SHA-256 of "1001:rent-2026-11".
         assertThat(RequestIds.ofIdempotencyKey(1001, "rent-2026-11")).isEqualTo(EXPECTED_ID);
         assertThat(RequestIds.of(1, -1)).isEqualTo("0000000000000001ffffffffffffffff");
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The chains drill's generated deposits and their judge, on a node without an exchange. */
+/** Tests the chains drill's deposit generators and balance judge against an Ethereum node, without an exchange. */
 @Needs(Tool.ANVIL)
 class BalanceJudgeTest {
     private static final BigInteger ETHER = BigInteger.TEN.pow(18);

@@ -21,7 +21,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** One instrument at one price, without fees: the simplest exchange that fills, cancels and amends. */
+/** A minimal model exchange that fills, cancels and amends orders. It has one instrument, one price and no fees. */
 final class SmallMarket {
     static final long PRICE = 100_000_000;
     private static final long FUNDS = 1_000_000;
@@ -178,7 +178,7 @@ final class SmallMarket {
         for (final Order order : List.of(maker, taker)) {
             order.leaves -= quantity;
             order.filled += quantity;
-            // A buyer's held USD become available DEC, a seller's held DEC available USD.
+            // A fill converts a buyer's held USD to available DEC, and a seller's held DEC to available USD.
             change(
                     order.account,
                     order.isBuy ? quantity : 0,

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 class SpoiltRunTest {
     private final HandmadeRun run = new HandmadeRun();
 
-    /** Account 1001 buys 5 (order 1); 1002 sells 2 into it (order 2); 1001 sees it, and cancels the rest. */
+    /**
+     * Account 1001 places order 1 to buy 5, and account 1002 sells 2 against it with order 2. Account 1001 then reads
+     * its state and cancels the remainder.
+     */
     @BeforeEach
     void makeACorrectRun() {
         run.place(10, 20, 1001, "buy", 5, 0);

@@ -118,7 +118,7 @@ class ComposeFileTest {
                 .containsKeys("cpus", "memory"));
     }
 
-    /** A container that is omitted would never be upgraded. */
+    /** A container that is missing from the script's restart lists would never be upgraded. */
     @Test
     void shouldRenewEveryContainerOfTheExchangeAtARestart() {
         final Set<String> renewed = new TreeSet<>();
