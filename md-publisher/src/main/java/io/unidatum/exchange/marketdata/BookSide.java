@@ -10,7 +10,10 @@ import java.util.List;
  * depth walks the pages from the best one, and is meant for the top of the book. Not thread safe.
  */
 final class BookSide {
-    /** Neighbouring pages are merged at this combined size. It leaves room, so that they do not split again at once. */
+    /**
+     * Neighbouring pages are merged when their combined number of levels falls to this size. It is below a page's
+     * capacity, so that the merged page does not have to be split again immediately.
+     */
     private static final int MERGE_SIZE = LevelPage.CAPACITY * 3 / 4;
 
     /** No page is full, and none is empty unless it is the only one. */
@@ -66,9 +69,9 @@ final class BookSide {
     }
 
     /**
-     * Records the last order of a level, which must exist.
+     * Records an order as the last one at its price level, which must exist.
      *
-     * @return the order that was last at this or a better price; null if there was none.
+     * @return the order's predecessor in price-time priority, or null if it has none.
      */
     RestingOrder replaceLastOrder(final RestingOrder order) {
         seekPrice(order.price);

@@ -152,7 +152,8 @@ final class Feed implements MarketListener {
         }
         if (!resyncsDueNs.isEmpty() && nowNs - resyncsDueNs.get(0) >= 0) {
             resyncsDueNs.remove(0);
-            // Continue from the current market. Starting over could keep the last markets waiting for ever.
+            // Keep the current position in the list of markets. If each resync restarted from the first market,
+            // frequent resyncs could starve the last ones.
             marketsToResync = markets.all().size();
         }
         if (marketsToResync > 0 && nowNs - nextResyncNs >= 0) {
@@ -191,7 +192,10 @@ final class Feed implements MarketListener {
         }
     }
 
-    /** Resyncs one market per call, retrying on back pressure. All markets together could exceed the window. */
+    /**
+     * Resyncs the next market. After back pressure, the next call retries the same market. Resyncing all markets in one
+     * call could exceed the publication window.
+     */
     private void resyncNext(final Markets markets, final long journalTime) {
         if (resend(markets.all().get(nextResync), journalTime - RESENT_NS)) {
             nextResync = (nextResync + 1) % markets.all().size();
@@ -216,7 +220,8 @@ final class Feed implements MarketListener {
             if (!offer(encoder.trade(market, oldest))) {
                 return false;
             }
-            // Receivers assume that trades continue from here without a gap, so new ones must queue behind the rest.
+            // Receivers expect the following trades without a gap, so new trades must wait until the remaining old ones
+            // have been resent.
             final Sent sent = sent(market);
             sent.tradesTo = oldest.instrumentSequence();
             sent.hasPendingTrades = true;
@@ -270,7 +275,8 @@ final class Feed implements MarketListener {
             }
             final List<LastTrade> newestFirst = market.tradesAfter(sent.tradesTo, Market.MAX_RECENT_TRADES);
             if (newestFirst.size() == Market.MAX_RECENT_TRADES) {
-                // Older trades may be gone. The jump in the book's sequence shows receivers where the gap is.
+                // The history is full, so unsent trades may have been evicted. Send a snapshot first: the jump in the
+                // book's sequence tells receivers where the gap is.
                 if (!sendSnapshot(market)) {
                     return false;
                 }

@@ -82,7 +82,7 @@ final class FeedEncoder {
         return MessageHeaderEncoder.ENCODED_LENGTH + update.encodedLength();
     }
 
-    /** Encodes the window of each side, and returns the message's length. */
+    /** Encodes a snapshot of the published orders on both sides, and returns the message's length. */
     int orderSnapshot(final Market market, final long sequence, final long time) {
         final OrderBookEncoder.OrdersEncoder group = orders(market, BooleanType.TRUE, 0, sequence, time)
                 .ordersCount(

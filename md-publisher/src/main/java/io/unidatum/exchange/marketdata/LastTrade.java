@@ -6,10 +6,10 @@ import io.unidatum.exchange.sbe.common.TradeKind;
 /**
  * The public details of a trade.
  *
- * @param price with 8 decimals.
- * @param quantity with 8 decimals.
+ * @param price the price, in fixed point with 8 decimals.
+ * @param quantity the base quantity, in fixed point with 8 decimals.
  * @param takerSide side of the order that arrived later.
- * @param time cluster time, ns.
+ * @param time the cluster time of the trade, in ns.
  * @param kind continuous trading or call auction.
  */
 record LastTrade(

@@ -140,7 +140,7 @@ final class Market {
         return touchedBids.size() + touchedAsks.size();
     }
 
-    /** Cluster time of the last book event, ns. */
+    /** Returns the cluster time of the last book event, in ns. */
     long time() {
         return time;
     }

@@ -99,7 +99,7 @@ final class MarketDataAgent implements Agent, FollowedState, JournalHandler {
                 case FAILED -> 0;
             };
         } catch (final RuntimeException ex) {
-            // For example, the driver closes the feed's publication if the process stalls for too long.
+            // One possible cause is that the process stalled for so long that the driver closed the feed's publication.
             LOG.error("market data failed", ex);
             fail(String.valueOf(ex.getMessage()));
             return 0;
@@ -155,7 +155,8 @@ final class MarketDataAgent implements Agent, FollowedState, JournalHandler {
         imager.reset();
         markets = initial.markets();
         point = initial.startAfter();
-        // Only a saved point after the start point is verified during replay; the image covers earlier ones.
+        // The journal point saved in Redis is verified when the replay reaches it. A point at or before the start of
+        // the replay is already covered by the state image.
         saved = initial.saved() == null || initial.saved().sequence() <= point.sequence() ? null : initial.saved();
         problem = "";
         state = PublisherState.CATCHING_UP;
@@ -177,7 +178,9 @@ final class MarketDataAgent implements Agent, FollowedState, JournalHandler {
         }
     }
 
-    /** Until it is live, the publisher has sent nothing that another starting point could contradict. */
+    /**
+     * Retrying from another starting point is safe until the publisher goes live, because it has published nothing yet.
+     */
     private boolean shouldReload(final JournalFault fault) {
         return state == PublisherState.CATCHING_UP && startPoints.next();
     }

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param complete whether this is a full image, which replaces the stored trades and minutes.
  * @param statusUntil cluster time of the next scheduled status change in ns; 0 if none is scheduled.
- * @param sequence of the last book event included.
+ * @param sequence the sequence of the last book event that the image includes.
  * @param time cluster time of that event in ns.
  * @param newTrades the trades since the last image, or the whole list in a full image; oldest first.
  * @param minutes the minutes changed since the last image, or the whole window in a full image.

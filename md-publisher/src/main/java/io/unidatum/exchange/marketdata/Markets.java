@@ -219,7 +219,8 @@ final class Markets implements EventListener {
             final Market market = market(trade.instrumentId());
             final LastTrade last = new LastTrade(
                     trade.instrumentSequence(), trade.tradeId(), price, quantity, trade.takerSide(), time, kind);
-            // Redis is read and rewritten in slices, so a market may have been saved after the common point.
+            // The market may already contain this trade. Redis is read and rewritten a few markets at a time, so some
+            // markets may have been saved at a later sequence than the one from which the replay started.
             if (last.instrumentSequence() > market.lastTradeSequence()) {
                 market.addTrade(last, trade.notional());
             }

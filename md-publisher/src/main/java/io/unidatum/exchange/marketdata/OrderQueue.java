@@ -9,7 +9,7 @@ import java.util.List;
  * operation traverses the queue. Does not allocate in steady state. Not thread safe.
  */
 final class OrderQueue {
-    /** Limits the pool, since every market would otherwise keep the memory of its own peak. */
+    /** The maximum number of pooled orders. Without a limit, every market would retain its peak memory usage. */
     private static final int MAX_FREE = 256;
 
     private final List<RestingOrder> touched = new ArrayList<>();
@@ -143,7 +143,7 @@ final class OrderQueue {
 
     private void release(final RestingOrder order) {
         if (freeCount < MAX_FREE) {
-            // A stale link would keep a whole chain of discarded orders alive.
+            // Clear the link, which would otherwise prevent a chain of discarded orders from being garbage collected.
             order.previous = null;
             order.next = free;
             free = order;

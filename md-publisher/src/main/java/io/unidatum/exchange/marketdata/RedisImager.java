@@ -13,8 +13,9 @@ final class RedisImager {
     static final int LISTED_TRADES = 100;
 
     /**
-     * The number of levels, trades and minutes after which an image rewrites no further market. Redis blocks other
-     * clients during a write, and a day of hundreds of markets would take longer than the lease lasts.
+     * Limits how much of a full rewrite goes into one image, counted in price levels, trades and minute summaries. Once
+     * the limit is reached, the remaining markets are left for later images. Redis blocks other clients during a write,
+     * and writing 24 hours of data for hundreds of markets at once would outlast the lease.
      */
     static final int REWRITE_SLICE = 20_000;
 

@@ -18,8 +18,9 @@ final class RedisKeys {
     static final String WRITER = "md:writer";
 
     /**
-     * A status field that exists until a new writer has rewritten every market. It holds the earlier sequence that all
-     * markets' trades have reached, and to which the stored position and chain hash then belong.
+     * A status field that is present until a new writer has rewritten every market. It holds the sequence up to which
+     * the trades of all markets are stored. While it is present, the stored position and chain hash refer to this
+     * sequence instead of the latest one.
      */
     static final String SAVED_SEQUENCE = "saved_sequence";
 
@@ -64,7 +65,10 @@ final class RedisKeys {
         return status;
     }
 
-    /** Returns a status that reports progress, but leaves the point to restore from unchanged. */
+    /**
+     * Returns the status fields to write during an incomplete rewrite. They report the current sequence, but do not
+     * change the journal point from which a restarted publisher would resume.
+     */
     static Map<String, String> interimStatus(final RedisImage image, final long nowNs, final String savedSequence) {
         final Map<String, String> status = status(image, nowNs);
         status.remove("position");
@@ -73,7 +77,9 @@ final class RedisKeys {
         return status;
     }
 
-    /** Returns the sequence that the stored trades of all markets have reached; empty if there is none. */
+    /**
+     * Returns the sequence up to which the trades of all markets are stored, or an empty string if none is recorded.
+     */
     static String savedSequence(final Map<String, String> status) {
         return status.getOrDefault(SAVED_SEQUENCE, status.getOrDefault("sequence", ""));
     }

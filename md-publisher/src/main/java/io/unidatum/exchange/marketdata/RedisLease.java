@@ -57,7 +57,7 @@ final class RedisLease {
         return "OK".equals(RedisStore.await(commands.set(RedisKeys.WRITER, name, replaces ? terms : terms.nx())));
     }
 
-    /** Begins a script that does nothing unless this is the holder, and extends the lease if it is. */
+    /** Creates a script that renews the lease and runs its commands only if this publisher still holds the lease. */
     RedisScript script() {
         return new RedisScript(name, lengthMs);
     }

@@ -5,17 +5,20 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Passes images from the market data thread to the Redis writer thread. The writer requests each image, so at most one
- * is pending and intervening changes are conflated into the next. Thread safe.
+ * Passes copies of the market data (images) from the market data thread to the Redis writer thread. The writer requests
+ * each image, so at most one is pending. Changes made in the meantime are conflated into the next image. Thread safe.
  */
 final class RedisMailbox {
     /** The kind of image that the writer needs. */
     enum Request {
         /** No image is needed, for example because the writer is busy or Redis is down. */
         NONE,
-        /** The changes since the last image. */
+        /** The writer needs only the data that has changed since the previous image. */
         CHANGES,
-        /** The first image of a rewrite of all markets. */
+        /**
+         * The writer wants to rewrite all markets in Redis from scratch. The requested image starts that rewrite, and
+         * later images continue it if the markets do not fit into one.
+         */
         ALL
     }
 

@@ -41,7 +41,10 @@ final class RedisStore implements AutoCloseable {
     private final RedisAsyncCommands<String, String> commands;
     private final RedisLease lease;
 
-    /** Whether Redis has been written before. If so, a market that it lacks has had no trades published yet. */
+    /**
+     * Whether any publisher has written to Redis before. If so, a market that is missing from Redis has not had any
+     * trades published yet.
+     */
     private boolean hasEarlierWrite;
 
     private String savedSequence = "";
@@ -180,7 +183,7 @@ final class RedisStore implements AutoCloseable {
         final RedisScript script = lease.script();
         for (final MarketImage market : image.markets()) {
             writeBook(market, script);
-            // Changes can be added only to a history that was written under this lease.
+            // Write incremental changes only if the market's full history has already been written under this lease.
             if (market.complete() || writtenMinute.containsKey(market.symbol())) {
                 writeHistory(market, script);
                 writtenMinute.put(market.symbol(), market.newestMinute());

@@ -154,7 +154,8 @@ final class RedisWriter implements AutoCloseable {
                 completeDueNs = System.nanoTime() + COMPLETE_INTERVAL_NS;
             }
             if (image.hasMore()) {
-                // One interval for each slice keeps the average cost of rewriting the same at any size.
+                // Postpone the next full rewrite by one interval for each extra image that this rewrite needs. The
+                // average load on Redis then does not grow with the number of markets.
                 completeDueNs += COMPLETE_INTERVAL_NS;
             }
             Thread.sleep(context.redisIntervalMs);

@@ -2,7 +2,10 @@ package io.unidatum.exchange.marketdata;
 
 /** A pooled {@link OrderQueue} entry for an order's displayed quantity. Each iceberg slice gets a new entry. */
 final class RestingOrder {
-    /** Reveals only when the order joined the book, which is already public. Ids ascend within a price level. */
+    /**
+     * The order's id on the public feed. It reveals only when the order joined the book, which is already public. Ids
+     * ascend within a price level.
+     */
     long publicId;
 
     long price;
@@ -16,7 +19,7 @@ final class RestingOrder {
     RestingOrder previous;
     RestingOrder next;
 
-    /** The quantity that the feed's receivers should have. */
+    /** Returns the quantity to publish, which is 0 while the order is outside the published window. */
     long shown() {
         return isInWindow ? quantity : 0;
     }

@@ -7,21 +7,21 @@ import org.agrona.collections.Long2ObjectHashMap;
 /**
  * Decides when the feed sends each book's snapshot. Every market has one turn per round.
  *
- * <p>A snapshot that only repeats what receivers know is a safeguard against undetected loss. These share a budget, so
- * a large exchange spreads them over several rounds. A snapshot that receivers need is sent in the market's next turn.
- * Not thread safe.
+ * <p>Most snapshots repeat data that receivers already have, as a safeguard against undetected loss. Their total size
+ * per round is limited, so a large exchange spreads them over several rounds. A snapshot with data that receivers may
+ * lack is always sent in the market's next turn. Not thread safe.
  */
 final class SnapshotSchedule {
-    /** Slightly shorter than the guaranteed interval, to allow for delays. */
+    /** The duration of a round. It is slightly shorter than the guaranteed snapshot interval, to allow for delays. */
     static final long ROUND_NS = FeedLayout.SNAPSHOT_INTERVAL_NS * 9 / 10;
 
-    /** About 1 MB. */
+    /** The number of price levels that repeated snapshots may use per round, which amounts to about 1 MB. */
     static final int REPEATED_LEVELS_PER_ROUND = 50_000;
 
     private static final int MAX_LEVELS = FeedLayout.MAX_SNAPSHOT_LEVELS;
     private static final int MAX_UNPACED_LENGTH = 4096;
 
-    /** 16 MB a second. */
+    /** Limits a series of large snapshots to about 16 MB per second. */
     private static final long PACE_NS_PER_BYTE = 62;
 
     private final Long2ObjectHashMap<Coverage> sentById = new Long2ObjectHashMap<>();
@@ -30,7 +30,10 @@ final class SnapshotSchedule {
     private int turn;
     private int roundsPerRepeat = 1;
 
-    /** The extent of a snapshot. Receivers know nothing beyond the worst prices of a truncated one. */
+    /**
+     * The sequence and price range that a snapshot covers. If it is truncated, it omits the levels beyond its worst bid
+     * and ask.
+     */
     private record Coverage(long sequence, boolean isTruncated, long worstBid, long worstAsk) {
         static Coverage of(final Market market) {
             final BookSide bids = market.bids();
@@ -44,8 +47,8 @@ final class SnapshotSchedule {
     }
 
     /**
-     * Returns the pause after a snapshot in a series of them. Flow control follows the fastest receiver, so hundreds of
-     * deep books at full speed would overrun the others.
+     * Returns how long to pause after sending a snapshot of the given length in bytes. Flow control follows the fastest
+     * receiver, so sending hundreds of deep books at full speed would overrun slower receivers.
      */
     static long pauseNs(final int length) {
         return length <= MAX_UNPACED_LENGTH ? 0 : length * PACE_NS_PER_BYTE;
@@ -83,7 +86,8 @@ final class SnapshotSchedule {
     private boolean isNeeded(final Market market) {
         final Coverage sent = sentById.get(market.instrumentId());
         if (sent == null || sent.sequence == market.sequence()) {
-            // The first snapshot is left to the resync, which is paced.
+            // Either the book is unchanged, or it has had no snapshot yet. The resync sends the first one, at a limited
+            // rate.
             return false;
         }
         if (market.sequence() - sent.sequence >= MAX_LEVELS) {

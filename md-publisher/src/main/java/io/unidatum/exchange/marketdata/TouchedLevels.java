@@ -3,7 +3,7 @@ package io.unidatum.exchange.marketdata;
 import org.agrona.collections.LongArrayList;
 import org.agrona.collections.LongHashSet;
 
-/** Prices of one side whose level has changed, each once, in the order of their first change. Not thread safe. */
+/** The distinct prices on one side whose levels have changed, in the order of their first change. Not thread safe. */
 final class TouchedLevels {
     /** Larger collections are replaced after use, because clearing a set takes time in proportion to its capacity. */
     private static final int MAX_REUSED_SIZE = 128;
@@ -11,7 +11,10 @@ final class TouchedLevels {
     private LongArrayList prices = new LongArrayList();
     private LongHashSet seen = new LongHashSet();
 
-    /** Adds a price, unless there are already too many for an update, so that a snapshot will replace it. */
+    /**
+     * Records a changed price. Recording stops once the prices no longer fit into one update, because a snapshot is
+     * then sent instead.
+     */
     void add(final long price) {
         if (size() <= FeedEncoder.MAX_UPDATE_LEVELS && seen.add(price)) {
             prices.addLong(price);

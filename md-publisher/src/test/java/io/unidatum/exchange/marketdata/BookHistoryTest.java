@@ -151,7 +151,7 @@ class BookHistoryTest implements JournalHandler, MarketListener {
         }
     }
 
-    /** Also checks that public ids are unique, and ascend along each price level. */
+    /** Returns a market's orders, and checks that their public ids are unique and ascend within each price level. */
     private static List<DisplayedBooks.Order> ordersOf(final Market market) {
         final List<DisplayedBooks.Order> orders = new ArrayList<>();
         final Set<Long> ids = new HashSet<>();

@@ -83,12 +83,12 @@ final class EventScript {
         return List.copyOf(command);
     }
 
-    /** Last event's sequence. */
+    /** Returns the sequence of the last event. */
     long sequence() {
         return sequence;
     }
 
-    /** Hash over all frames. */
+    /** Returns the chain hash of all frames written so far. */
     long chainHash() {
         return chainHash;
     }

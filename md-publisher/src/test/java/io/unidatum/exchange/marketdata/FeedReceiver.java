@@ -23,7 +23,7 @@ import org.agrona.DirectBuffer;
 
 /** A feed receiver implemented only from the schema and {@link FeedLayout}. */
 final class FeedReceiver implements AutoCloseable {
-    /** One instrument as received. */
+    /** The data received for one instrument. */
     static final class Book {
         private final Map<Long, ModelExchange.Level> bids = new TreeMap<>(Comparator.reverseOrder());
         private final Map<Long, ModelExchange.Level> asks = new TreeMap<>();

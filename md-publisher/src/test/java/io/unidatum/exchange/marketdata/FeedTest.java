@@ -230,7 +230,10 @@ class FeedTest implements JournalHandler {
         markets.onFrameEnd(lastOfCommand);
     }
 
-    /** Replaces the feed by one that is back-pressured after a few hundred messages, until the result is polled. */
+    /**
+     * Switches to a feed with a small term buffer. It is back-pressured after a few hundred messages unless the
+     * returned subscription is polled.
+     */
     private Subscription useNarrowFeed() {
         final String channel = "aeron:ipc?term-length=64k";
         final Subscription subscription = aeron.addSubscription(channel, FeedLayout.STREAM_ID);

@@ -85,7 +85,7 @@ final class ModelExchange {
         return statuses[instrument];
     }
 
-    /** Creates the instruments, 1 and up. */
+    /** Creates the instruments, with ids starting at 1. */
     List<EventScript.Frame> genesis() {
         script.begin(time);
         for (int i = 1; i <= SYMBOLS.length; i++) {
@@ -128,7 +128,7 @@ final class ModelExchange {
         return script.end();
     }
 
-    /** A new order in a command of its own. */
+    /** Executes a command that places one order, and returns its journal frames. */
     List<EventScript.Frame> order(
             final int instrument, final Side side, final long price, final long quantity, final boolean immediate) {
         script.begin(time);

@@ -5,7 +5,10 @@ package io.unidatum.exchange.book;
  * their total depth and not the sum of each book's peak. Not thread safe.
  */
 public final class BookPools {
-    /** The first nodes stay dense, which is fastest. They cover a million prices and take 5 to 10 MB. */
+    /**
+     * The number of trie nodes that always keep the dense layout, which is the fastest. That many nodes cover about a
+     * million prices and take 5 to 10 MB.
+     */
     private static final int DENSE_NODES = 1 << 14;
 
     private int denseNodesLeft;

@@ -7,7 +7,7 @@ public enum BookSide {
     /** Asks: the lowest price is the best. */
     SELL;
 
-    /** The side it trades with. */
+    /** Returns the side against which this side's orders trade. */
     public BookSide opposite() {
         return this == BUY ? SELL : BUY;
     }

@@ -7,7 +7,10 @@ import org.agrona.collections.Long2LongHashMap;
 final class FillEstimate<T extends BookOrder> {
     private static final int INITIAL_CAPACITY = 64;
 
-    /** Larger working space is released after use, since every book would otherwise keep that of its own peak. */
+    /**
+     * Scratch collections that grow beyond this many entries are released after use. Otherwise every book would retain
+     * its peak memory usage.
+     */
     private static final int MAX_RETAINED = 1024;
 
     private final MatchListener<T> listener;
@@ -43,7 +46,8 @@ final class FillEstimate<T extends BookOrder> {
                     } else if (taker.prevention == Prevention.CANCEL_OLDEST) {
                         own += maker.leaves;
                     } else {
-                        // Icebergs refill behind the taker's own order, so their hidden quantity is unreachable.
+                        // Icebergs are refilled behind the resting order of the taker's owner, where matching stops.
+                        // Their hidden quantity therefore cannot be filled.
                         return wanted - left + beforeOwn;
                     }
                 }

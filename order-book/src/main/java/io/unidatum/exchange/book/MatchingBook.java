@@ -148,7 +148,7 @@ public final class MatchingBook<T extends BookOrder> {
     /**
      * Puts an order at the back of its level without matching it.
      *
-     * @param order that does not cross the other side, unless the book is collecting for an auction.
+     * @param order the order, which must not cross the opposite side except during an auction's call phase.
      */
     public void rest(final T order) {
         ladder(order.side).append(order);

@@ -14,7 +14,7 @@ public interface OrderBookListener {
         NO_LIQUIDITY,
         /** The next price is beyond a market order's protection price. */
         PROTECTION_PRICE,
-        /** It would have traded with an order of the same owner. */
+        /** The order would have traded with another order of the same owner. */
         SELF_TRADE
     }
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Ladders that share pools, with packed index nodes, keep the same prices as sorted maps. */
+/** Compares ladders that share pools and use packed trie nodes with sorted maps of the same prices. */
 class BookPoolsTest {
     private final BookPools pools = new BookPools(0);
 
@@ -27,7 +27,8 @@ class BookPoolsTest {
             for (final int step : steps) {
                 final PriceLadder<BookOrder> ladder = ladders.get(step % 2);
                 final Map<Long, BookOrder> orders = expected.get(step % 2);
-                // Thirteen prices under each of three nodes keep crossing the size at which a node turns dense.
+                // Use 13 prices under each of three trie nodes, so that the nodes repeatedly switch between the packed
+                // and dense layouts.
                 final long price = (3L + step % 13 * 5) << step % 3 * 6;
                 if (orders.containsKey(price)) {
                     ladder.remove(orders.remove(price));

@@ -7,7 +7,7 @@ import java.util.List;
 class RecordedEvents implements OrderBookListener {
     private final List<String> lines = new ArrayList<>();
 
-    /** The lines since the last call. */
+    /** Returns the lines recorded since the previous call, and clears them. */
     List<String> take() {
         final List<String> taken = List.copyOf(lines);
         lines.clear();

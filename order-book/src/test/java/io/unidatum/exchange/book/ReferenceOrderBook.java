@@ -237,7 +237,7 @@ final class ReferenceOrderBook implements OrderBook {
         return taker.leaves > 0;
     }
 
-    /** Returns whether the taker was cancelled. */
+    /** Applies self-trade prevention, and returns whether it cancelled the taker. */
     private boolean preventSelfTrade(final ReferenceOrder maker, final ReferenceOrder taker) {
         if (taker.prevention == Prevention.DECREMENT_AND_CANCEL) {
             final long quantity = Math.min(maker.leaves, taker.leaves);

@@ -92,14 +92,18 @@ public record Capacity(
         return of(resource -> Math.max(get(resource), other.get(resource)));
     }
 
-    /** The last eighth of a limit, which only firms within their {@link #share} can use. */
+    /**
+     * Returns the size of a resource's reserve, which is the last eighth of its limit. Only firms whose usage is within
+     * their {@link #share} may use the reserve.
+     */
     public long reserve(final Resource resource) {
         return get(resource) / RESERVE_DIVISOR;
     }
 
     /**
-     * How much a firm may hold and still use the reserve. This is 1/1024 of the reserve. A small reserve is divided
-     * into fewer shares, so that each is still enough to trade with.
+     * Returns the maximum amount of a resource that a firm may hold and still be allowed to use the reserve. This is
+     * normally 1/1024 of the reserve. A small reserve is divided into fewer shares, so that each share remains large
+     * enough for trading.
      */
     public long share(final Resource resource) {
         final long reserve = reserve(resource);

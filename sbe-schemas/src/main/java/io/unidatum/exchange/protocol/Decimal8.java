@@ -12,7 +12,7 @@ public final class Decimal8 {
 
     private static final int MAX_TEXT_LENGTH = 40;
 
-    /** Sign, 11 digits, point and 8 decimals. */
+    /** The longest formatted value consists of a sign, 11 integer digits, a decimal point and 8 decimals. */
     private static final int MAX_FORMATTED_LENGTH = 21;
 
     private Decimal8() {}
@@ -45,7 +45,7 @@ public final class Decimal8 {
         return value.movePointRight(DECIMALS).longValueExact();
     }
 
-    /** Units of 10<sup>-8</sup> as a decimal of scale 8. */
+    /** Converts a value in units of 10<sup>-8</sup> to a decimal with a scale of 8. */
     public static BigDecimal toBigDecimal(final long value) {
         return BigDecimal.valueOf(value, DECIMALS);
     }

@@ -32,8 +32,9 @@ public final class FeedLayout {
     public static final int MAX_SNAPSHOT_LEVELS = 1000;
 
     /**
-     * Maximum interval between snapshots of a book, in ns. With many deep books, it holds only for snapshots that
-     * extend a truncated book or follow {@link #MAX_SNAPSHOT_LEVELS} events; the others are spread over a longer time.
+     * Maximum interval between snapshots of a book, in ns. If there are many deep books, the interval is guaranteed
+     * only when a snapshot would reveal more of a truncated book, or when the book has had {@link #MAX_SNAPSHOT_LEVELS}
+     * events since its last snapshot. Other snapshots are then sent less often.
      */
     public static final long SNAPSHOT_INTERVAL_NS = 1_000_000_000L;
 

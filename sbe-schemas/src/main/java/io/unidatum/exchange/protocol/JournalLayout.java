@@ -11,7 +11,7 @@ public final class JournalLayout {
     /** Term id the publication starts from. */
     public static final int INITIAL_TERM_ID = 1;
 
-    /** Term length in bytes. Every term begins with a frame, so a term's start is a place to begin reading. */
+    /** Term length in bytes. Every term begins with a frame, so a reader can start at any term boundary. */
     public static final int TERM_LENGTH = 16 * 1024 * 1024;
 
     /** MTU in bytes, Aeron's data header included. */

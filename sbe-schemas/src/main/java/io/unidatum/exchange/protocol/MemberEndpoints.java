@@ -7,7 +7,7 @@ import java.util.List;
  * The endpoints of one cluster member. All ports are derived from a base port: member {@code i} uses
  * {@code basePort + 10 * i} and the next few, so several members fit on one host and nothing else needs configuring.
  *
- * @param memberId 0 to 9.
+ * @param memberId the member's id, from 0 to 9.
  * @param host name or address at which other hosts reach the member.
  * @param firstPort the first of its ports.
  */
@@ -62,7 +62,7 @@ public record MemberEndpoints(int memberId, String host, int firstPort) {
         return endpoint(2);
     }
 
-    /** The leader's log, as HOST:PORT. */
+    /** The endpoint on which the member receives the leader's log, as HOST:PORT. */
     public String log() {
         return endpoint(3);
     }
@@ -77,7 +77,7 @@ public record MemberEndpoints(int memberId, String host, int firstPort) {
         return endpoint(5);
     }
 
-    /** The node's HTTP status: {@code /health}, as HOST:PORT. */
+    /** The endpoint of the node's HTTP status server, which serves {@code /health}, as HOST:PORT. */
     public String status() {
         return endpoint(6);
     }

@@ -13,7 +13,7 @@ public record OrderListing(long id, ListType type, int size, String clientId) {
     /** The value for a standalone order or one placed by NewOco. */
     public static final OrderListing NONE = new OrderListing(0, ListType.NULL_VAL, 0, "");
 
-    /** Whether an order of this list waits, or has waited, for the list's first order to fill. */
+    /** Whether the given order is an exit order, that is, one that is activated when the list's first order fills. */
     public boolean isExit(final long orderId) {
         return id != 0 && type != ListType.OCO && orderId != id;
     }

@@ -15,9 +15,9 @@ public final class Position {
     /**
      * Restores a saved position.
      *
-     * @param newQuantity base units, signed.
-     * @param newCost quote units, 0 or more.
-     * @param newRealised quote units, signed.
+     * @param newQuantity the signed net quantity, in base units.
+     * @param newCost the non-negative cost basis, in quote units.
+     * @param newRealised the realised profit or loss, in quote units.
      */
     public void set(final long newQuantity, final long newCost, final long newRealised) {
         quantity = newQuantity;
@@ -29,8 +29,8 @@ public final class Position {
      * Applies a fill. An opposing fill first closes the position at average cost, and any excess opens a position in
      * the other direction.
      *
-     * @param fill base units, above 0.
-     * @param notional quote units, 0 or more.
+     * @param fill the filled quantity in base units, which must be positive.
+     * @param notional the value of the fill in quote units, which must not be negative.
      */
     public void fill(final boolean buy, final long fill, final long notional) {
         final boolean isLong = quantity > 0;
@@ -97,7 +97,10 @@ public final class Position {
         return Math.max(sum, -Long.MAX_VALUE);
     }
 
-    /** a x b / divisor, rounded down, at most 2^63 - 1; a and b are 0 or more, the divisor is above 0. */
+    /**
+     * Returns {@code a * b / divisor}, rounded down and capped at {@code Long.MAX_VALUE}. The factors must not be
+     * negative, and the divisor must be positive.
+     */
     public static long multiplyDivide(final long a, final long b, final long divisor) {
         final long high = Math.multiplyHigh(a, b);
         final long low = a * b;

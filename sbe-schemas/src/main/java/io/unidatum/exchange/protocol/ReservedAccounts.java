@@ -8,7 +8,7 @@ public final class ReservedAccounts {
     /** The exchange's own funds. */
     public static final long HOUSE = 2;
 
-    /** Float of the clearing wallets. */
+    /** The account for the working balance (float) of the clearing wallets. */
     public static final long CLEARING = 3;
 
     /** The smallest id a customer's account can have. */

@@ -2,7 +2,7 @@ package io.unidatum.exchange.protocol;
 
 import java.util.Locale;
 
-/** The kinds of state that customers can grow. Each has a limit in the exchange's {@link Capacity}. */
+/** The kinds of state that grow with customer activity. Each has a limit in the exchange's {@link Capacity}. */
 public enum Resource {
     /** Open orders, including stops, quotes and the orders of lists. */
     ORDERS(1 << 22),
@@ -20,7 +20,7 @@ public enum Resource {
     CONNECTIONS(1 << 24),
     /** Open withdrawals. */
     WITHDRAWALS(1 << 16),
-    /** Remembered requests, which all have the same size. */
+    /** Requests whose outcomes are stored so that retries can be recognised. Each takes the same amount of memory. */
     REQUESTS(1 << 21),
     /** Ids of recent deposits. The ledger has the older ones. */
     DEPOSIT_IDS(1 << 26);

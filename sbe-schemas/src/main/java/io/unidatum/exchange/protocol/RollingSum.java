@@ -21,7 +21,7 @@ public class RollingSum {
         amounts[index(slot)] = plus(amounts[index(slot)], amount);
     }
 
-    /** The sum from one slot to another, both included. */
+    /** Returns the sum of the slots between {@code from} and {@code to}, inclusive. */
     public final long sum(final long from, final long to) {
         long sum = 0;
         for (long slot = Math.max(from, lastSlot - amounts.length + 1); slot <= Math.min(to, lastSlot); slot++) {

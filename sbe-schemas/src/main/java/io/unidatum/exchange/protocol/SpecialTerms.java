@@ -59,7 +59,10 @@ public record SpecialTerms(
                 newList);
     }
 
-    /** Whether the order is the stop leg of an OCO pair. The first leg holds the funds and is counted for both. */
+    /**
+     * Whether the order is the stop leg of an OCO pair. The first leg holds the funds for both legs, and the pair is
+     * counted as one order.
+     */
     public boolean isSecondLeg(final long orderId) {
         return linkedOrderId != 0 && linkedOrderId < orderId;
     }

@@ -21,7 +21,7 @@ public record StateQuery(Scope scope, List<Long> ids, Set<Detail> details, int l
     /** The path on a node's status port. */
     public static final String PATH = "/internal/extract";
 
-    /** The largest page. A node executes no commands while it writes one. */
+    /** The maximum page size. It is bounded because a node executes no commands while it writes a page. */
     public static final int MAX_LIMIT = 4_096;
 
     /** Selects no accounts. */
@@ -39,9 +39,9 @@ public record StateQuery(Scope scope, List<Long> ids, Set<Detail> details, int l
         OWNER_OF_WITHDRAWAL,
         /** The account with the highest id below the given one. */
         LAST_BELOW,
-        /** All accounts from the given id on. */
+        /** All accounts, starting at the given id. */
         ALL,
-        /** The accounts with open withdrawals, from the given id on. */
+        /** The accounts that have open withdrawals, starting at the given id. */
         WITHDRAWING,
         /** The accounts whose ids begin with the decimal digits of the given one. */
         PREFIX;
@@ -69,7 +69,10 @@ public record StateQuery(Scope scope, List<Long> ids, Set<Detail> details, int l
         ORDERS
     }
 
-    /** The first account of a page, and its first order. Ids stay valid when the state changes between pages. */
+    /**
+     * The account and order at which a page starts. It uses ids, so it remains valid if the state changes between
+     * pages.
+     */
     public record Cursor(long account, long orderId) {
         public static final Cursor START = new Cursor(0, 0);
     }
@@ -113,7 +116,10 @@ public record StateQuery(Scope scope, List<Long> ids, Set<Detail> details, int l
                         Long.parseLong(required(parameters, "from_order"))));
     }
 
-    /** Returns the bytes that an operator signs to read accounts. The prefix makes them useless for anything else. */
+    /**
+     * Returns the bytes that an operator signs to read accounts. A domain separation prefix prevents the signature from
+     * being reused for another purpose.
+     */
     public static byte[] signedMessage(final String challenge) {
         return ("io.unidatum.exchange state query\n" + challenge).getBytes(StandardCharsets.UTF_8);
     }
@@ -129,7 +135,7 @@ public record StateQuery(Scope scope, List<Long> ids, Set<Detail> details, int l
                 "from_order", Long.toString(from.orderId()));
     }
 
-    /** The argument of a scope that has exactly one. */
+    /** Returns the id of a query whose scope takes exactly one id. */
     public long id() {
         return ids.get(0);
     }

@@ -3,8 +3,8 @@ package io.unidatum.exchange.protocol;
 /** Special values of a command's validUntil. */
 public final class ValidUntil {
     /**
-     * Asks for the remembered outcome of a request without ever executing it. If there is none, and always before
-     * encoding version 9, the command is rejected as EXPIRED_COMMAND.
+     * Requests the stored outcome of an earlier request, without ever executing the command. The command is rejected as
+     * EXPIRED_COMMAND if no outcome is stored, or if the encoding version is below 9.
      */
     public static final long REPLAY_ONLY = -2;
 

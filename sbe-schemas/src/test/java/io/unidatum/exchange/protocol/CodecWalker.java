@@ -119,7 +119,7 @@ final class CodecWalker {
         }
         final long min = ((Number) call(encoder, name + "MinValue")).longValue();
         final long max = ((Number) call(encoder, name + "MaxValue")).longValue();
-        // The range of a 64-bit type, signed or not, wraps: any value will do.
+        // The subtraction overflows for signed and unsigned 64-bit types. Any random long can be used for those.
         final long range = max - min;
         final long value = range <= 0 ? random.nextLong() : min + Math.floorMod(random.nextLong(), range);
         if (type == byte.class) {

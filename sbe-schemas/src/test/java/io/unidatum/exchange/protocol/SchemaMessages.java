@@ -13,7 +13,7 @@ final class SchemaMessages {
 
     private SchemaMessages() {}
 
-    /** Names by template id, ascending. */
+    /** Returns a schema's message names, keyed and sorted by template id. */
     static Map<Integer, String> of(final String schema) throws IOException {
         final Map<Integer, String> messages = new TreeMap<>();
         MESSAGE.matcher(Files.readString(Path.of("src/main/resources/sbe").resolve(schema)))

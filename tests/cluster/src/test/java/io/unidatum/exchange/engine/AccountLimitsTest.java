@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Limits of an account: quantity and notional of an order, and the position that open orders could lead to. */
+/** Tests an account's limits on order quantity, order notional, and the position that its open orders could produce. */
 class AccountLimitsTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
@@ -75,12 +75,12 @@ class AccountLimitsTest {
         // Each side is limited separately.
         accept(exchange.limit(ALICE, SELL, "10", "110"));
         refused(RejectReason.POSITION_LIMIT, exchange.limit(ALICE, SELL, "0.01", "120"));
-        // Long 6 now, and 4 may still be bought.
+        // After this trade Alice is long 6, so her position limit of 10 allows buy orders for 4 more.
         accept(exchange.limit(BOB, SELL, "6", "91"));
         refused(RejectReason.POSITION_LIMIT, exchange.limit(ALICE, BUY, "0.01", "80"));
         accept(exchange.cancel(ALICE, 1));
         accept(exchange.limit(ALICE, BUY, "4", "80"));
-        // From 6 long, 16 may be sold; 10 are on offer.
+        // Alice is long 6, so she may sell 16 before reaching the limit. She already has a sell order for 10.
         accept(exchange.limit(ALICE, SELL, "6", "120"));
         refused(RejectReason.POSITION_LIMIT, exchange.limit(ALICE, SELL, "0.01", "120"));
     }
@@ -162,7 +162,7 @@ class AccountLimitsTest {
         accept(oco("8", "80", "90"));
         refused(RejectReason.POSITION_LIMIT, exchange.limit(ALICE, BUY, "2.01", "80"));
         accept(exchange.limit(ALICE, BUY, "2", "80"));
-        // The trade cancels the stop leg: long 1, and 7 are open.
+        // The trade cancels the stop leg. Alice is then long 1, and the limit leg remains open for 7.
         accept(exchange.cancel(ALICE, 3));
         accept(exchange.limit(BOB, SELL, "1", "80"));
         refused(RejectReason.POSITION_LIMIT, exchange.limit(ALICE, BUY, "2.01", "70"));
@@ -198,7 +198,7 @@ class AccountLimitsTest {
         });
     }
 
-    /** A bid below the market, and a stop that buys above it. */
+    /** Places an OCO pair that consists of a limit buy and a stop-limit buy at a higher price. */
     private Response oco(final String quantity, final String limitPrice, final String stopPrice) {
         return exchange.trade(
                 ALICE, OcoMessage.of(BUY, quantity, limitPrice, stopPrice).stopLimit(stopPrice));

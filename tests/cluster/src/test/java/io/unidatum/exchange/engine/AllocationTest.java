@@ -17,7 +17,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Trading allocates nothing once the tables have grown. Nothing here is timed. */
+/** Checks that trading does not allocate once the engine's tables have reached their working size. */
 class AllocationTest {
     private static final int COMMANDS = 20_000;
     private static final int ACCOUNTS = 20;

@@ -114,7 +114,7 @@ class AuditTest {
                 ofAccount);
     }
 
-    /** Every event of administration begins with its origin. */
+    /** Decodes the origin of a frame's first event. The origin is the first field of every administrative event. */
     private static long[] originOfFirst(final RecordedJournal.Frame frame) {
         final OriginDecoder origin = new OriginDecoder()
                 .wrap(new UnsafeBuffer(frame.bytes()), HEADER + JournalFrameDecoder.BLOCK_LENGTH + HEADER);

@@ -156,7 +156,7 @@ class CommandProofTest {
         accept(exchange.operate(1001, c -> c.massCancel(0, Side.SELL)));
     }
 
-    /** A request is executed before the switch, its response is lost, and it is retried with a proof. */
+    /** A request is executed before proofs become mandatory, its response is lost, and it is retried with a proof. */
     @Test
     void shouldKnowARequestAgainThatWasCarriedOutWithoutAProof() {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));

@@ -17,7 +17,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Cancel-on-disconnect and the dead-man timer. */
+/** Tests cancel-on-disconnect and the dead-man timer. */
 class ConnectionTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;

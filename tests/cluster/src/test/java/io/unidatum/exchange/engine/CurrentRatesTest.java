@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Orders that were placed during a promotion without fees, and are changed after it. */
+/** Tests which fee rates apply to orders that are placed during a zero-fee promotion and changed after it ends. */
 class CurrentRatesTest {
     private final Market market = new Market();
     private final Exchange exchange = market.exchange;

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The cluster forgets old deposit ids, and still credits none twice. */
+/** Checks that no deposit is credited twice, even though the cluster discards old deposit ids. */
 class DepositWindowTest {
     private static final int WINDOW = 10;
 
@@ -30,7 +30,7 @@ class DepositWindowTest {
         }
         assertThat(exchange.machine.usage(Resource.DEPOSIT_IDS)).isEqualTo(WINDOW);
 
-        // Resend each deposit, as an adapter would whose database was restored to just before it.
+        // Resend each deposit, simulating an adapter whose database was restored to the point just before that deposit.
         final Exchange restarted = restart();
         checkedById.forEach((id, checked) -> {
             final RejectReason expected =

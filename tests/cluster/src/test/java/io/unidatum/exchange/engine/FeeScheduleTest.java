@@ -24,7 +24,10 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tier 0 costs makers 0.1 % and takers 0.2 %. Tier 1 pays makers 0.05 % and costs takers 0.1 %. */
+/**
+ * Tests the fee schedule. In tier 0, makers pay 0.1 % and takers 0.2 %. In tier 1, makers receive a rebate of 0.05 %
+ * and takers pay 0.1 %.
+ */
 class FeeScheduleTest {
     private static final long DAY = 86_400 * SECOND;
 

@@ -79,7 +79,8 @@ class FieldExtremesTest {
                 "PROTECTION"
             })
     void shouldAnswerEveryExtremeOfEveryFieldAsTheModelDoes(final Step.Kind kind) {
-        // These arguments give a valid or nearly valid command. The first selects the kind of admin command.
+        // The step's values produce a valid or nearly valid command. For ADMIN and RETENTION steps, the value a selects
+        // one of eight variants.
         final int kinds = kind == Step.Kind.ADMIN || kind == Step.Kind.RETENTION ? 8 : 1;
         for (int a = 0; a < kinds; a++) {
             final ModelledExchange exchange = new ModelledExchange();

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The maker's firm has one sub-account, to which it has given 10 DEC and 1,000 USD. */
+/** Tests firms and their sub-accounts. The maker's firm starts with one sub-account that holds 10 DEC and 1,000 USD. */
 class FirmTest {
     private final Market market = Market.newest();
     private final Exchange exchange = market.exchange;

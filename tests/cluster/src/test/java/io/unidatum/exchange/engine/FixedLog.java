@@ -58,7 +58,7 @@ final class FixedLog {
         this.machine = machine;
     }
 
-    /** Sets an exchange up and trades; half-way and at the end the state's hash is recorded. */
+    /** Sets up an exchange and sends trading commands. The state hash is recorded halfway through and at the end. */
     void run(final int commands) {
         setUp();
         for (int i = 0; i < commands; i++) {

@@ -133,7 +133,10 @@ class IdempotencyTest {
         assertThat(exchange.machine.rememberedRequestCount()).isZero();
     }
 
-    /** A copy in a failed leader's log is executed once a majority is available again, however long that takes. */
+    /**
+     * A retry that is in a failed leader's log is executed once a majority is available again. The original request
+     * must therefore be remembered however long the outage lasts.
+     */
     @Test
     void shouldRememberARequestOverAnyTimeWithoutALeader() {
         accept(exchange.send(GATEWAY, buy(1, "10", exchange.now + 25 * SECOND)));

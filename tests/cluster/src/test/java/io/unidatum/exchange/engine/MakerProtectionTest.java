@@ -19,7 +19,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The maker offers 2 each at 100, 101 and 102 (orders 1 to 3), and is protected at 3 within a second. */
+/**
+ * Tests market-maker protection. The maker quotes a quantity of 2 at each of the ask prices 100, 101 and 102 (orders 1
+ * to 3). Protection triggers when a quantity of 3 is filled within one second.
+ */
 class MakerProtectionTest {
     private final Market market = Market.newest();
     private final Exchange exchange = market.exchange;

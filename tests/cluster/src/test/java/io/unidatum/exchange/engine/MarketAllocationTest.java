@@ -20,7 +20,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Collars, timed halts, auctions and expiry allocate nothing once the tables have grown. Nothing here is timed. */
+/**
+ * Checks that collars, timed halts, auctions and order expiry do not allocate once the engine's tables have reached
+ * their working size.
+ */
 class MarketAllocationTest {
     private static final int COMMANDS = 5_000;
     private static final long STEP_NS = 10_000_000;

@@ -64,7 +64,7 @@ class MarketTriggersTest {
         stop(MAKER, Side.SELL, "1", "96");
         market.take();
         market.sell("1", "98");
-        // 94 is within 5 % of 96 and of 98, but not of 100.
+        // The price 94 is within 5 % of the intermediate trade prices 96 and 98, but not of the initial price of 100.
         market.assertEvents(
                 "accepted 8",
                 "traded 3/8 1 @ 98 SELL fees 0.098/0.196",

@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Many orders cancelled by one command: mass cancel and the kill switch. */
+/** Tests the commands that cancel many orders at once: mass cancel and the kill switch. */
 class MassCancelTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** All quotes of a market maker in an instrument, replaced by one message. */
+/** Tests mass quotes, which replace all of a market maker's quotes in an instrument with one message. */
 class MassQuoteTest {
     private static final long MAKER = 1001;
     private static final long BOB = 1002;

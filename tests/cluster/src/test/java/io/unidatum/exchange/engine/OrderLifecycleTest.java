@@ -264,7 +264,8 @@ class OrderLifecycleTest {
 
     @Test
     void shouldChargeManySmallFillsNoMoreThanOneLargeOne() {
-        // 0.01 x 0.01 is a notional of 0.0001: 0.1 % of it is 0.0000001 for each of a hundred fills.
+        // Each of the 100 fills is for 0.01 DEC at 0.01 USD, a notional of 0.0001 USD. The 0.1 % maker fee on one fill
+        // is 0.0000001 USD.
         exchange.limit(ALICE, SELL, "1", "0.01");
         Response response = null;
         for (int i = 0; i < 100; i++) {
@@ -273,7 +274,7 @@ class OrderLifecycleTest {
         assertThat(response.fee()).isEqualTo(20);
         final Account fees = exchange.machine.state().feeAccount();
         final Asset usd = exchange.machine.state().assets.get(Exchange.USD);
-        // The maker's order pays ceil(0.01 x 0.1 %) = 1000 units once, the takers 20 each.
+        // The maker pays 0.1 % of 0.01 USD in total, which is 1,000 units. Each of the 100 taker orders pays 20 units.
         assertThat(fees.available(usd)).isEqualTo(1000 + 100 * 20);
     }
 

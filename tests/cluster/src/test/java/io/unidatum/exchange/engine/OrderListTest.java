@@ -25,7 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Entries with exits, and pairs. The trader has 1,000 USD and no DEC; a list's orders are 3, 4 and 5. */
+/**
+ * Tests order lists: entry orders with attached exits, and OCO pairs. The trader starts with 1,000 USD and no DEC. The
+ * orders of the first list get the ids 3, 4 and 5.
+ */
 class OrderListTest {
     private static final long TRADER = 1003;
 

@@ -29,8 +29,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random histories of quotes, batches, limits, connections, timers, kill switches and session closes. The invariants
- * hold after each step, and an engine restored at any point writes the same frames.
+ * Runs random histories of quotes, batches, limits, connections, timers, kill switches and session closes. The
+ * invariants must hold after each step, and an engine restored at any point must write the same frames.
  */
 class ProtectionHistoryTest {
     private static final int STEPS = 250;

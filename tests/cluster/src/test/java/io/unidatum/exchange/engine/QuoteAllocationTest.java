@@ -20,7 +20,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Quotes and their protection, batches, lists, timers, limits and fees allocate nothing once tables have grown. */
+/**
+ * Checks that mass quotes, maker protection, batches, order lists, timers, limits and fees do not allocate once the
+ * engine's tables have reached their working size.
+ */
 class QuoteAllocationTest {
     private static final int COMMANDS = 5_000;
     private static final int ACCOUNTS = 10;

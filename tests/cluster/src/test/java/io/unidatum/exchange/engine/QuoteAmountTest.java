@@ -51,7 +51,8 @@ class QuoteAmountTest {
         market.take();
         send(TAKER, forAmount("250"));
 
-        // After the only offer, 149.50 remains. At the worst price of 110 that is 1.35 more, which finds no liquidity.
+        // After buying the only offer, 149.50 USD remains. At the protection price of 110 that would buy 1.35 DEC,
+        // which is cancelled for lack of liquidity.
         market.assertEvents(
                 "accepted 2",
                 "terms 2 amount 250",

@@ -13,7 +13,10 @@ final class QuoteAmountWorkTest {
     private static final int MAKERS = 20_000;
     private static final ReplacedOrders NONE = new ReplacedOrders();
 
-    /** An amount that buys nothing is rejected free of charge, so it must be cheap to process. */
+    /**
+     * An order whose amount is too small to buy anything is rejected at no cost to its sender, so it must be cheap to
+     * process.
+     */
     @Test
     void shouldLookAtNoMoreOrdersThanAnAmountPaysFor() {
         final Market market = new Market();
@@ -26,7 +29,7 @@ final class QuoteAmountWorkTest {
         order.instrument = market.instrument();
         final long ticks = order.instrument.book.best(BookSide.SELL).price();
 
-        // Visiting every order would take 4 * 10^11 steps, so the limit only has to detect a hang.
+        // Visiting every order would take 4 * 10^11 steps, so the timeout only has to detect a hang.
         assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
             for (int i = 0; i < 20_000_000; i++) {
                 assertEquals(0, lots(order, 1, ticks, 100));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Positions, and orders that may only make them smaller. */
+/** Tests position tracking and reduce-only orders. */
 class ReduceOnlyTest {
     private final Market market = new Market();
 

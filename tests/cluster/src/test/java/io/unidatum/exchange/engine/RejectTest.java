@@ -115,7 +115,8 @@ class RejectTest {
 
     @Test
     void shouldRejectWhatTheBalanceDoesNotCover() {
-        // 9599.2 are left of 10,000: 95 x 100 with 0.2 % is 9519, 96 x 100 is 9619.2.
+        // Bob has 9,599.20 USD available. At a price of 100 plus the 0.2 % fee, 95 DEC would cost 9,519 USD, but 96 DEC
+        // cost 9,619.20 USD.
         rejected(RejectReason.INSUFFICIENT_BALANCE, BOB, c -> limit(c, DEC_USD, "100", "96"));
         rejected(
                 RejectReason.INSUFFICIENT_BALANCE,

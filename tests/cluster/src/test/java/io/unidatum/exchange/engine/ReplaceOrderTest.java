@@ -19,7 +19,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The owner has 10 DEC and 1,000 USD, and the last price is 100. */
+/** Tests atomic cancel-and-replace. The order's owner starts with 10 DEC and 1,000 USD, and the last price is 100. */
 class ReplaceOrderTest {
     private static final long OWNER = 1003;
 

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.sbe.common.Side;
 import org.junit.jupiter.api.Test;
 
-/** Sequences identify webhooks, transfers and executions, so a restored exchange never uses one again. */
+/**
+ * Checks that a restored exchange never reuses an event sequence, because sequences identify webhooks, transfers and
+ * executions.
+ */
 class RestoredSequenceTest {
     @Test
     void shouldContinueAboveTheLostEventsEachTimeTheSameStateIsRestored() {

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * One acceptable command of every kind, for an exchange where account 1001 has the resting order 1 and the waiting
- * order 3 and the open withdrawal 1.
+ * Provides one valid command of every kind. The commands assume that account 1001 has a resting order with id 1, an
+ * untriggered order with id 3, and an open withdrawal with id 1.
  */
 enum SampleCommands {
     GENESIS(OPERATOR, 0, c -> c.genesis(OPERATOR, "other", 1, 1)),

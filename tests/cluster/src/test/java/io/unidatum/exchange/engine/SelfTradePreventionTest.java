@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 class SelfTradePreventionTest {
     private final Market market = new Market();
 
-    /** The maker offers 1 at 99, the taker itself 1 at 100, the maker 5 at 100. */
+    /**
+     * Places three sell orders: 1 DEC at 99 from the maker, 1 DEC at 100 from the taker's own account, and 5 DEC at 100
+     * from the maker.
+     */
     @BeforeEach
     void offer() {
         market.sell("1", "99"); // order 1

@@ -146,7 +146,8 @@ class SlicedSnapshotTest {
             SlicedSnapshot snapshot = null;
             for (final StepWriter.Input input : log) {
                 if (input.message() != null) {
-                    // Prefetching preserves the command's account, which would hide a missing barrier.
+                    // Prefetch before starting a snapshot. During a snapshot, prefetching saves the command's account,
+                    // which would hide a missing write barrier.
                     machine.expect(new UnsafeBuffer(input.message()), 0, input.message().length);
                     machine.prepare();
                 }

@@ -16,7 +16,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An API key that may spend 501 USD a day: five DEC at 100, with the taker's fee. */
+/**
+ * Tests spending limits with an API key that may spend 501 USD a day. That is the cost of 5 DEC at 100, including the
+ * taker fee.
+ */
 class SpendingLimitTest {
     private static final long KEY = 77;
 

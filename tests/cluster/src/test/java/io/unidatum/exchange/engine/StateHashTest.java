@@ -28,7 +28,10 @@ class StateHashTest {
         assertThat(recordHash()).contains("algorithm=" + StateHashes.WHOLE_STATE);
     }
 
-    /** Returns the event, which a node that has loaded a snapshot must write identically. */
+    /**
+     * Records the state hash and returns the event as text. Also checks that an engine restored from a snapshot writes
+     * the same event.
+     */
     private String recordHash() {
         final EngineUnderTest restored = new EngineUnderTest();
         restored.restore(exchange.snapshot());

@@ -66,7 +66,10 @@ class StateMachineModelTest {
         });
     }
 
-    /** Limits close to the usage are reached often. A node restored in the middle must decide the same. */
+    /**
+     * Sets the capacity limits close to the current usage, so that they are reached often. An engine that is restored
+     * partway through must make the same decisions.
+     */
     @Test
     void shouldDoWhatTheModelDoesAtItsCapacity() {
         Property.tries(30).check(inputs -> {

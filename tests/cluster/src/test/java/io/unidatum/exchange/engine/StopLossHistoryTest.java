@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Random histories of all commands that are dense in exits, halts and auctions: see {@link StopLossInvariant}. */
+/** Checks {@link StopLossInvariant} over random histories in which exit orders, halts and auctions are frequent. */
 class StopLossHistoryTest {
     private static final int LENGTH = 200;
     private static final int STEPS_PER_SNAPSHOT = 20;
@@ -84,7 +84,7 @@ class StopLossHistoryTest {
 
     private static Step aboutExits(final Step step, final Random random) {
         final Kind kind = FREQUENT.get(random.nextInt(FREQUENT.size()));
-        // With this remainder, an amendment keeps the quantity, as is required for a linked exit.
+        // When c % 4 is 2, an amendment leaves the quantity unchanged, which is required for a linked exit order.
         final int c = kind == Kind.AMEND || kind == Kind.AMEND_STOP ? step.c() / 4 * 4 + 2 : step.c();
         return new Step(kind, step.account(), 1, step.buy(), step.a(), step.b(), c, step.d());
     }

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The situations that a stop-loss must survive. The trader buys 5 at 100, usually with a stop at 95. */
+/**
+ * Tests the situations in which a stop-loss must stay open. The trader buys 5 DEC at 100, usually with a stop at 95.
+ */
 class StopLossTest {
     private static final long TRADER = 1003;
 
@@ -311,7 +313,8 @@ class StopLossTest {
         market.take();
         market.assertRejected(RejectReason.WOULD_TRIGGER, list(ListType.BRACKET, limit(BUY, "5", "106"), exit));
 
-        // A breakout entry is still far from the last price.
+        // The same exit is accepted with a stop entry, which will trade only after the price has risen above the exit's
+        // trigger.
         accept(list(ListType.BRACKET, stopLimit(BUY, "5", "105", "106"), exit));
     }
 

@@ -16,7 +16,10 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Random histories compare every order's test with its outcome; these are the cases that they do not reach. */
+/**
+ * Tests the TestOrder command in cases that random histories do not reach. Those histories already compare each order's
+ * predicted result with its actual outcome.
+ */
 class TestOrderTest {
     private final Market market = Market.newest();
     private final Exchange exchange = market.exchange;
@@ -28,7 +31,8 @@ class TestOrderTest {
         exchange.commands.account = TAKER;
         send(TraderCommands.testOf(OrderMessage.forAmount("1202.4").apply(exchange.commands)));
 
-        // One at 100, and ten at the protection price of 110.
+        // The estimate ignores hidden quantity: it counts the 1 DEC displayed at 100, and 10 DEC at the protection
+        // price of 110.
         assertThat(new OrderTestedDecoder()
                         .wrapAndApplyHeader(exchange.machine.response(), 0, new MessageHeaderDecoder())
                         .quantity())

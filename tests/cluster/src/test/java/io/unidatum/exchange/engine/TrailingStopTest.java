@@ -64,7 +64,8 @@ class TrailingStopTest {
     @Test
     void shouldRoundADistanceByRateTowardsThePeak() {
         market.lastPrice("100.05");
-        // 2.5 % of 100.05 is 2.50125: 97.54875 is rounded up to the tick, 102.55125 down.
+        // The distance is 2.5 % of 100.05, or 2.50125. The sell trigger of 97.54875 is rounded up to the tick, and the
+        // buy trigger of 102.55125 is rounded down.
         accept(send(MAKER, trailingBy(SELL, "1", 25_000)));
         accept(send(TAKER, trailingBy(BUY, "1", 25_000)));
         market.assertEvents(

@@ -35,7 +35,7 @@ class WithdrawalTest {
         exchange.journal.take();
     }
 
-    /** The example of docs/traders/withdrawals.md. */
+    /** Follows the example in docs/traders/withdrawals.md. */
     @Test
     void shouldHoldPayAndGiveWhatIsLeftOfTheFeeToTheHouse() {
         rules("0.1", "1", "50", true);
@@ -57,7 +57,7 @@ class WithdrawalTest {
                 .isEqualTo(RejectReason.UNKNOWN_WITHDRAWAL);
     }
 
-    /** The example of docs/traders/withdrawals.md. */
+    /** Follows the example in docs/traders/withdrawals.md. */
     @Test
     void shouldReleaseWhatFailedAndTakeItOutOfTheDay() {
         accept(request(1001, "50"));
@@ -82,7 +82,7 @@ class WithdrawalTest {
         accept(end(1001, 1, WithdrawalState.FAILED, "0", 0));
         assertThat(request(1001, "6").reason()).isEqualTo(RejectReason.WITHDRAWAL_LIMIT);
         accept(request(1001, "5"));
-        // Each account and each asset has its own sum.
+        // The daily total is tracked separately for each account and asset.
         accept(request(1002, "50"));
     }
 

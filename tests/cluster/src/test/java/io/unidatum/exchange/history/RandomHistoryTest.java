@@ -50,7 +50,7 @@ class RandomHistoryTest {
                 .contains(10, 11, 12, 13, 14, 17, 18, 19, 20, 21, 22, 23, 24, 29, 30, 31, 32, 33)
                 .contains(40, 41, 42, 43, 44, 46, 47, 48, 49, 50)
                 .contains(60, 61, 62, 63, 64);
-        // An operator's mass cancel is not sent by the history.
+        // The histories never include an operator's mass cancel, so that cancel reason does not occur.
         assertThat(EnumSet.complementOf(EnumSet.copyOf(reasons)))
                 .containsOnly(CancelReason.OPERATOR, CancelReason.SBE_UNKNOWN, CancelReason.NULL_VAL);
     }

@@ -128,7 +128,10 @@ class ArchiveCheckTest {
         assertThat(recorded.get(10).position()).isEqualTo(frames.position());
     }
 
-    /** Aeron's archive would look for such a frame before the start of its buffer, and fail to start. */
+    /**
+     * If the last frame extends past the end of a read, Aeron's own check would look for it before the start of its
+     * buffer, and the archive would fail to start.
+     */
     @Test
     void shouldKeepALastFrameThatReachesOverTheEndOfARead() throws IOException {
         final JournalWriter writer = fixture.openAtStart();
@@ -332,7 +335,7 @@ class ArchiveCheckTest {
         return ends;
     }
 
-    /** The files as the kill left them. */
+    /** A copy of the segment's frames and the catalog, taken immediately after the simulated kill. */
     private record Saved(Path segment, byte[] frames, byte[] catalog) {
         static Saved of(final Path segment, final long length) throws IOException {
             return new Saved(

@@ -83,7 +83,9 @@ class ClusterTimerTest {
         assertThat(lastEvents(1)).containsExactly("1 OPEN halt is over");
     }
 
-    /** Halts instruments, each for some milliseconds. Returns the last event's sequence. */
+    /**
+     * Halts instruments, given as pairs of instrument id and duration in ms. Returns the sequence of the last event.
+     */
     private long halt(final long... instrumentsAndTimes) {
         long last = 0;
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {

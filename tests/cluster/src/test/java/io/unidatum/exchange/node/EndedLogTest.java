@@ -33,8 +33,8 @@ class EndedLogTest {
             cluster.bootstrap(1);
             final int first = cluster.awaitLeader();
             final Set<Integer> firstLog = logs(cluster, (first + 1) % 3);
-            // Pause the next leader's service too. Once it joins, the leader writes to its log, and a log with entries
-            // that the waiting consensus module has not read never ends.
+            // Pause the next leader's service too, so that the leader writes nothing to its log. The follower's log
+            // image would never close if it held entries that the waiting consensus module had not read.
             held = memberId -> memberId != first;
             cluster.abort(first);
             final AtomicInteger follower = new AtomicInteger(NOBODY);

@@ -46,7 +46,10 @@ final class FrameMaker {
         return chainHash;
     }
 
-    /** Length of the next frame, which follows from its sequence, so that two makers agree. */
+    /**
+     * Returns the length of the next frame. It is derived from the sequence, so that all instances produce the same
+     * lengths.
+     */
     int usualLength() {
         return HEADER_LENGTH + new Random(sequence).nextInt(2_000);
     }

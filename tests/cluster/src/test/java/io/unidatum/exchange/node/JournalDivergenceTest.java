@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A member recomputes a journal that it cannot read, and stops if the journal contradicts the log. */
+/** Checks that a member recomputes a journal that it cannot read, and stops if its journal contradicts the log. */
 @Timeout(120)
 class JournalDivergenceTest {
     private static final long ONE = 100_000_000L;

@@ -27,7 +27,9 @@ final class JournalLoad implements AutoCloseable {
         adapter = cluster.connect(cluster.adapterKey());
     }
 
-    /** Sends a window of quotes, waits for the journal to have moved, and acknowledges nothing. */
+    /**
+     * Sends a burst of mass quotes and waits until all members have journalled them. Does not acknowledge the journal.
+     */
     void quote() {
         for (int i = 0; i < WINDOW; i++) {
             final long price = (90 + sent++ % 2) * ONE;

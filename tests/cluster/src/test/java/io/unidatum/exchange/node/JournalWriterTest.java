@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The journal's writer against a real archive, with frames made by hand. */
+/** Tests the journal writer against a real archive, using synthetic frames. */
 class JournalWriterTest {
     private final FrameMaker frames = new FrameMaker();
     private JournalFixture fixture;

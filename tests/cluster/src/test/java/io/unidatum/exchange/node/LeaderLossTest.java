@@ -50,7 +50,10 @@ class LeaderLossTest {
         }
     }
 
-    /** The member's candidate may have won, so the member must not help the old leader to commit. */
+    /**
+     * The candidate that the member voted for may have won, so the member must not help the old leader to commit
+     * entries.
+     */
     @Test
     void shouldElectAgainBeforeAMemberTakesPartThatHasVotedInALaterTerm() {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(3)) {

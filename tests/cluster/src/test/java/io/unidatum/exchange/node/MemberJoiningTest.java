@@ -213,7 +213,7 @@ class MemberJoiningTest {
         cluster.stopAll();
     }
 
-    /** Log and journal grow until each could be trimmed. */
+    /** Generates load until both the log and the journal are longer than one segment, so that they can be trimmed. */
     private static void fillSegments() {
         final HousekeepingFacts before = leader().housekeepingFacts();
         try (JournalLoad load = new JournalLoad(cluster)) {
@@ -283,7 +283,7 @@ class MemberJoiningTest {
         assertThat(cluster.journal(2)).isEqualTo(first);
     }
 
-    /** Trimmed journals cannot be read from sequence 1 on: their chained hashes are compared instead. */
+    /** Compares the members' chain hashes, because trimmed journals cannot be read from the beginning. */
     private static void assertThatTailsAreTheSame() {
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {
             accept(operator, TestCommands.recordStateHash());

@@ -62,7 +62,7 @@ class SlowDiskTest {
                 accept(gateway, TestCommands.limitOrder(FIRST_ACCOUNT + i % 2, DEC_USD, side, ONE, ONE / 100));
             }
         }
-        // A follower's write can come after the responses: the other two are a quorum.
+        // A follower may write after the responses have arrived, because the other two members form a quorum.
         ExchangeTestCluster.await("a write to the slow disk", () -> slowWrites.get() > 0);
         assertThat(cluster.awaitLeader()).isEqualTo(leader);
         assertThat(cluster.node(leader).health().toMap()).containsEntry("elections", elections);

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A simulated power cut that lost nothing would let every run pass. */
+/** Checks that simulated power cuts really lose unflushed data. Otherwise the simulations would pass vacuously. */
 class PageCacheTest {
     private static final int SECTOR = 512;
 

@@ -77,7 +77,7 @@ class LargeBlockTest {
         return Files.readString(output);
     }
 
-    /** Prints what block 1 of a node pays to an address. */
+    /** Reads block 1 from a node, and prints its payments to the given address. */
     static final class Reader {
         public static void main(final String[] arguments) throws NodeException {
             final URI url = URI.create(arguments[0]);

@@ -109,7 +109,7 @@ final class CommandText {
         return String.join(" + ", texts);
     }
 
-    /** A fresh decoder of a command. */
+    /** Returns a new decoder for a command template. */
     static MessageDecoderFlyweight decoder(final int templateId) {
         return DECODERS.get(templateId).get();
     }

@@ -45,7 +45,7 @@ final class EngineUnderTest {
         return messages;
     }
 
-    /** Restores into this machine, which must be fresh. */
+    /** Loads snapshot messages into the state machine, which must not have been used yet. */
     void restore(final List<byte[]> messages) {
         for (final byte[] message : messages) {
             machine.onSnapshotMessage(new UnsafeBuffer(message), 0, message.length);

@@ -136,7 +136,10 @@ sealed interface Event {
             long maxPosition)
             implements Event {}
 
-    /** A connection change. {@code deadline} is 0 unless lost; {@code byCommand} is true if a command caused it. */
+    /**
+     * A connection change. {@code deadline} is 0 unless the connection is lost; {@code byCommand} is true if a command
+     * caused it.
+     */
     record ConnectionChanged(
             long account,
             long accountSequence,

@@ -58,7 +58,9 @@ final class Exchange {
         machine = new ExchangeStateMachine(journal, 7, senders, maxRememberedRequests);
     }
 
-    /** An exchange with three assets, three instruments, and fee tier 0 of 0.1 % and 0.2 %. */
+    /**
+     * Creates an exchange with three assets and three instruments. Fee tier 0 charges makers 0.1 % and takers 0.2 %.
+     */
     static Exchange opened() {
         final Exchange exchange = new Exchange();
         exchange.open();

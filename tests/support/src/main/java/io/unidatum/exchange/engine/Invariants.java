@@ -60,7 +60,10 @@ final class Invariants {
         checkRetention(state.retention, context);
     }
 
-    /** Checks that no consumer is below the floor, and that checkpoints are ordered with at most one below it. */
+    /**
+     * Checks that no consumer is behind the retention floor, that the checkpoints are in order, and that at most one of
+     * them is below the floor.
+     */
     private static void checkRetention(final JournalRetention retention, final String context) {
         for (int i = 0; i < retention.size(); i++) {
             assertThat(retention.get(i).sequence).as(context).isGreaterThanOrEqualTo(retention.floorSequence());

@@ -120,7 +120,8 @@ final class ModelledExchange {
         final byte[] expected = applyToModel(input);
         final byte[] actual;
         try {
-            // Nothing has been scanned yet, so all that the input changes must pass the barrier.
+            // Start a snapshot but write none of it yet, so that every change made by this input has to go through the
+            // snapshot's write barrier.
             final SlicedSnapshot snapshot = new SlicedSnapshot(engine.machine);
             final RejectReason verdict = test(input);
             actual = engine.apply(input);
@@ -146,7 +147,10 @@ final class ModelledExchange {
         CommandText.outcomes(actual).forEach(outcome -> seen.merge(outcome, 1L, Long::sum));
     }
 
-    /** Runs an order as a TestOrder first; null for other inputs. Any side effect would diverge from the model. */
+    /**
+     * Sends an order command as a TestOrder and returns the predicted reject reason, or null if the input cannot be
+     * tested. The model does not see the TestOrder, so any side effect shows up as a difference.
+     */
     private RejectReason test(final StepWriter.Input input) {
         if (input.message() == null || !CommandRules.mayBeTested(templateOf(input.message()))) {
             return null;
@@ -158,7 +162,10 @@ final class ModelledExchange {
                 : Response.decode(new UnsafeBuffer(response)).reason();
     }
 
-    /** Checks that TestOrder predicted the result. It ignores request ids, load and a dormant ReplaceOrder. */
+    /**
+     * Checks that TestOrder predicted the actual result. It is not expected to predict reused request ids, rate
+     * limiting, overload, or the rejection of ReplaceOrder before encoding version 9.
+     */
     private void requirePredicted(final RejectReason verdict, final byte[] response) {
 
         final Response actual = Response.decode(new UnsafeBuffer(response));

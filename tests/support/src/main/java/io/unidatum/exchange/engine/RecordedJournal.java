@@ -57,7 +57,7 @@ final class RecordedJournal implements JournalSink {
         return taken;
     }
 
-    /** Whether the last frame was its command's last. */
+    /** Whether the most recent frame was the final frame of its command. */
     boolean hasCommandEnded() {
         return commandEnded;
     }

@@ -8,7 +8,10 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Takes a snapshot in slices, and checks it byte for byte against one written at once at its beginning. */
+/**
+ * Takes a snapshot incrementally, and compares it byte for byte with a complete snapshot taken at the moment when it
+ * started.
+ */
 final class SlicedSnapshot {
     private final List<byte[]> expected = new ArrayList<>();
     private final List<Message> messages = new ArrayList<>();

@@ -100,7 +100,10 @@ final class StepOrders {
         return writer.message(e);
     }
 
-    /** Older encoding versions reject these options, so their histories have few of them. */
+    /**
+     * Whether a step sets exit options. Older encoding versions reject them, so they are rarely set under those
+     * versions.
+     */
     private boolean usesExitOptions(final Step step) {
         return writer.model.encodingVersion() >= EncodingVersions.LASTING_STOPS || step.b() % 31 == 30;
     }

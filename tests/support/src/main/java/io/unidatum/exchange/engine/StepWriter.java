@@ -141,7 +141,7 @@ final class StepWriter {
         };
     }
 
-    /** The open order that the step is about; null if none is open. */
+    /** Returns the open order that a step refers to, or null if no order is open. */
     ModelExchange.OpenOrder open(final Step step) {
         final List<ModelExchange.OpenOrder> open = model.openOrders();
         return open.isEmpty() ? null : open.get(step.a() % open.size());
@@ -163,7 +163,7 @@ final class StepWriter {
         return message(e);
     }
 
-    /** Replaces an open order by one of any kind, which often needs what the old one releases. */
+    /** Encodes the replacement of an open order. The new order often needs the funds that the old one releases. */
     private byte[] replace(final Step step) {
         final Kind[] kinds = {
             Kind.LIMIT, Kind.LIMIT, Kind.POST_ONLY, Kind.MARKET, Kind.MARKET_QUOTE, Kind.STOP, Kind.TRAILING_STOP

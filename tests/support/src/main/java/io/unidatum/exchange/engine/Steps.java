@@ -15,7 +15,7 @@ final class Steps {
     /** Weighted account indexes: five existing accounts and, rarely, an unknown one. */
     static final List<Integer> ACCOUNTS = repeated(12, 12, 12, 12, 12, 1);
 
-    /** Instruments by their id; the last does not exist. */
+    /** Instrument ids, each repeated according to its weight. The highest id is that of an unknown instrument. */
     static final List<Integer> INSTRUMENTS = repeated(0, 24, 6, 3, 1);
 
     static {

@@ -54,7 +54,9 @@ final class StopLossInvariant {
         Order takeProfit;
         long price;
         long filled;
-        /** The net quantity that its owner's amendments, self-trade mode or reduce-only flag have added. */
+        /**
+         * The net change in quantity caused by the owner's amendments, self-trade prevention or the reduce-only flag.
+         */
         long adjustment;
 
         boolean isFilled;
@@ -111,7 +113,10 @@ final class StopLossInvariant {
         return stop.entry == null || stop.entry.isFilled ? initialQuantity(stop) + stop.adjustment - sold : 0;
     }
 
-    /** An exit that its entry pays for gets less than its quantity if the exchange has reduced that entry. */
+    /**
+     * Returns the quantity that a stop-loss must initially cover. If it sells what its entry order bought, this is
+     * capped at the entry's filled quantity, because the exchange may have reduced the entry.
+     */
     private static long initialQuantity(final Order stop) {
         final long quantity = stop.accepted.quantity();
         final boolean isPaidByEntry = stop.entry != null
@@ -130,7 +135,8 @@ final class StopLossInvariant {
             case POST_ONLY -> terms.flags().postOnly();
             case REDUCE_ONLY -> terms.flags().reduceOnly();
             case DISCONNECT -> !terms.flags().keepOnDisconnect();
-            // In the book, the incoming order's mode decides.
+            // Once the stop rests in the book, the incoming order's self-trade prevention mode applies instead of its
+            // own.
             case SELF_TRADE ->
                 stop.wasCancelledInBook || terms.selfTradePrevention() != SelfTradePrevention.CANCEL_OLDEST;
             case OCO -> isEndedBy(stop.takeProfit, stop);

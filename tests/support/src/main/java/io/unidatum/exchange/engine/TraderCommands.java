@@ -21,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes the commands that gateways send for traders; every method returns a fresh message. */
 abstract class TraderCommands extends CommandEnvelope {
-    /** A list of orders, each given as a NewOrder. */
+    /** Encodes an order list from NewOrder messages. */
     byte[] list(final ListType type, final List<byte[]> orders) {
         final NewOrderListEncoder list = next().newOrderList().listType(type);
         final NewOrderListEncoder.OrdersEncoder group = list.ordersCount(orders.size());
@@ -92,7 +92,7 @@ abstract class TraderCommands extends CommandEnvelope {
         return message();
     }
 
-    /** An amendment that gives a waiting order another trigger. */
+    /** Encodes an amendment that changes the stop price of an untriggered order. */
     byte[] amendStop(final long orderId, final long newPrice, final long newQuantity, final long newStopPrice) {
         next().amendOrder()
                 .orderId(orderId)

@@ -70,7 +70,7 @@ public final class Browser implements AutoCloseable {
                 "--disable-component-update",
                 "--no-proxy-server",
                 "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
-                // Nothing is clicked or checked for contrast halfway through an animation.
+                // Disable animations, so that no element is clicked or checked for contrast in the middle of one.
                 "--force-prefers-reduced-motion",
                 "--disable-smooth-scrolling");
         if ("root".equals(System.getProperty("user.name"))) {
@@ -81,7 +81,7 @@ public final class Browser implements AutoCloseable {
         options.setCapability("goog:loggingPrefs", logs);
         final ChromeDriverService service = new ChromeDriverService.Builder()
                 .usingDriverExecutable(Tool.CHROMEDRIVER.path().toFile())
-                // Selenium would choose among the ports that other tests have released only for a restart.
+                // Selenium's own choice could be a port that another test has released briefly to restart a server.
                 .usingPort(FreePorts.basePort(1))
                 .build();
         final ChromeDriver driver = new ChromeDriver(service, options);

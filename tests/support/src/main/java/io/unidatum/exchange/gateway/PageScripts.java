@@ -14,7 +14,7 @@ final class PageScripts {
             }
             """;
 
-    /** Also disables writes, because the page saves its state while it unloads. */
+    /** Clears web storage and disables further writes to it, because the page saves its state while it unloads. */
     static final String CLEAR_STORAGE = """
             if (location.protocol === 'http:') {
               Storage.prototype.setItem = () => {};

@@ -67,7 +67,7 @@ final class HistoryCommands {
         return buffer;
     }
 
-    /** Begins a command of an account. */
+    /** Begins a command for the given account. */
     HistoryCommands of(final long newAccount, final long newNowNs) {
         buffer.setMemory(0, CAPACITY, (byte) 0);
         requestId++;

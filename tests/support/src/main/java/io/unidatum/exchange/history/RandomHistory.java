@@ -65,9 +65,10 @@ public final class RandomHistory {
      * Opens an exchange with funded accounts.
      *
      * @param seed the random seed.
-     * @param encodingVersion 1; 2 for all kinds of orders; 3 for withdrawals, too; 7 for lists and spending limits; 8
-     *     for a sub-account of the first account, transfers, rebates, earned tiers and maker protection; 9 for
-     *     persistent stops and amended exits; 10 for changes of capacity.
+     * @param encodingVersion selects the features that the history uses. Version 1 has the basic commands; 2 adds all
+     *     order types; 3 adds withdrawals; 7 adds lists and spending limits; 8 adds a sub-account of the first account,
+     *     transfers, rebates, earned tiers and maker protection; 9 adds persistent stops and amended exits; 10 adds
+     *     changes of capacity.
      * @param journal receives the frames.
      */
     public RandomHistory(final long seed, final int encodingVersion, final JournalSink journal) {
@@ -116,7 +117,7 @@ public final class RandomHistory {
         return machine;
     }
 
-    /** Cluster time of the last command, ns. */
+    /** Returns the cluster time of the last command, in ns. */
     public long now() {
         return nowNs;
     }

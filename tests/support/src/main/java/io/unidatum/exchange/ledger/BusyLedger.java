@@ -3,12 +3,15 @@ package io.unidatum.exchange.ledger;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** A generated ledger that the tests of query costs share. They must not change it. */
+/** A generated ledger database that is shared by the query cost tests, which must not modify it. */
 public final class BusyLedger {
     public static final int MONTHS = 3;
     public static final int TRADES_PER_MONTH = 16_000;
     public static final int FUNDING_RECORDS = 10_000;
-    /** Far fewer than the busy account has of any kind. */
+    /**
+     * The maximum number of rows that a query may read. The busy account has far more records of every kind, so a query
+     * that scans them all exceeds this limit.
+     */
     public static final long MAX_ROWS_READ = 2_500;
 
     private static String database;

@@ -21,7 +21,10 @@ public final class DatabaseCleanup implements TestExecutionListener {
 
     private record Database(Set<TestIdentifier> owners, BooleanSupplier drop) {}
 
-    /** If {@code drop} returns false, the database is still in use, and it is tried again after the next class. */
+    /**
+     * Registers an action that drops a database. If it returns false, the database is still in use, and the action is
+     * retried after the next test class.
+     */
     static synchronized void register(final BooleanSupplier drop) {
         DATABASES.add(new Database(Set.copyOf(RUNNING_CLASSES), drop));
     }

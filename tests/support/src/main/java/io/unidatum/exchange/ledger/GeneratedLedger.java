@@ -28,9 +28,12 @@ import javax.sql.DataSource;
  */
 public final class GeneratedLedger {
     public static final long BUSY_ACCOUNT = 1_000;
-    /** A market with a tenth of the trades, none of them the busy account's. */
+    /** A market that has a tenth of all trades, and in which the busy account never trades. */
     public static final int AVOIDED_MARKET = 10;
-    /** A market in which only the first order of each month trades. It is the busy account's. */
+    /**
+     * A market in which only one maker order trades each month: the month's first order, which belongs to the busy
+     * account.
+     */
     public static final int QUIET_MARKET = 11;
     /** The events of the funding records of minute {@code n} begin at this sequence plus {@code 10 * n}. */
     public static final long FUNDING_SEQUENCE = 1_000_000_000;
@@ -45,7 +48,9 @@ public final class GeneratedLedger {
     private int months;
     private long trades;
 
-    /** Creates the markets, and the given even number of funded accounts beside the busy one. */
+    /**
+     * Creates the markets, the busy account and the given number of other funded accounts. That number must be even.
+     */
     public GeneratedLedger(final DataSource source, final long accounts) throws SQLException {
         this.source = source;
         this.accounts = accounts;

@@ -29,8 +29,8 @@ import org.flywaydb.core.Flyway;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * A real PostgreSQL. Tests take a database of their own on the {@link #shared()} server. Those that kill a server or
- * change its settings start their {@link #own()}.
+ * Runs a real PostgreSQL server. Most tests create a private database on the {@link #shared()} server. Tests that kill
+ * the server or change its settings start a separate one with {@link #own()}.
  */
 public final class TestPostgres implements AutoCloseable {
     public static final String USER = "postgres";
@@ -265,7 +265,7 @@ public final class TestPostgres implements AutoCloseable {
         return DriverManager.getConnection(url(database), USER, "");
     }
 
-    /** All rows of a query, a line each, columns joined by '|', nulls as '-'. */
+    /** Runs a query and returns one string per row, with columns separated by '|' and nulls shown as '-'. */
     public List<String> query(final String database, final String sql) throws SQLException {
         try (Connection connection = connect(database);
                 Statement statement = connection.createStatement()) {

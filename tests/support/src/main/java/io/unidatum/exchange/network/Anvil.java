@@ -14,7 +14,7 @@ public final class Anvil {
 
     private Anvil() {}
 
-    /** Starts a node for a test that needs options of its own, or stops it. */
+    /** Starts a dedicated node, for a test that needs custom options or has to stop the node. */
     public static EthereumDevnet launch(final String... options) throws IOException {
         return EthereumDevnet.launch(Tool.ANVIL.path(), options);
     }
@@ -35,11 +35,15 @@ public final class Anvil {
         return shared;
     }
 
-    /** A snapshot covers neither the pool, nor the mining mode, nor the next base fee. */
+    /**
+     * Reverts the shared node to its snapshot. The transaction pool, the mining mode and the next base fee are not part
+     * of a snapshot, so they are reset separately.
+     */
     private static void revert() throws IOException {
         shared.call("evm_setAutomine", false);
         shared.call("anvil_dropAllTransactions");
-        // Blocks are made one at a time, so this waits for one that the previous test's last transaction has begun.
+        // The previous test's last transaction may still be being mined. Blocks are mined one at a time, so mining
+        // another block waits for it.
         shared.mine(1);
         assertThat(shared.call("evm_revert", snapshot).asBoolean())
                 .as("the shared node has reverted")

@@ -49,7 +49,7 @@ public final class Btcd implements AutoCloseable {
     private static final Bip32Key MINER =
             NetworkKeys.ofBitcoin(TestNetwork.SEED).deposits().descend(0, MINER_ACCOUNT);
 
-    /** Rewards can be spent after a hundred blocks. */
+    /** The number of blocks mined at start-up. A block reward becomes spendable only after 100 further blocks. */
     private static final int FIRST_BLOCKS = 110;
 
     private final Path recording;
@@ -155,7 +155,8 @@ public final class Btcd implements AutoCloseable {
     }
 
     /**
-     * Rejects transactions below a rate in sat/vB and has no estimate, as a new Bitcoin Core with a full pool does.
+     * Imitates a newly started Bitcoin Core node with a full mempool. It provides no fee estimate, and rejects
+     * transactions whose fee rate is below {@code rate} sat/vB.
      *
      * @param isReported whether {@code getmempoolinfo} reports the minimum, which btcd's does not.
      */

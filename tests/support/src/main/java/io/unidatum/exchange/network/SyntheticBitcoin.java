@@ -79,7 +79,7 @@ public final class SyntheticBitcoin implements ScriptedNode.Script {
                 .formatted(blocks.size() - output.height(), BigDecimal.valueOf(output.units(), 8), output.script());
     }
 
-    /** An error follows a null result, as in JSON-RPC 1.0. */
+    /** Formats a null result followed by an error, which is how JSON-RPC 1.0 reports a failure. */
     private static String error(final int code, final String message) {
         return "null,\"error\":{\"code\":" + code + ",\"message\":\"" + message + "\"}";
     }

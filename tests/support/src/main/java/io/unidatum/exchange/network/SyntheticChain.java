@@ -38,17 +38,17 @@ public final class SyntheticChain implements ScriptedNode.Script {
     private final String recipient;
     private final LongSupplier height;
 
-    /** The contents of each block. All but the first use 200 million gas. */
+    /** The kinds of block that can be generated. Every kind except ORDINARY uses 200 million gas. */
     public enum Content {
-        /** Twenty calls of contracts. */
+        /** A typical block with 20 transactions that call contracts. */
         ORDINARY(20, 4, 8, 1, 3_000_000),
-        /** Empty events, at 375 gas each. */
+        /** A block filled with empty log events, which cost 375 gas each. */
         EVENTS(13, 41_026, 0, 0, 200_000_000),
-        /** Calls without value, at 100 gas each. */
+        /** A block filled with internal calls that transfer no ether, which cost 100 gas each. */
         CALLS(13, 0, 153_847, 0, 200_000_000),
-        /** Calls with value, at 6,800 gas each. */
+        /** A block filled with internal calls that transfer ether, which cost 6,800 gas each. */
         PAYMENTS(13, 0, 0, 2_263, 200_000_000),
-        /** Transactions, at 12,000 gas each. */
+        /** A block filled with minimal transactions, which cost 12,000 gas each. */
         TRANSACTIONS(16_667, 0, 0, 0, 200_000_000);
 
         private final int transactions;

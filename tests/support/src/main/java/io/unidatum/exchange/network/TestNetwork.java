@@ -59,7 +59,9 @@ public final class TestNetwork {
                 .get(0);
     }
 
-    /** An address outside the exchange, one for each number above 0. */
+    /**
+     * Returns a Bitcoin address that does not belong to the exchange. Each positive number gives a different address.
+     */
     public static String bitcoinAddress(final int number) {
         return BitcoinAddress.of(
                 NetworkKeys.ofBitcoin(SEED)
@@ -71,7 +73,7 @@ public final class TestNetwork {
                 BitcoinChain.REGTEST);
     }
 
-    /** The text of the operator's file. */
+    /** Returns the JSON text of a network configuration file. */
     public static String text(final List<URI> nodes, final String more) {
         return """
                 [{"name": "ethereum", "nodes": [%s], "chain_id": %d, "deposit_key": "%s", "stale_after_s": 0, %s

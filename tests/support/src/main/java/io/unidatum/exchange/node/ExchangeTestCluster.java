@@ -68,7 +68,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
     private final AtomicLong writeDelayNs = new AtomicLong();
     private final AtomicLong clockOffsetNs = new AtomicLong();
 
-    /** The members whose snapshots are held, and whether each has reached that point. */
+    /** The members that must pause before completing a snapshot. The value becomes true once the member has paused. */
     private final Map<Integer, Boolean> heldSnapshots = new ConcurrentHashMap<>();
 
     private final Path folder;
@@ -177,7 +177,8 @@ public final class ExchangeTestCluster implements AutoCloseable {
         ctx.clock = new SlewedClock(
                 () -> HighResolutionClock.epochNanos() + clockOffsetNs.get(),
                 () -> System.nanoTime() + clockOffsetNs.get());
-        // Raised to the minimum valid value below, unless the test sets a longer one.
+        // This timeout is raised to its minimum valid value after the test's settings are applied, unless they set a
+        // longer one.
         ctx.election.startupCanvassTimeoutNs = 0;
         settings.accept(ctx);
         ctx.election.startupCanvassTimeoutNs =
@@ -186,9 +187,9 @@ public final class ExchangeTestCluster implements AutoCloseable {
     }
 
     /**
-     * Moves the cluster's clock forward, as if that time had passed in silence. A step beyond the heartbeat timeout
-     * starts an election among several members, and one beyond the session timeout closes all sessions. Commands from
-     * {@link TestCommands} arrive expired once the clock is 25 s ahead.
+     * Moves the cluster's clock forward, as if that time had passed without any messages. A step beyond the heartbeat
+     * timeout starts an election if the cluster has several members, and one beyond the session timeout closes all
+     * sessions. Commands from {@link TestCommands} arrive expired once the clock is 25 s ahead.
      */
     public void advanceTime(final Duration step) {
         clockOffsetNs.addAndGet(step.toNanos());
@@ -373,7 +374,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
         });
     }
 
-    /** Begins a snapshot, and waits until these members have written all but its last message. There they hold it. */
+    /** Starts a snapshot, and waits until the given members have paused just before writing its last message. */
     public void beginHeldSnapshot(final int... memberIds) {
         IntStream.of(memberIds).forEach(memberId -> heldSnapshots.put(memberId, false));
         requestSnapshot();

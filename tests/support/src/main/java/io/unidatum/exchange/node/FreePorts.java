@@ -26,8 +26,9 @@ public final class FreePorts {
     private static final BitSet RESERVED = new BitSet();
 
     /**
-     * Each process starts at a random offset and cycles through its range. Blocks are aligned, because a member binds
-     * some of its ports only occasionally: a block that overlapped just those would look free.
+     * The next port to try. Each process starts at a random offset and cycles through its range. Port blocks are
+     * aligned, because a member binds some of its ports only occasionally, and a block that overlapped only those ports
+     * would appear to be free.
      */
     private static int next = FIRST + BLOCK * new Random().nextInt(PORTS_PER_FORK / BLOCK);
 

@@ -117,7 +117,7 @@ public final class SimulatedNode {
         return isRunning() ? node.health().toMap() : Map.of("status", "DOWN");
     }
 
-    /** Whether the name of its election state begins with a prefix. */
+    /** Whether the name of the node's election state begins with the given prefix. */
     public boolean isAt(final String prefix) {
         return electionState().startsWith(prefix);
     }

@@ -118,7 +118,7 @@ public final class TestCommands {
                 .reason("test"));
     }
 
-    /** Sets an account's risk limits in all instruments; 0 is no limit. */
+    /** Sets an account's risk limits in all instruments; a limit of 0 means unlimited. */
     public static Command accountLimits(
             final long account, final long maxQuantity, final long maxNotional, final long maxPosition) {
         return encode(account, command -> command.setAccountLimits()
@@ -134,7 +134,10 @@ public final class TestCommands {
         return deposit(account, assetId, amount, 0);
     }
 
-    /** Credits an account under a random id, which the ledger does not have up to the given event. */
+    /**
+     * Credits an account under a random deposit id. The command declares that the ledger contains no deposit with that
+     * id up to {@code checkedSequence}.
+     */
     public static Command deposit(
             final long account, final int assetId, final long amount, final long checkedSequence) {
         final byte[] depositId = new byte[PrincipalKey.LENGTH];
@@ -201,7 +204,7 @@ public final class TestCommands {
         return encode(0, command -> command.setEncodingVersion().encodingVersion(version));
     }
 
-    /** Replaces an account's quotes by one at each price, all for the same quantity. */
+    /** Replaces an account's quotes with {@code levels} quotes of equal quantity, one tick apart. */
     public static Command massQuote(
             final long account,
             final long instrumentId,
@@ -261,7 +264,7 @@ public final class TestCommands {
                 .reason(""));
     }
 
-    /** Sets the limits that are not 0. */
+    /** Sets the capacity limits. A value of 0 leaves that limit unchanged. */
     public static Command setCapacity(final Capacity limits) {
         return encode(0, command -> limits.encode(command.setCapacity().limits()));
     }

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Temporary folders for nodes and databases: in memory if there is room, since a disk takes milliseconds to sync. */
+/**
+ * Creates temporary folders for nodes and databases. It uses an in-memory file system if that has enough space, because
+ * syncing to a disk takes milliseconds.
+ */
 public final class TestFolders {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final long ROOM_BYTES = 8L << 30;

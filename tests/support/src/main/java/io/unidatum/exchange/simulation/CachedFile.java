@@ -13,7 +13,10 @@ import java.util.SplittableRandom;
 final class CachedFile implements AutoCloseable {
     private static final int SECTOR = 512;
 
-    /** Writes to mapped memory cannot be intercepted, so the part of the file that a short run uses is copied. */
+    /**
+     * The number of bytes saved from the start of a mapped file, which covers all that a short run uses. They are
+     * copied in advance because writes to mapped memory cannot be intercepted.
+     */
     private static final int MAPPED_BYTES = 64 * 1024;
 
     private static final int TRUNCATED_BYTES = 1024 * 1024;
@@ -40,7 +43,10 @@ final class CachedFile implements AutoCloseable {
         beforeWrite(0, MAPPED_BYTES);
     }
 
-    /** Returns the argument for {@link #endFlush}: a flush does not cover what is written while it is under way. */
+    /**
+     * Starts a flush and returns the number of changes that it covers, to be passed to {@link #endFlush}. Writes made
+     * during the flush are not covered.
+     */
     long beginFlush() throws IOException {
         final long covered = changeCount;
         if (isMapped) {
@@ -53,7 +59,10 @@ final class CachedFile implements AutoCloseable {
         changes.removeIf(change -> change.number() < covered);
     }
 
-    /** Undoes the changes since some moment after the last flush, in all sectors or in some of them. */
+    /**
+     * Simulates a power cut by undoing the unflushed changes after a random point. To simulate torn writes, it
+     * sometimes undoes them in only a random subset of the sectors.
+     */
     void losePower(final SplittableRandom random) throws IOException {
         final int kept = random.nextBoolean() ? 0 : random.nextInt(changes.size() + 1);
         final boolean isTorn = random.nextBoolean() && changes.stream().noneMatch(Change::isTruncation);
@@ -75,7 +84,10 @@ final class CachedFile implements AutoCloseable {
         changes.add(new Change(changeCount++, position, before.flip(), channel.size(), isTruncation));
     }
 
-    /** The bits of {@code lostSectors} repeat every 64 sectors. */
+    /**
+     * Undoes a change in the lost sectors. Sector {@code n} is lost if bit {@code n % 64} of {@code lostSectors} is
+     * set.
+     */
     private void undo(final Change change, final long lostSectors) throws IOException {
         final ByteBuffer before = change.before();
         int offset = 0;

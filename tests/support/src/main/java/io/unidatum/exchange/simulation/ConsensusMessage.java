@@ -16,7 +16,8 @@ import org.agrona.DirectBuffer;
  * A message from one consensus module to another.
  *
  * @param term the sender's leadership term, or the term of the ballot.
- * @param logTerm the last term of the log that the message describes; equal to {@code term} if it names none.
+ * @param logTerm the last term of the log that the message describes; equal to {@code term} if the message has no such
+ *     field.
  */
 public record ConsensusMessage(Machine from, Machine to, Type type, long term, long logTerm, long position) {
     private static final List<Type> TYPES = List.of(Type.values());
@@ -72,7 +73,7 @@ public record ConsensusMessage(Machine from, Machine to, Type type, long term, l
         }
     }
 
-    /** Returns null for a message of any other type. */
+    /** Decodes a consensus message, or returns null if it is not one of the types listed above. */
     static ConsensusMessage decode(final Machine from, final Machine to, final DirectBuffer buffer, final int offset) {
         final int templateId = new MessageHeaderDecoder().wrap(buffer, offset).templateId();
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;

@@ -29,7 +29,7 @@ public final class ConsensusMessages {
         final long droppedBefore = World.host().droppedMessages;
         final int read = subscription.controlledPoll(
                 (buffer, offset, length, header) -> messages.deliver(handler, buffer, offset, length, header), limit);
-        // A dropped message was never sent, so it does not count towards the limit.
+        // Treat dropped messages as if they had never been sent, so that they do not count towards the fragment limit.
         final int delivered = read - (int) (World.host().droppedMessages - droppedBefore);
         return delivered == read ? read : delivered + poll(subscription, handler, limit - delivered);
     }
@@ -51,7 +51,7 @@ public final class ConsensusMessages {
         observers.add(observer);
     }
 
-    /** Lifts all obstacles. */
+    /** Removes all filters that hold back or drop messages. */
     public void heal() {
         holds.clear();
         drops.clear();

@@ -56,7 +56,7 @@ public final class Disks {
         return file.write(bytes);
     }
 
-    /** A power cut may leave the file empty. */
+    /** Writes a file without flushing it, so a simulated power cut may leave it empty. */
     @Replaces(Files.class)
     public static Path write(final Path path, final byte[] bytes, final OpenOption... options) throws IOException {
         final CachedFile cached = World.host().machine.pageCache.find(Files.write(path, new byte[0], options));

@@ -20,7 +20,7 @@ public final class Host {
     final List<Channel> files = new ArrayList<>();
     final List<MappedByteBuffer> mappings = new ArrayList<>();
 
-    /** Maps its channels and mappings to their files, if the page cache tracks them. */
+    /** Maps the process's file channels and memory mappings to their files, if the page cache tracks them. */
     final Map<Object, CachedFile> cachedFiles = new IdentityHashMap<>();
 
     /** The process's HTTP handlers, by path. */

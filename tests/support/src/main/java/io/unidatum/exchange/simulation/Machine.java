@@ -17,7 +17,7 @@ public final class Machine {
     /** The scheduler time until which file writes block. */
     public long diskHangsUntilNs;
 
-    /** The number of flushes that its disk has begun. */
+    /** The number of flushes that have been started on this machine's disk. */
     public long flushes;
 
     public Machine(final String name) {

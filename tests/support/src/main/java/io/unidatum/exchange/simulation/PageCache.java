@@ -38,7 +38,7 @@ public final class PageCache {
         flushAll();
     }
 
-    /** Returns null for a file that is not tracked. */
+    /** Returns the cache entry for a file, or null if the file is not tracked. */
     CachedFile find(final Path path) throws IOException {
         if (folder == null || !path.startsWith(folder) || !Files.isRegularFile(path)) {
             return null;

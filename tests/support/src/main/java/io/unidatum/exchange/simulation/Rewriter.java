@@ -103,7 +103,7 @@ public final class Rewriter extends ClassLoader {
         reader.accept(visitor, 0);
     }
 
-    /** The stand-in of a method; null if it has none. */
+    /** Returns the simulation's replacement for a method, or null if it has none. */
     private Handle standIn(final boolean isStatic, final String owner, final String name, final String descriptor) {
         final String type = isStatic ? descriptor : "(L" + owner + ';' + descriptor.substring(1);
         final String holder = standIns.get(owner + '.' + name + type);
@@ -147,7 +147,8 @@ public final class Rewriter extends ClassLoader {
                 super.visitInsn(removable.get(method) instanceof Long ? Opcodes.LRETURN : Opcodes.IRETURN);
                 super.visitLabel(body);
                 super.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
-                // The body may begin with a frame of its own, and two frames cannot share an offset.
+                // Insert a NOP, because the original body may begin with a stack map frame and two frames cannot share
+                // an offset.
                 super.visitInsn(Opcodes.NOP);
             }
         }

@@ -102,12 +102,12 @@ public final class SettingField {
         return type;
     }
 
-    /** The default as text; null for none. */
+    /** Returns the default value as text, or null if the setting has no default. */
     public String defaultText() {
         return defaultText;
     }
 
-    /** The present value as text; null for none. */
+    /** Returns the current value as text, or null if the setting has no value. */
     public String currentText() {
         return text(get());
     }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 public enum TextForm {
     NAME("a name of up to 63 letters, digits, _ and -, beginning with a letter", "[A-Za-z_][A-Za-z0-9_-]{0,62}"),
     HOST("a host name or IPv4 address", TextForm.HOST_NAME),
-    /** Hosts of the cluster's members, in their order. */
+    /** The hosts of the cluster's members, ordered by member id. */
     HOSTS("1 to 10 host names or IPv4 addresses, separated by commas", "[A-Za-z0-9._-]+( *, *[A-Za-z0-9._-]+){0,9}"),
     /** A primary database and its standbys. */
     DATABASE_HOSTS(

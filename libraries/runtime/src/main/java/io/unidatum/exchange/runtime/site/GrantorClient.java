@@ -11,8 +11,9 @@ public final class GrantorClient {
     static final String ENROL = "/internal/enrol";
 
     /**
-     * An older grantor routes this path to {@link #REVOKE} by its prefix, verifies the secret, and then responds with
-     * NOT_FOUND. With a slash in place of the hyphen, it would revoke.
+     * The path for a dry run of a revocation. A grantor on an older build routes it to {@link #REVOKE} by prefix,
+     * verifies the secret, and then responds with NOT_FOUND. The separator must not be a slash, because such a grantor
+     * would then really revoke its leases.
      */
     static final String CHECK = REVOKE + "-check";
 
@@ -42,7 +43,10 @@ public final class GrantorClient {
                 .asLong());
     }
 
-    /** Enrols a grantor for holders on older builds, and briefly permits it to enrol one more site. */
+    /**
+     * Permits a grantor to enrol one more site within the next few minutes. The grantor also starts granting leases to
+     * holders on older builds, which do not send a site name.
+     */
     public void enrol(final String endpoint) throws IOException {
         client.post(endpoint, ENROL, secret, new byte[0]);
     }

@@ -14,14 +14,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A grantor's state on disk. The main file holds one word, and its modification time is that of the last grant. Older
- * builds accept nothing else there, so the enrolled sites are in a second file, which is ignored if the main file is
- * missing. Not thread safe.
+ * A grantor's state on disk. The main file contains only the name of the state, and its modification time is the time
+ * of the last grant. Older builds reject any other content in that file, so the enrolled sites are stored in a second
+ * file, which is ignored if the main file is missing. Not thread safe.
  */
 final class GrantorRecord {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    /** Bounds the enrolled sites, because renaming a host renames its site. The oldest entry is evicted. */
+    /**
+     * The maximum number of enrolled sites; beyond it, the oldest entry is evicted. Entries can accumulate because
+     * renaming a host also changes the name of its site.
+     */
     private static final int MAX_SITES = 32;
 
     private final Path file;
@@ -56,7 +59,7 @@ final class GrantorRecord {
         return Map.copyOf(epochBySite);
     }
 
-    /** Returns 0 if the site is not enrolled. */
+    /** Returns the epoch for which a site is enrolled, or 0 if it is not enrolled. */
     long epochOf(final String site) {
         return epochBySite.getOrDefault(site, 0L);
     }

@@ -51,15 +51,16 @@ public final class LeaseGrantor {
         grantedNs = clock.nanoTime();
     }
 
-    /** Opens a witness's file, which need not exist. */
+    /** Creates the grantor of a witness from its state file, which need not exist yet. */
     public static LeaseGrantor ofWitness(final Path file, final NanoClock clock) throws IOException {
         return new LeaseGrantor(file, Map.of(), () -> false, clock);
     }
 
     /**
-     * Opens a standby's record.
+     * Creates the grantor of a standby from the record in its data directory.
      *
-     * @param hasCopy whether the standby has copied the first site. That enrols it: a revoked site cannot be copied.
+     * @param hasCopy whether the standby has copied the first site's data. A revoked site cannot be copied, so having a
+     *     copy is sufficient proof to enrol the site.
      */
     public static LeaseGrantor ofStandby(
             final Path dataDir,
@@ -78,7 +79,10 @@ public final class LeaseGrantor {
         server.serve(LeaseRequest.PATH, request -> revocation(record, LeaseRequest.of(request)));
     }
 
-    /** Returns the epoch of a node's site: the one after the epoch that it revoked as a standby, if it was one. */
+    /**
+     * Returns the epoch of a node's site. If the node revoked an epoch while it was a standby, this is the next epoch.
+     * Otherwise it is the first epoch.
+     */
     public static long epochOfNode(final Path dataDir) throws IOException {
         final GrantorRecord record = new GrantorRecord(dataDir.resolve(STANDBY_FILE));
         if (record.state() != State.REVOKED) {

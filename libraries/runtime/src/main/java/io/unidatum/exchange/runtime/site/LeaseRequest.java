@@ -10,7 +10,8 @@ import java.util.Objects;
  *
  * @param revokedEpoch the last epoch that the holder knows to be revoked, or 0.
  * @param emptyMember see {@link LeaseHolder}.
- * @param challenge the witness's challenge, once the standbys have confirmed the site since it was set; else empty.
+ * @param challenge the witness's challenge, echoed if a majority of the standbys has granted a lease since the holder
+ *     received it; otherwise empty.
  */
 record LeaseRequest(String site, long epoch, long revokedEpoch, int emptyMember, String challenge) {
     static final String PATH = "/internal/lease";

@@ -28,7 +28,7 @@ final class Revocation {
         }
     }
 
-    /** Returns 0 if no epoch is revoked. Never waits for the disk. */
+    /** Returns the last revoked epoch, or 0 if none has been revoked. Never blocks on disk I/O. */
     long epoch() {
         return epoch;
     }
@@ -37,7 +37,7 @@ final class Revocation {
         if (revoked <= epoch) {
             return;
         }
-        // In memory first, so that a disk that hangs cannot prolong the lease.
+        // Update the field before the file, so that a stalled disk cannot prolong the lease.
         epoch = revoked;
         try {
             DurableFiles.replace(file, (revoked + "\n").getBytes(StandardCharsets.US_ASCII));

@@ -41,7 +41,7 @@ public final class SiteLease implements AutoCloseable {
     /**
      * Starts acquiring and renewing the lease in the background.
      *
-     * @param witness as host:port, like the standbys.
+     * @param witness the witness's endpoint. It and the standbys' endpoints have the form host:port.
      * @throws IOException if the holder's record of a revocation cannot be read.
      */
     public SiteLease(final LeaseHolder holder, final String witness, final List<String> standbys, final Duration length)
@@ -88,7 +88,7 @@ public final class SiteLease implements AutoCloseable {
         });
     }
 
-    /** Adds the metrics that show a lost grantor while the others still keep the site running. */
+    /** Registers metrics that reveal the loss of one grantor, even while the others keep renewing the lease. */
     public void registerMetrics(final Metrics metrics) {
         for (final Grantor grantor : grantors) {
             metrics.gauge(
@@ -147,7 +147,10 @@ public final class SiteLease implements AutoCloseable {
                 .count();
     }
 
-    /** Standbys of older builds do not report the size of their site, which is set up as a copy of this one. */
+    /**
+     * Returns the number of nodes at the second site. Standbys on older builds do not report it, in which case that
+     * site is assumed to be at least as large as this one.
+     */
     private int secondSiteSize() {
         return standbys.stream()
                 .mapToInt(standby -> standby.siteSize)
@@ -211,8 +214,9 @@ public final class SiteLease implements AutoCloseable {
         if (named > 0) {
             return named;
         }
-        // A revocation without an epoch may be left over from the take-over that made this site the exchange. It is
-        // meant for this site if the site's standbys agree, or if the same grantor has granted it a lease before.
+        // A revocation without an epoch may be left over from the takeover that made this site active. It applies to
+        // this site only if a majority of the standbys also reports it, or if the same grantor has granted this site a
+        // lease before.
         grantor.isRevoked = true;
         return isMajority(standby -> standby.isRevoked) ? epoch() : grantor.epoch;
     }

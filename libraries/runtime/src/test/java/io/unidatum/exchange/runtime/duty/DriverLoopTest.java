@@ -105,7 +105,7 @@ class DriverLoopTest {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             }
 
-            // The driver's own timers are due once a second.
+            // Allow a few wake-ups, because the driver's own timers fire once a second.
             final AtomicCounter bytes = driver.context().systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
             assertThat(signals)
                     .as("wake-ups after %d heartbeats and %d received bytes", heartbeats.get(), bytes.get())

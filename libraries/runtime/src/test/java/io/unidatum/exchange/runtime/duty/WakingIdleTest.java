@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** A thread that follows a position. */
+/** Tests when an idle thread is woken if it is waiting for a position to advance. */
 class WakingIdleTest {
     private final WakeGroup group = new WakeGroup();
     private long position;

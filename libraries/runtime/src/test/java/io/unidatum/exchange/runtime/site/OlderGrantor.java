@@ -14,14 +14,17 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The grantor of the last build whose leases had no epoch, with its messages and its file. Thread safe. */
+/**
+ * Reproduces the protocol and file format of the grantor in the last build whose leases had no epoch, for compatibility
+ * tests. Thread safe.
+ */
 final class OlderGrantor {
     static final String GRANT = "/internal/lease";
     private static final String REVOKE = "/internal/revoke-leases";
 
     private final Path file;
     private State state;
-    /** The process before this one may have granted a lease just now. */
+    /** Initialised to the start-up time, because the previous process may have just granted a lease. */
     private long grantedNs = System.nanoTime();
 
     /** The state stored in the file. */

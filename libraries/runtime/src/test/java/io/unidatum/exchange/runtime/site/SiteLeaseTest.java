@@ -361,7 +361,7 @@ class SiteLeaseTest {
         }
     }
 
-    /** Replaces each by a server that keeps the port and grants nothing. */
+    /** Replaces each of the given grantors with a server on the same port that grants no leases. */
     private void silence(final int... some) throws IOException {
         for (final int grantor : some) {
             final int port = servers[grantor] == null ? 0 : servers[grantor].port();

@@ -33,7 +33,10 @@ class SlewedClockTest {
         assertThat(timeToAgree()).isBetween(62 * SECOND, 67 * SECOND);
     }
 
-    /** Also checks that the clock runs at nearly its usual speed all the time. */
+    /**
+     * Advances time until the clock agrees with the wall clock, and returns the elapsed time in ns. Also checks that
+     * the clock's rate stays within 10 % of normal.
+     */
     private long timeToAgree() {
         long passed = 0;
         long last = clock.time();

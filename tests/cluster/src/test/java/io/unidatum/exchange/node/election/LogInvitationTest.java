@@ -29,7 +29,10 @@ class LogInvitationTest {
     @TempDir
     Path folder;
 
-    /** With its clock frozen, the driver never repeats its setup frame, so any further frame is an invitation. */
+    /**
+     * With its clock frozen, the driver never repeats its setup frame, so any further frame must come from
+     * LogInvitation.
+     */
     @Test
     @Timeout(30)
     void shouldInviteAFollowerAgainAndAgainThatMissedTheFirstFrame() throws Exception {

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The scripted cases and a few runs of the search. If one fails, the nodes' log stays in the temporary folder. */
+/**
+ * Runs the scripted fault cases and a few random searches. After a failure, the nodes' log is kept in the temporary
+ * folder.
+ */
 class ConsensusTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
@@ -35,7 +38,10 @@ class ConsensusTest {
         assertThat(run(Names.of(scripted), members, 1, "")).doesNotContainKey("violation");
     }
 
-    /** Proves that the script still reaches its fault. A missed step or a stalled cluster does not count. */
+    /**
+     * Checks that each script causes a safety violation when its rule is removed. Other failures, such as a missed step
+     * or a stalled cluster, do not satisfy this test.
+     */
     @ParameterizedTest
     @MethodSource("cases")
     @Slow

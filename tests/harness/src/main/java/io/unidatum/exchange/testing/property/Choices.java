@@ -33,7 +33,10 @@ public final class Choices {
         this.combinesEdgeCases = combinesEdgeCases;
     }
 
-    /** With {@code combinesEdgeCases}, all numbers outside lists are edge cases at once, which is rare by chance. */
+    /**
+     * Creates random choices. If {@code combinesEdgeCases} is true, every number outside a list is an edge case. Such
+     * combinations would rarely occur by chance.
+     */
     static Choices random(final Random random, final boolean combinesEdgeCases) {
         return new Choices(random, null, combinesEdgeCases);
     }
@@ -60,7 +63,7 @@ public final class Choices {
     <T> List<T> list(final Generator<T> element, final Range sizes) {
         final ListSpan span = new ListSpan(made.size(), (int) sizes.min(), new ArrayList<>());
         lists.add(span);
-        // The shrinker lowers a size only together with the elements that it removes.
+        // The size is not shrunk on its own. The shrinker lowers it when it removes elements from the list.
         final long size = unshrinkable(sizes, () -> isEdgeCaseDue() ? sizes.edgeCase(random) : sizes.uniform(random));
         span.boundaries().add(made.size());
 

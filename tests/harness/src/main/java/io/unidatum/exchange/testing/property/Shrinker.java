@@ -33,7 +33,10 @@ final class Shrinker {
         return simplest;
     }
 
-    /** Removes long runs first, and works backwards because later steps of a history depend on earlier ones. */
+    /**
+     * Tries to remove ranges of elements from a list, longest first. It starts at the end of the list, because later
+     * steps of a history depend on earlier ones.
+     */
     private void removeElements(final int list) {
         for (int length = choices().lists().get(list).size(); length > 0; length /= 2) {
             for (int end = choices().lists().get(list).size(); end > 0 && hasTime(); end -= length) {
@@ -77,7 +80,10 @@ final class Shrinker {
         return stillFails(script, index);
     }
 
-    /** An error of another type, or one that precedes the changed choice, has another cause and does not count. */
+    /**
+     * Replays a script, and keeps it as the simplest counterexample if the property still fails. An error of a
+     * different type, or one thrown before the changed choice is drawn, has a different cause and is ignored.
+     */
     private boolean stillFails(final List<Long> script, final int changedIndex) {
         final Optional<Counterexample> result = Counterexample.attempt(property, Choices.replaying(script))
                 .filter(found -> found.error().getClass() == simplest.error().getClass())

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The examples that BIP 84, 173, 350 and 13 publish. */
+/** Tests Bitcoin addresses against the examples in BIP 84, 173, 350 and 13. */
 class BitcoinAddressTest {
     @Test
     void shouldDeriveTheAddressesOfBip84() {

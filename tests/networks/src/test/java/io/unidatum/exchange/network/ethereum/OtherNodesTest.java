@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reads the same blocks through nodes that respond as other software and providers do. */
+/** Reads the same blocks through nodes that imitate other Ethereum implementations and hosted providers. */
 class OtherNodesTest {
     private static final String ALICE = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
     private static final BigInteger FINNEY = BigInteger.TEN.pow(15);
@@ -55,7 +55,10 @@ class OtherNodesTest {
     private FaultyNode node;
     private Network network;
 
-    /** Block 1 has three deposits, block 2 one with a large receipt, and each later one a large transaction. */
+    /**
+     * Mines the test chain. Block 1 has three deposits, block 2 has a transaction with a large receipt, and each later
+     * block has a transaction with large call data.
+     */
     @BeforeAll
     static void makeBlocks() throws IOException {
         anvil = Anvil.launch();

@@ -132,7 +132,9 @@ abstract class PaymentsTest {
                 .hasMessageContaining("blocked");
     }
 
-    /** Geth's development chain has the next fork's costs, by which a new account takes some 200,000 gas. */
+    /**
+     * Geth's development chain uses the next fork's gas costs, under which creating an account takes about 200,000 gas.
+     */
     @Test
     void shouldPayAnUnusedAddressButNoContractThatFails() throws Exception {
         block(node.pay(wallet, ETHER));

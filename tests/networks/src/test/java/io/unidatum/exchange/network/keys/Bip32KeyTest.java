@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** BIP32's own test vectors 1 and 3. */
+/** Tests key derivation against test vectors 1 and 3 of BIP 32. */
 class Bip32KeyTest {
     private static final String SEED_1 = "000102030405060708090a0b0c0d0e0f";
     private static final String SEED_3 = "4b381541583be4423346c643850da4b320e46a87ae3d2a4e6da11eba819cd4ac"

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Models capacity limits. Usage is counted afresh for every check. */
 final class ModelCapacity {
-    /** Set while a replacement is checked, which takes the room of the order that it replaces. */
+    /** True while a replacement order is validated. It needs no extra capacity, because the old order is removed. */
     boolean isReplacing;
 
     private final ModelExchange exchange;
@@ -49,7 +49,10 @@ final class ModelCapacity {
         exchange.writer.add(e.reason(d.reason()), e.sbeBlockLength(), 7);
     }
 
-    /** Checks the room for more items. The account is null if no firm's share applies. */
+    /**
+     * Rejects the command if there is no capacity for {@code more} additional items. If the account is null, the
+     * reserve may be used regardless of any firm's share.
+     */
     void check(final Resource resource, final ModelAccount account, final int more) {
         if (more <= 0 || isReplacing) {
             return;

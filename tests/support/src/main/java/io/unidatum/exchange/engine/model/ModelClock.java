@@ -74,7 +74,7 @@ final class ModelClock {
         return time != 0 && time <= state.time;
     }
 
-    /** The cluster time at which something is due next; Long.MAX_VALUE for never. */
+    /** Returns the cluster time of the next scheduled action, or Long.MAX_VALUE if there is none. */
     long nextDeadline() {
         final Stream<LongStream> times = Stream.of(
                 state.orders.stream().mapToLong(o -> o.expireTime),

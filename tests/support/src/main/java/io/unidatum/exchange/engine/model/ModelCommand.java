@@ -86,7 +86,7 @@ final class ModelCommand {
         return new String(bytes, BLOCK + fieldOffset, length, StandardCharsets.ISO_8859_1).matches(pattern);
     }
 
-    /** Whether a character field is printable ASCII, then zeros to its end. */
+    /** Whether a character field contains only printable ASCII followed by zero padding. */
     boolean isPrintable(final int fieldOffset, final int length) {
         final String text = new String(bytes, BLOCK + fieldOffset, length, StandardCharsets.ISO_8859_1);
         return text.matches("[ -~]*\0*");

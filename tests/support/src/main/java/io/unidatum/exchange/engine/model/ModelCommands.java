@@ -232,7 +232,10 @@ final class ModelCommands {
                 : command.isFixed();
     }
 
-    /** Whether the command is from schema version 2, or 5 to 8, and not enabled yet. Its rejection is not stored. */
+    /**
+     * Whether the command was added in schema version 2 or 5 to 8, and the encoding version that enables it is not
+     * active yet. The rejection of such a command is not stored for retries.
+     */
     boolean isDormant(final ModelCommand command) {
         final int since = kinds.get(command.templateId).since;
         return (since == 2 && exchange.state.encodingVersion < 3

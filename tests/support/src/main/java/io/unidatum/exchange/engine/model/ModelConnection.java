@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.model;
 
-/** A logical connection that is open, or lost. */
+/** A logical connection that is either open, or lost and within its grace period. */
 final class ModelConnection {
     final long id;
     long sessionId;

@@ -50,7 +50,7 @@ public final class ModelExchange {
 
     ModelOutcome outcome = new ModelOutcome();
 
-    /** Creates an exchange that waits for its genesis. */
+    /** Creates an uninitialised exchange, which expects a Genesis command. */
     public ModelExchange() {}
 
     /**
@@ -93,7 +93,10 @@ public final class ModelExchange {
         }
     }
 
-    /** The cluster time at which {@link #onTimer} has something to do; Long.MAX_VALUE for never. */
+    /**
+     * Returns the cluster time at which {@link #onTimer} next has work to do, or Long.MAX_VALUE if nothing is
+     * scheduled.
+     */
     public long nextDeadline() {
         return clock.nextDeadline();
     }
@@ -116,12 +119,12 @@ public final class ModelExchange {
         return requests.size();
     }
 
-    /** The sequence of the last event, for histories to acknowledge. */
+    /** Returns the sequence of the last event, for use in generated AcknowledgeJournal commands. */
     public long lastSequence() {
         return state.lastSequence;
     }
 
-    /** The position of the journal, for histories to acknowledge. */
+    /** Returns the journal's end position, for use in generated AcknowledgeJournal commands. */
     public long journalPosition() {
         return writer.endPosition();
     }

@@ -58,7 +58,7 @@ final class ModelFees {
         writer = exchange.writer;
     }
 
-    /** The maker's (0) or the taker's (1) rate of a firm. */
+    /** Returns a firm's maker rate if {@code which} is 0, or its taker rate if it is 1. */
     int rate(final ModelAccount master, final ModelInstrument instrument, final int which) {
         final int earned = firms.getOrDefault(master.id, new Firm()).earned;
         return IntStream.of(master.feeTier, earned)

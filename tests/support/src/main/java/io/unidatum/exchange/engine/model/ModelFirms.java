@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** Sub-accounts, and transfers between the accounts of a firm. */
+/** Models sub-accounts and transfers between the accounts of a firm. */
 final class ModelFirms {
     private final ModelExchange exchange;
     private final ModelState state;

@@ -66,7 +66,10 @@ final class ModelLists {
         order.due = 0;
     }
 
-    /** Unlinks a stop from its take profit and makes it the first exit. */
+    /**
+     * Unlinks a stop from its take-profit order. The stop takes over the link to the entry order and the quantity that
+     * has yet to be activated.
+     */
     void detach(final ModelOrder takeProfit) {
         final ModelOrder stop = takeProfit.partner;
         stop.partner = null;

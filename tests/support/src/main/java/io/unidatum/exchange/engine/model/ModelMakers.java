@@ -15,11 +15,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** Market-maker protection. */
+/** Models market-maker protection. */
 final class ModelMakers {
     private static final long HOUR = 3600 * ModelState.SECOND;
 
-    /** One maker's protection in one instrument, with its fills since the last reset in sixteenths of the window. */
+    /**
+     * One maker's protection in one instrument. Fills since the last reset are summed in time slots, each one sixteenth
+     * of the window long.
+     */
     static final class Protection {
         final NavigableMap<Long, Long> fills = new TreeMap<>();
         ModelAccount account;

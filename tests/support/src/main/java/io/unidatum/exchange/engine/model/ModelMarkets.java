@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Market states: set by an operator, by the collar, and by the clock. */
+/** Models changes of market status, which are caused by an operator, the price collar or a timer. */
 final class ModelMarkets {
     private static final int MAX_PARTS = 999_999;
 

@@ -138,7 +138,7 @@ final class ModelMassQuotes {
                 .anyMatch(o -> ModelState.isWithin(quote.side, o.price, quote.price));
     }
 
-    /** Returns how much more would be held, by asset. */
+    /** Checks that the account can fund the new quotes, and returns the net increase in its holds by asset. */
     private Map<Integer, BigInteger> checkFunds(
             final ModelAccount account,
             final List<ModelOrder> quotes,

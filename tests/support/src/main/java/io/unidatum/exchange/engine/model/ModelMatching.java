@@ -46,7 +46,7 @@ final class ModelMatching {
         } else if (taker.instrument.status == InstrumentStatus.AUCTION) {
             rest(taker);
         } else {
-            // Halted by the collar earlier in the same mass quote.
+            // An earlier quote of the same mass quote hit the price collar and halted the market.
             cancel(taker, CancelReason.PRICE_COLLAR);
         }
     }
@@ -230,7 +230,10 @@ final class ModelMatching {
         cancelPartner(takersPartner);
     }
 
-    /** Returns the persistent stop that outlasts an order's fill; null if there is none. */
+    /**
+     * Reduces the persistent stop linked to an order by the quantity of that order's fill, and returns the stop.
+     * Returns null, and changes nothing, if there is no such stop or the fill would use it up.
+     */
     private ModelOrder shrinkStop(final ModelOrder order, final long quantity) {
         final ModelOrder stop = order.partner;
         if (stop == null || !stop.persistent || stop.leaves == quantity) {
@@ -291,8 +294,8 @@ final class ModelMatching {
     }
 
     /**
-     * Separates an order from its partner, so that each holds what it needs by itself. Returns the partner, which is to
-     * be cancelled; null if there is none.
+     * Unlinks an order from its OCO partner, so that their holds are computed separately. Returns the partner, which
+     * the caller must cancel, or null if there is none.
      */
     private static ModelOrder unlink(final ModelOrder order) {
         final ModelOrder partner = order.partner;

@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.math.BigInteger;
 
-/** An order, open or being executed. */
+/** An order that is open or is being executed. */
 final class ModelOrder {
     long id;
     ModelAccount account;
@@ -24,13 +24,13 @@ final class ModelOrder {
     String clientOrderId = "";
     long connectionId;
 
-    /** The API key whose spending limit it counts against; 0: none. */
+    /** The API key whose spending limit applies to this order, or 0 if no limit applies. */
     long key;
     /** The worst price at which the order may trade. An untriggered market order derives it from its first trigger. */
     long price;
 
     long stop;
-    /** Total, filled part included. */
+    /** The total quantity, including the filled part. */
     long quantity;
 
     long leaves;
@@ -63,29 +63,34 @@ final class ModelOrder {
     boolean persistent;
     boolean keepOnDisconnect;
 
-    /** Whether its command named a self-trade prevention mode. */
+    /** Whether the order's command explicitly specified a self-trade prevention mode. */
     boolean hasChosenPrevention;
 
-    /** Triggered, and stopped by the collar. */
+    /** Whether the price collar interrupted the order's execution after it was triggered. */
     boolean interrupted;
 
-    /** Triggered, and kept out of the book from now on. */
+    /** Whether the order has been triggered and now waits outside the book instead of resting in it. */
     boolean standby;
 
-    /** The API key whose entry paid for this exit; 0 for none. */
+    /** The API key that placed the entry order which funds this exit order, or 0 if there is no such key. */
     long exemptKey;
 
-    /** Null unless it is in a list. */
+    /** The type of the order's list, or null if the order is not part of a list. */
     ListType listType;
 
     long listId;
     int listSize;
     String clientListId;
 
-    /** For a first exit, the entry that can still activate more of it. */
+    /**
+     * The entry order whose fills can still activate more of this order. Set only on the first exit order of a list.
+     */
     ModelOrder entry;
 
-    /** For a first exit, the inactive quantity that its hold covers, and the part of it about to be activated. */
+    /**
+     * The quantity of a list's first exit order that is not active yet but is already covered by its hold. {@code due}
+     * is the part of that quantity that is about to be activated.
+     */
     long promised;
 
     long due;
@@ -132,7 +137,7 @@ final class ModelOrder {
         return partner != null && partner.id < id;
     }
 
-    /** Whether the last price has reached its stop price. */
+    /** Whether the last trade price has reached the order's stop price. */
     boolean isReached() {
         return isReachedBy(instrument.lastPrice);
     }
@@ -145,7 +150,7 @@ final class ModelOrder {
         return side == Side.BUY;
     }
 
-    /** Whether it becomes an order without a limit price. */
+    /** Whether the order is a market order, or becomes one when triggered. */
     boolean isMarketType() {
         return type == OrderType.MARKET
                 || type == OrderType.STOP
@@ -170,7 +175,7 @@ final class ModelOrder {
         return timeInForce == TimeInForce.IOC || timeInForce == TimeInForce.FOK;
     }
 
-    /** Whether it fires when the last price is at its stop or above it. */
+    /** Whether the order triggers when the last price is at or above its stop price. */
     boolean isRising() {
         final boolean takesProfit = type == OrderType.TAKE_PROFIT || type == OrderType.TAKE_PROFIT_LIMIT;
         return isBuy() != takesProfit;

@@ -181,13 +181,18 @@ final class ModelOrderRules {
                 RejectReason.ACCOUNT_NOTIONAL_LIMIT);
     }
 
-    /** Checks position limits as if all open orders on a side filled, with a quantity replacing the listed orders. */
+    /**
+     * Checks the position limits, assuming that all open orders on the order's side fill. The quantity {@code instead}
+     * is counted in place of the orders in {@code of}.
+     */
     void checkPosition(final ModelOrder order, final BigInteger instead, final List<ModelOrder> of) {
         checkPosition(order.account, order, instead, of);
         checkPosition(order.account.master, order, instead, of);
     }
 
-    /** An account's limit is for itself and its sub-accounts together. */
+    /**
+     * Checks one account's position limit, which applies to the combined position of the account and its sub-accounts.
+     */
     private void checkPosition(
             final ModelAccount owner, final ModelOrder order, final BigInteger instead, final List<ModelOrder> of) {
         final long limit = owner.limitsIn(order.instrument).position();

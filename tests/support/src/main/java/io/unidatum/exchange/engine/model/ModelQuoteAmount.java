@@ -39,7 +39,7 @@ final class ModelQuoteAmount {
         return lots.min(max).longValueExact() * lot;
     }
 
-    /** The largest N such that N and the taker's fee on it are within the amount. */
+    /** Returns the largest notional that, together with its taker fee, does not exceed the order's quote amount. */
     private static BigInteger maxNotional(final ModelOrder order) {
         final BigInteger rate = Exact.of(order.takerRate);
         BigInteger n = order.quoteAmount

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** ReplaceOrder: a cancel and a new order, if the new order passes its checks in a state without the old one. */
+/**
+ * Models ReplaceOrder. It cancels an order and places a new one, but only if the new order would be valid once the old
+ * one is gone.
+ */
 final class ModelReplacements {
     private final ModelExchange exchange;
     private final ModelState state;
@@ -59,7 +62,10 @@ final class ModelReplacements {
         exchange.newOrders.place(replacement.get());
     }
 
-    /** Checks an order with the old one and its dependants set aside, and returns the holds that it assumed. */
+    /**
+     * Validates the new order while the old order and its dependent orders are temporarily removed. Returns the holds
+     * in that temporary state.
+     */
     private Map<Long, BigInteger> checkWithout(final ModelOrder old, final ModelOrder trial) {
         final List<ModelOrder> all = List.copyOf(state.orders);
         final long[] promised = all.stream().mapToLong(o -> o.promised).toArray();

@@ -34,7 +34,10 @@ final class ModelRequests {
 
     record Id(long high, long low) {}
 
-    /** Where a request is kept: in a firm's share of the reserve or, if the firm is null, outside the reserve. */
+    /**
+     * The capacity that a stored request uses: the given firm's share of the reserve, or unreserved capacity if the
+     * firm is null.
+     */
     record Room(ModelAccount firm) {}
 
     static final class Remembered {
@@ -75,7 +78,7 @@ final class ModelRequests {
                         && command.read(new MassQuoteDecoder()).quotes().count() == 0;
     }
 
-    /** Returns null if there is no room to remember a request. */
+    /** Returns the capacity in which to store a request, or null if none is available. */
     Room roomFor(final ModelCommand command, final ModelAccount firm, final Capacity limits) {
         final long reserve = limits.reserve(Resource.REQUESTS);
         final long headroom = isProtective(command) ? limits.requests() / 4 : 0;

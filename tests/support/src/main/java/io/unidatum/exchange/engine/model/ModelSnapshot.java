@@ -353,14 +353,20 @@ final class ModelSnapshot {
         return encoder;
     }
 
-    /** Encoding versions 4 and 6 left snapshots as they were. */
+    /**
+     * Returns the snapshot version for the active encoding version. Encoding versions 4 and 6 did not change the
+     * snapshot format.
+     */
     private int snapshotVersion() {
         return state.encodingVersion >= 7
                 ? state.encodingVersion - 2
                 : state.encodingVersion >= 5 ? 4 : Math.min(state.encodingVersion, 3);
     }
 
-    /** Under encoding version 1 the blocks are those of schema version 0. */
+    /**
+     * Adds a message. Under encoding version 1, its block is truncated to {@code length0}, its length in schema version
+     * 0.
+     */
     private void add(final MessageEncoderFlyweight encoder, final int length0) {
         final boolean old = state.encodingVersion == 1;
         final int length = old ? length0 : knownLength(encoder);

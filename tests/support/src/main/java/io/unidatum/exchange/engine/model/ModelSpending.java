@@ -120,7 +120,7 @@ final class ModelSpending {
         writer.addVersion4(e);
     }
 
-    /** The command's key if it has limits, else 0. */
+    /** Returns the id of the command's API key if that key has spending limits, and otherwise 0. */
     long keyOf(final ModelCommand command) {
         return keyOf(command.actor, command.account);
     }

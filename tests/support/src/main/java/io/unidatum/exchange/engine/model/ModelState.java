@@ -74,7 +74,7 @@ final class ModelState {
         return accounts.values().stream().map(a -> a.total(asset)).reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    /** One side of a book in the order in which it trades. */
+    /** Returns the orders on one side of a book in price-time priority. */
     List<ModelOrder> book(final ModelInstrument instrument, final Side side) {
         final Comparator<ModelOrder> byPrice = Comparator.comparingLong(o -> side == Side.BUY ? -o.price : o.price);
         return orders.stream()

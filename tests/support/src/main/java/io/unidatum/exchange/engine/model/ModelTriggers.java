@@ -27,7 +27,7 @@ final class ModelTriggers {
         state = exchange.state;
     }
 
-    /** Elects the orders triggered by an execution's price range, then updates the trailing stops. */
+    /** Queues the orders triggered by an execution's price range, then updates the trailing stops. */
     void elect(final ModelInstrument instrument, final ModelPrices prices) {
         if (!prices.hasTraded()) {
             return;

@@ -116,7 +116,7 @@ final class ModelWithdrawals {
                 .reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    /** Today's sums by account, then asset. */
+    /** Returns today's withdrawal totals, keyed by account and then by asset. */
     Map<Long, Map<Integer, BigInteger>> today() {
         final Map<Long, Map<Integer, BigInteger>> sums = new TreeMap<>();
         state.withdrawals.stream()

@@ -103,7 +103,7 @@ public final class ConsensusDrill {
         return null;
     }
 
-    /** Returns null when the drill is over. */
+    /** Returns the next trial to run, or null when the drill is over. */
     private synchronized Trial next() {
         if (failed > 0 && !without.isEmpty()) {
             return null;
@@ -118,7 +118,8 @@ public final class ConsensusDrill {
             return null;
         }
         final long seed = firstSeed + searched++;
-        // A run on five members costs about twice as much, so both sizes get the same time.
+        // A five-member run takes about twice as long as a three-member run. Using five members for every third seed
+        // gives both sizes the same total time.
         final int size = seed % 3 == 0 ? 5 : 3;
         return new Trial(Trial.SEARCH, members == 0 ? size : members, seed, without);
     }

@@ -23,7 +23,10 @@ enum Damage {
 
     private static final int MAX_USED_BYTES = 1024 * 1024;
 
-    /** Damages any one file. Half of the time it is a file that decides the node's vote. */
+    /**
+     * Damages one randomly chosen file of a node. Half of the time, the choice is restricted to the files that
+     * determine how the node votes.
+     */
     static void atRandom(final SimulatedCluster cluster, final SimulatedNode node) {
         final Random random = cluster.random;
         final StoredLog log = cluster.logOf(node);
@@ -40,7 +43,7 @@ enum Damage {
             if (!files.isEmpty()) {
                 final Path file = files.get(random.nextInt(files.size()));
                 final int used = usedLength(file);
-                // Recent data matters most, and so do the low bytes of numbers.
+                // Bias the damage towards recently written data and the low bytes of numbers, where it matters most.
                 final int offset = used - 1 - random.nextInt(random.nextBoolean() ? used : 1 + used / 4);
                 final Damage damage = random.nextInt(3) == 0 ? FLIPPED_BIT : values()[random.nextInt(values().length)];
                 damage.inflict(
@@ -85,7 +88,7 @@ enum Damage {
         }
     }
 
-    /** Most files are allocated in advance, and end in zeros. */
+    /** Returns a file's length without trailing zeros, because most files are preallocated. */
     private static int usedLength(final Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             final byte[] bytes = in.readNBytes(MAX_USED_BYTES);

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 
 /** Injects network faults between groups of nodes. */
 final class Links {
-    /** Ports are given relative to a member's first one. */
+    /** The log and catch-up ports, as offsets from a member's first port. */
     static final Set<Integer> LOG_PORTS = Set.of(3, 4);
 
     private final SimulatedCluster cluster;

@@ -4,7 +4,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Spells constants as the drill's settings do: {@code MAY_FOLLOW} is {@code may-follow}. */
+/**
+ * Converts between enum constants and their names in the drill's settings, such as {@code MAY_FOLLOW} and
+ * {@code may-follow}.
+ */
 final class Names {
     private Names() {}
 

@@ -79,7 +79,8 @@ final class RaftInvariants {
         for (final SimulatedNode node : cluster.nodes) {
             final StoredLog log = cluster.logOf(node);
             if (cluster.damaged.contains(node)) {
-                // A damaged node must not vote, so count it as rejecting every rival.
+                // A damaged node must not vote, so treat it as rejecting every candidate that lacks the committed
+                // entry.
                 kept.remove(node);
                 termsOfHolders.add(Long.MAX_VALUE);
             } else if (log.holds(committed)) {

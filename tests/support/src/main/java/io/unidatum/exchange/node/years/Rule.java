@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The safety rules that a run can remove, to show that the tests notice. The product itself has no such switch. */
+/**
+ * The safety rules that a run can remove, to prove that the tests detect the resulting violation. The product itself
+ * has no such switch.
+ */
 enum Rule {
     MAY_FOLLOW("io.aeron.cluster.RaftRules", "mayFollow", true),
     IS_LOG_OF_TERM("io.aeron.cluster.RaftRules", "isLogOfTerm", true),

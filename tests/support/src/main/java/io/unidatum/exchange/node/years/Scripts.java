@@ -34,7 +34,7 @@ final class Scripts {
 
     private final List<SimulatedNode> followers;
 
-    /** Each half of the followers makes a majority with the leader. */
+    /** The two halves of the followers. Either half forms a majority together with the leader. */
     private final List<SimulatedNode> left;
 
     private final List<SimulatedNode> right;
@@ -79,7 +79,10 @@ final class Scripts {
         commit(1);
     }
 
-    /** A minority canvasses with the tail of an earlier term, while the new leader alone has entries in that place. */
+    /**
+     * A minority reports log positions that include uncommitted entries of an earlier term. The new leader has
+     * different entries at those positions, which it has not replicated yet.
+     */
     void foreignTail() {
         final List<SimulatedNode> side = new ArrayList<>(left);
         side.set(0, first);
@@ -100,8 +103,8 @@ final class Scripts {
     }
 
     /**
-     * Figure 8 of the Raft paper. The first leader returns with a tail of its old term and copies it to a majority,
-     * while an absent second leader has a later term and a shorter log.
+     * Reproduces Figure 8 of the Raft paper. The first leader returns with uncommitted entries of its old term and
+     * replicates them to a majority, while an absent second leader has a later term and a shorter log.
      */
     void unrecordedTerm() {
         final long term = cluster.logOf(first).lastTerm();
@@ -124,7 +127,10 @@ final class Scripts {
         await("the old tail is executed", () -> cluster.checker.executedPosition() >= tailEnd);
     }
 
-    /** Followers report more than their slow leader has recorded, and the reports arrive in its next term. */
+    /**
+     * Followers report positions beyond what their slow leader has recorded. The reports are delayed until that
+     * leader's next term.
+     */
     void staleReport() {
         final Obstacle reports = links.hold(left, List.of(first), APPEND_POSITION);
         links.drop(left, all, CANVASS_POSITION, REQUEST_VOTE, VOTE);
@@ -143,7 +149,10 @@ final class Scripts {
         awaitClaims(left, first, APPEND_POSITION);
     }
 
-    /** Followers acknowledge entries of a new term, time out, and only then read an announcement of its beginning. */
+    /**
+     * Followers acknowledge entries of a new term and time out. They then receive a delayed NewLeadershipTerm message
+     * from the start of that term.
+     */
     void lateAnnouncement() {
         first.kill();
         final SimulatedNode second = awaitAny(followers, "LEADER_");
@@ -164,7 +173,10 @@ final class Scripts {
         first.start(0);
     }
 
-    /** Followers with a tail that their leader has replaced read its old announcement, and then its new commit. */
+    /**
+     * Followers hold uncommitted entries that their leader has since replaced. They receive its delayed announcement of
+     * the old term, followed by a commit position from the new term.
+     */
     void laterCommit() {
         final long term = cluster.logOf(first).lastTerm();
         final Obstacle delay = links.hold(List.of(first), left);
@@ -197,7 +209,7 @@ final class Scripts {
         cluster.sleep(100);
     }
 
-    /** One flipped bit gives a follower with a short log the latest term, and then the leader restarts. */
+    /** A flipped bit makes a follower with a short log appear to have the latest term. The leader then restarts. */
     void flippedTerm() {
         final SimulatedNode victim = followers.get(0);
         victim.kill();
@@ -210,7 +222,7 @@ final class Scripts {
         first.start(TimeUnit.MILLISECONDS.toNanos(10));
     }
 
-    /** A follower loses a sector of acknowledged entries, and then meets only members that never had them. */
+    /** A follower loses a sector of acknowledged entries, and can then reach only members that never had them. */
     void zeroedSector() {
         left.forEach(SimulatedNode::kill);
         final long position = cluster.checker.executedPosition() + Damage.SECTOR;
@@ -227,7 +239,7 @@ final class Scripts {
         await(
                 "the victim finds the damage",
                 () -> Boolean.TRUE.equals(victim.health().get("damaged")));
-        // Long enough for an election without the absent members, had the victim voted.
+        // Wait long enough that the running members would elect a leader if the damaged node wrongly voted.
         cluster.sleep(7_000);
         all.forEach(node -> node.start(0));
     }

@@ -65,7 +65,8 @@ final class Search {
             live(any(episodes));
         }
         cluster.compareWithModel();
-        // Damage comes last. It may stay unnoticed, so its victims count as faulty for the rest of the run.
+        // Damage files last. The damage may go undetected, so the affected nodes count as faulty for the rest of the
+        // run.
         live(this::damageMinority);
     }
 
@@ -271,7 +272,7 @@ final class Search {
         cluster.hangDisk(node, random.nextLong(ELECTION_MS));
     }
 
-    /** Returns the first of some nodes to reach one of the states, or any of them if none does in time. */
+    /** Returns the first node in the group to reach one of the states, or a random node of the group on timeout. */
     private SimulatedNode awaitAny(final List<SimulatedNode> group, final List<String> states, final long timeoutMs) {
         return cluster.firstToReach(group, states, timeoutMs).orElseGet(() -> any(group));
     }

@@ -114,7 +114,7 @@ final class SimulatedCluster {
         return nodes.size() / 2;
     }
 
-    /** The first node that believes itself the leader, or else the first node. */
+    /** Returns the first node that considers itself the leader, or node 0 if none does. */
     SimulatedNode leader() {
         return nodes.stream().filter(SimulatedNode::isLeader).findFirst().orElse(nodes.get(0));
     }
@@ -178,7 +178,7 @@ final class SimulatedCluster {
         return isMet;
     }
 
-    /** Waits for one of some nodes to reach an election state whose name begins with one of the prefixes. */
+    /** Waits until any node in the group reaches an election state whose name begins with one of the prefixes. */
     Optional<SimulatedNode> firstToReach(
             final List<SimulatedNode> group, final List<String> prefixes, final long timeoutMs) {
         within(timeoutMs, () -> firstAt(group, prefixes) != null);
@@ -298,7 +298,8 @@ final class SimulatedCluster {
                 && !message.equals(lastMessages.put(List.of(message.from(), message.to()), message))) {
             LOGGER.info("receives {}", message);
             if (message.type() == CANVASS_POSITION) {
-                // The sender may have truncated its log, and would copy it again before the next periodic check.
+                // Check now: the sender may have truncated its log, and could replicate the lost entries again before
+                // the next periodic check.
                 invariants.check();
             }
         }

@@ -13,7 +13,7 @@ import org.agrona.BitUtil;
 
 /** Reads a node's Raft log from its files, without the node's help and whether or not it is running. */
 final class StoredLog {
-    /** The distance between entries of {@code recording.log}. */
+    /** The length in bytes of each entry in {@code recording.log}, including padding. */
     static final int ENTRY_LENGTH = 64;
 
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
@@ -25,7 +25,10 @@ final class StoredLog {
     private long lastTermOffset;
     private long snapshotPosition;
 
-    /** An entry of the log. Its payload includes its term and its time, so equal frames imply equal logs up to them. */
+    /**
+     * A log entry. The payload includes the term and timestamp, so two logs that contain equal frames are identical up
+     * to that point.
+     */
     record Frame(long start, long end, ByteBuffer payload) {}
 
     StoredLog(final SimulatedNode node, final int segmentLength) {
@@ -70,7 +73,10 @@ final class StoredLog {
         return snapshotPosition >= frame.end() || frame.equals(frameAt(frame.start()));
     }
 
-    /** Walks from one frame boundary towards another, and returns the last frame on the way; null if there is none. */
+    /**
+     * Reads frames starting at {@code from} until it reaches {@code to} or the end of the log. Returns the last frame
+     * read, or null if there is none.
+     */
     Frame lastFrame(final long from, final long to) {
         Frame last = null;
         Frame next = frameAt(from);
@@ -91,7 +97,7 @@ final class StoredLog {
                 start, start + BitUtil.align(length, HEADER), read(segment, offsetOf(start) + HEADER, length - HEADER));
     }
 
-    /** Bytes that do not exist read as zeros. */
+    /** Reads a range of a file. If the file is missing or too short, the missing bytes are returned as zeros. */
     private static ByteBuffer read(final Path path, final long offset, final int length) {
         final byte[] bytes = new byte[length];
         if (path.toFile().exists()) {

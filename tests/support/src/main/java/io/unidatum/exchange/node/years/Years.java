@@ -43,7 +43,7 @@ public final class Years {
             cluster.sleep(cluster.random.nextInt(1_000));
             faults.strike(areOnlyElections);
             cluster.awaitHealthy();
-            // A node that lost its data has a complete copy again.
+            // By now, any node that lost its data has recovered a complete copy.
             cluster.damaged.clear();
             if (day == days || day % DAYS_BETWEEN_COMPARISONS == 0) {
                 cluster.compareWithModel();
