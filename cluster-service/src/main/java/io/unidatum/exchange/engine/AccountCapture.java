@@ -44,7 +44,10 @@ final class AccountCapture implements SnapshotCapture.Scan {
         return true;
     }
 
-    /** Includes the master, because a sub-account's orders change its rate window and its volume. */
+    /**
+     * Copies an account and its master into the snapshot. The master is included because a sub-account's orders change
+     * the master's rate limit window and trading volume.
+     */
     void preserve(final Account account) {
         copyOnce(account);
         copyOnce(account.master);

@@ -29,7 +29,7 @@ final class AccountPosition {
     /** Whether it counts against the exchange's capacity; see {@link AccountPositions#recount}. */
     boolean isCounted;
 
-    /** Whether it is queued to be dropped if it is still unused by then. */
+    /** Whether this position is queued for removal. It is removed only if it is still unused when it is dequeued. */
     boolean isQueued;
 
     /** Neighbours in the list that starts at {@link Account#firstPosition}. */

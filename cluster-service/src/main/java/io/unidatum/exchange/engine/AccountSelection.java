@@ -19,7 +19,7 @@ final class AccountSelection {
         this.query = query;
     }
 
-    /** Returns enough accounts to fill a page and begin the next. */
+    /** Returns enough accounts to fill one page and to determine where the next page starts. */
     Iterator<Account> iterator() {
         final long cursor = query.from().account();
         final Stream<Account> accounts =
@@ -64,7 +64,10 @@ final class AccountSelection {
         return index == 0 ? null : state.accounts.at(index - 1);
     }
 
-    /** The ids with the prefix 12 are those in the ranges 12, 120 to 129, 1200 to 1299, and so on. */
+    /**
+     * Returns the first account at or after {@code from} whose id starts with the query's digits. For example, the
+     * prefix 12 matches the ids 12, 120 to 129, 1200 to 1299, and so on.
+     */
     private Account firstWithPrefix(final long from) {
         long start = query.id();
         for (long width = 1; start > 0; width *= RADIX) {

@@ -99,7 +99,11 @@ final class AmendOrderHandler implements CommandHandler {
                 : RejectReason.INVALID_STOP_PRICE;
     }
 
-    /** A trigger is final: afterwards, a new stop price only moves the protection price, and must have been reached. */
+    /**
+     * Returns whether the amendment gives an already triggered order a stop price that the last price has not reached.
+     * This is not allowed, because triggering is irreversible: a new stop price then only moves the order's protection
+     * price.
+     */
     private boolean wouldUndoTrigger(final EngineOrder order) {
         final long lastPrice = order.instrument.lastPrice;
         return order.has(OrderFlag.SUSPENDED)
@@ -186,7 +190,8 @@ final class AmendOrderHandler implements CommandHandler {
         final boolean keepsBudget = inPlace || isExempt(order, command);
         final Budget budget =
                 keepsBudget ? order.budget : state.budgets.of(account, command.actor(), order.heldAsset());
-        // An exit's hold can still grow as its entry fills, and another key's limit could not reject that growth.
+        // Do not move an exit to another key's spending limit while its entry is open. The exit's hold can still grow
+        // as the entry fills, and that growth cannot be rejected if it exceeds the limit.
         final boolean isUnbounded = budget != null && budget != order.budget && order.openEntry() != null;
         if (isUnbounded || !Budget.covers(budget, budget == order.budget ? hold - holder.hold : hold, command.now())) {
             return RejectReason.SPENDING_LIMIT;
@@ -223,13 +228,16 @@ final class AmendOrderHandler implements CommandHandler {
         if (reason != RejectReason.NONE || ticks <= order.price()) {
             return reason;
         }
-        // Check an exit at the maximum size that its entry can still give it.
+        // Check an exit order at the quantity that it would reach if its entry order filled completely.
         final EngineOrder entry = order.has(OrderFlag.PENDING) ? null : order.openEntry();
         final long lots = order.quantityLots + (entry == null ? 0 : entry.leaves());
         return riskRules.checkOrder(order.account, order.instrument, lots, order.instrument.notional(ticks, lots));
     }
 
-    /** Whether the order is an exit funded by this key's entry, and the amendment does not enlarge it. */
+    /**
+     * Returns whether the amendment is exempt from spending limits. It is exempt if the order is an exit funded by an
+     * entry that the same API key placed, and the amendment does not enlarge it.
+     */
     private boolean isExempt(final EngineOrder order, final Command command) {
         return order.list != null
                 && order.list.exemptKey != 0
@@ -256,7 +264,10 @@ final class AmendOrderHandler implements CommandHandler {
         execution.execute(order, outcome);
     }
 
-    /** Changes an order outside the book. */
+    /**
+     * Applies the new price, quantity and stop price to an order that is in the trigger book rather than resting in the
+     * order book.
+     */
     private void change(final EngineOrder order, final long ticks, final long leaves, final Outcome outcome) {
         final long oldTicks = order.price();
         final long oldLeaves = order.leaves();

@@ -41,7 +41,9 @@ final class Ascii {
         return (bytes & HIGH_BITS) == 0 && used == atLeastSpace && delete == 0 && (usedBytes & usedBytes + 1) == 0;
     }
 
-    /** The number of upper-case letters and digits at the start; 0 if anything but zeros follows them. */
+    /**
+     * Returns the length of a zero-padded name of upper-case letters and digits, or 0 if the field is not such a name.
+     */
     static int nameLength(final DirectBuffer buffer, final int offset, final int length) {
         int i = 0;
         while (i < length && isNameCharacter(buffer.getByte(offset + i))) {

@@ -3,11 +3,11 @@ package io.unidatum.exchange.engine;
 /** An asset. Account balances are indexed by its slot. */
 final class Asset {
     final int id;
-    /** Eight characters, little-endian, zero padded. */
+    /** The asset's name of up to eight characters, packed little-endian and zero padded. */
     final long name;
 
     final int slot;
-    /** Sum over all accounts. Because it fits into 63 bits, no balance can overflow. */
+    /** The total balance of all accounts in this asset. It fits into 63 bits, so no single balance can overflow. */
     long supply;
 
     Asset(final int id, final long name, final int slot) {

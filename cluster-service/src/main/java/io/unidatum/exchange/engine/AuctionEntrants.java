@@ -8,7 +8,9 @@ import org.agrona.collections.LongArrayList;
  * cannot rest leave it right afterwards, so no market order is in the book between two commands.
  */
 final class AuctionEntrants {
-    /** Ids rather than orders, because triggering one order can end another. */
+    /**
+     * The ids of the entrants. Ids are stored instead of references, because triggering one order can close another.
+     */
     private final LongArrayList ids = new LongArrayList();
 
     private final Outcome unused = new Outcome();
@@ -52,7 +54,9 @@ final class AuctionEntrants {
     }
 
     /**
-     * An auction cannot guarantee a complete fill, nor give a best price to measure a plain market order's band from.
+     * Returns whether a triggered order may take part in the auction. Fill-or-kill orders may not, because an auction
+     * cannot guarantee a complete fill. Plain market orders may not either, because there is no best price from which
+     * to compute their protection price.
      */
     private static boolean mayEnter(final EngineOrder order) {
         return order.mayRest

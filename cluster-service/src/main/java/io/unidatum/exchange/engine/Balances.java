@@ -9,7 +9,7 @@ import org.agrona.collections.MutableLong;
  * whenever the table is resized, so its size follows what the account holds and not what it once held.
  */
 abstract class Balances {
-    /** The index that follows the last balance. */
+    /** The sentinel index that marks the end of an iteration over the balances. */
     static final int END = -1;
 
     private static final int WORDS = 3;
@@ -93,7 +93,7 @@ abstract class Balances {
         recount(index, amount);
     }
 
-    /** Moves from available to held; a negative amount moves back. */
+    /** Moves an amount from the available balance to the held balance. A negative amount releases held funds. */
     final void hold(final Asset asset, final long amount) {
         final int index = ensure(asset);
         table[index + AVAILABLE] -= amount;

@@ -29,7 +29,10 @@ final class Budget {
     /** Whether this budget is in the list of those modified by the current command. */
     boolean isTouched;
 
-    /** The last snapshot that has copied this budget or began before it existed; see {@link SnapshotBarrier#number}. */
+    /**
+     * The number of the latest snapshot that no longer needs to copy this budget, either because it already has or
+     * because it began before the budget existed; see {@link SnapshotBarrier#number}.
+     */
     int snapshotNumber;
 
     private final Budgets budgets;

@@ -26,7 +26,7 @@ final class CallAuction {
         this.settlement = settlement;
     }
 
-    /** Trades everything that crosses, and returns whether anything was traded. */
+    /** Matches all crossing orders, and returns whether any trade occurred. */
     boolean uncross(final Instrument instrument) {
         entrants.enter(instrument);
         final long tradesBefore = state.nextTradeId;

@@ -7,13 +7,13 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
  * Holds the exchange's {@link Capacity} and decides whether a command may add to the state. Only growth is checked, so
- * an exchange that is above a limit keeps everything. Usage counts what a snapshot contains, so that a restored node
- * decides as its peers do.
+ * nothing is removed if usage is above a limit. Usage counts only items that are stored in snapshots, so that a node
+ * restored from a snapshot makes the same decisions as its peers.
  */
 final class CapacityRules {
     private final ExchangeState state;
 
-    /** Each limit without its reserve, by ordinal. */
+    /** Each resource's limit minus its reserved part, indexed by the resource's ordinal. */
     private final long[] unreserved = new long[Resource.values().length];
 
     private Capacity limits;
@@ -82,7 +82,10 @@ final class CapacityRules {
         return fits ? RejectReason.NONE : refusal(resource);
     }
 
-    /** Checks the account's and the exchange's limits on open orders, and the room for their fills. */
+    /**
+     * Checks the account's and the exchange's limits on open orders, and that there is capacity for the position and
+     * the balance that a fill could create.
+     */
     RejectReason checkOrders(final Account account, final Instrument instrument, final int more) {
         if (!account.mayOpen(more)) {
             return RejectReason.TOO_MANY_OPEN_ORDERS;
@@ -91,7 +94,10 @@ final class CapacityRules {
         return reason == RejectReason.NONE && more > 0 ? checkFill(account, instrument) : reason;
     }
 
-    /** A fill cannot be refused, so an order needs room for the position and the balance that it could create. */
+    /**
+     * Checks that there is capacity for the position and the balance that a fill could create. This is checked when the
+     * order is placed, because a fill cannot be rejected.
+     */
     RejectReason checkFill(final Account account, final Instrument instrument) {
         final RejectReason reason = checkPosition(account, instrument);
         if (reason != RejectReason.NONE || state.accounts.balanceCount() < unreserved(Resource.BALANCES)) {
@@ -114,10 +120,13 @@ final class CapacityRules {
         return account.holds(asset) ? RejectReason.NONE : check(Resource.BALANCES, account, 1);
     }
 
-    /** Checks the room for a withdrawal, and for its daily total, which outlives it until midnight. */
+    /**
+     * Checks that there is capacity for a withdrawal and for the account's daily withdrawal total, which is kept until
+     * midnight even if the withdrawal ends earlier.
+     */
     RejectReason checkWithdrawal(final Account account, final Asset asset) {
         final WithdrawalDays days = state.withdrawals.days;
-        // Every balance that the exchange has room for can be withdrawn on the same day.
+        // Allow at least one daily total per balance, so that all balances can be withdrawn on the same day.
         final long maxTotals = Math.max(limits.balances(), Resource.WITHDRAWALS.maximum());
         if (state.knowsVersion10()
                 && days.amount(account, asset, state.time) == 0

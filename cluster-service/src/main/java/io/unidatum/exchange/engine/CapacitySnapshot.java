@@ -36,7 +36,9 @@ final class CapacitySnapshot {
         output.emit(hasSequences ? DepositStateEncoder.BLOCK_LENGTH : DepositStateEncoder.sequenceEncodingOffset());
     }
 
-    /** The usage is not restored, because loading the rest of the snapshot counts it again. */
+    /**
+     * Restores the capacity state. Usage is not read here, because it is recounted as the rest of the snapshot loads.
+     */
     static void read(final CapacityStateDecoder decoder, final ExchangeState state) {
         state.capacity.limits(Capacity.decode(decoder.limits()));
         state.deposits.forgottenSequence(decoder.forgottenDepositSequence());

@@ -211,7 +211,7 @@ final class Command {
         return validUntil;
     }
 
-    /** Cluster time, ns. */
+    /** The cluster time of the command, in nanoseconds. */
     long now() {
         return now;
     }

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
 /**
- * Applies the firm's current fee rates to an order that is enlarged. Otherwise one small order that is left open would
- * keep a promotion, a lost tier or a withdrawn rebate for any volume.
+ * Applies the firm's current fee rates to an order that is enlarged. Otherwise a customer could keep enlarging one open
+ * order to trade unlimited volume at rates that no longer apply, such as those of an expired promotion.
  */
 final class CurrentRates {
     private final ExchangeState state;

@@ -7,8 +7,9 @@ import io.unidatum.exchange.sbe.order.DepositDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * Handles Deposit, which credits each id at most once. The cluster keeps the recent ids and the ledger keeps all. The
- * sender states up to which event it has searched the ledger, and that search must cover every id forgotten here.
+ * Handles Deposit, which credits each deposit id at most once. The cluster stores only recent ids, whereas the ledger
+ * stores all of them. The command therefore carries the sequence up to which the sender has searched the ledger for a
+ * duplicate, and that search must cover every id that the cluster has evicted.
  */
 final class DepositHandler implements CommandHandler {
     private final DepositDecoder decoder = new DepositDecoder();
@@ -64,7 +65,10 @@ final class DepositHandler implements CommandHandler {
         return RejectReason.NONE;
     }
 
-    /** Returns 0 if the sender has not searched a ledger, or one with events that this cluster has never written. */
+    /**
+     * Returns the sequence up to which the sender searched the ledger. Returns 0 if the command has no such sequence,
+     * or if it lies outside this cluster's journal.
+     */
     private long checkedSequence(final Command command) {
         final long sequence = command.blockLength() < DepositDecoder.BLOCK_LENGTH ? 0 : decoder.checkedSequence();
         return sequence < 0 || sequence > framer.lastSequence() ? 0 : sequence;

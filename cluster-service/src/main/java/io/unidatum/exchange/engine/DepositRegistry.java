@@ -17,10 +17,10 @@ final class DepositRegistry {
     private static final int WORDS = SEQUENCE + 1;
     private static final int CHUNK_RECORDS = 1024;
 
-    /** Record numbers wrap around, because the index has room for an int only. */
+    /** The mask at which record numbers wrap around. The hash index stores them as ints. */
     private static final int NUMBER_MASK = (1 << 30) - 1;
 
-    /** Bounds the work of one command after the limit has been lowered. */
+    /** The maximum number of ids evicted per command, which bounds the work after the limit has been lowered. */
     private static final int MAX_FORGOTTEN_AT_ONCE = 64;
 
     /** The records at one moment. Later changes to the registry do not affect it. */
@@ -44,7 +44,7 @@ final class DepositRegistry {
     /** The record number of the start of the first chunk. */
     private int baseNumber;
 
-    /** The place of the oldest record in the first chunk. */
+    /** The index of the oldest record within the first chunk. */
     private int first;
 
     private long forgottenSequence;
@@ -90,7 +90,7 @@ final class DepositRegistry {
         index.add(Hashing.mix(w0, w1, w2, w3), baseNumber + place & NUMBER_MASK);
     }
 
-    /** Forgets the oldest ids above a limit, but none that the ledger does not have yet. */
+    /** Evicts the oldest ids while their number exceeds the limit. Ids that the ledger has not stored yet are kept. */
     void trim(final long limit, final long ledgerSequence) {
         for (int i = 0; i < MAX_FORGOTTEN_AT_ONCE && size() > limit; i++) {
             if (chunks.get(0)[start(first) + SEQUENCE] > ledgerSequence) {
@@ -101,8 +101,8 @@ final class DepositRegistry {
     }
 
     /**
-     * Sorts the records by id and gives them all one sequence. Snapshots before encoding version 10 keep neither their
-     * order nor their sequences, so nodes agree on these only after this call.
+     * Sorts the records by id and assigns the same sequence to all of them. Snapshots before encoding version 10 store
+     * neither the order nor the sequences of the records, so these can differ between nodes until this is called.
      */
     void resequence(final long sequence) {
         final Image before = image();

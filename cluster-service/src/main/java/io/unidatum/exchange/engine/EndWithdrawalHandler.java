@@ -51,7 +51,9 @@ final class EndWithdrawalHandler implements CommandHandler {
         return RejectReason.NONE;
     }
 
-    /** The house balance cannot overflow, because the fee is already part of the asset's supply. */
+    /**
+     * Completes a withdrawal. The house balance cannot overflow, because the fee is already part of the asset's supply.
+     */
     private static void complete(final Withdrawal withdrawal, final long networkFee, final Account house) {
         final Asset asset = withdrawal.asset();
         withdrawal.account().takeHeld(asset, withdrawal.hold());

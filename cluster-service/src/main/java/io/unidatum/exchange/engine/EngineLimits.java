@@ -1,20 +1,20 @@
 package io.unidatum.exchange.engine;
 
 /**
- * The fixed limits of the state machine. They affect outcomes, so they are part of the program's version: a node
- * with other limits would diverge from its peers. Operators set the others; see {@link CapacityRules}.
+ * The fixed limits of the state machine. They affect outcomes, so they are part of the program's version: a node with
+ * other limits would diverge from its peers. Operators set the configurable limits; see {@link CapacityRules}.
  */
 final class EngineLimits {
     /** The maximum time by which a command's validUntil may be ahead of cluster time. */
     static final long MAX_VALID_UNTIL_AHEAD_NS = 30_000_000_000L;
 
     /**
-     * The capacity of the request store, at 144 bytes per request. It fills at 2,500,000 requests per second valid for
-     * 0.8 s, or at 70,000 per second valid for 30 s.
+     * The capacity of the request store. Each request takes 144 bytes. The store fills up at 2,500,000 requests per
+     * second if each is valid for 0.8 s, or at 70,000 requests per second if each is valid for 30 s.
      */
     static final int MAX_REMEMBERED_REQUESTS = 1 << 21;
 
-    /** The bound on the request store including the commands that are admitted above its limit. */
+    /** The hard limit on stored requests, including those that are admitted after the normal limit is reached. */
     static final int MAX_STORED_REQUESTS = 1 << 22;
 
     /** The default limit on a firm's open orders. */
@@ -51,7 +51,10 @@ final class EngineLimits {
     /** The maximum number of accounts scanned for one BalancesQuery. */
     static final int MAX_ACCOUNTS_SCANNED = 4096;
 
-    /** The number of orders, accounts and other items up to which a logged state hash covers the whole state. */
+    /**
+     * The maximum number of orders, accounts and other items for which a recorded state hash covers the whole state.
+     * Above it, only a summary is hashed.
+     */
     static final int MAX_HASHED_ITEMS = 20_000;
 
     static final int MAX_ASSETS = 1024;

@@ -30,7 +30,7 @@ final class EngineOrder extends TradingOrder implements Timed {
     long trailingOffset;
     /** The trailing distance in parts per million; 0 if it is given as an offset. */
     int trailingRate;
-    /** Best last price, in ticks, since the trailing stop was accepted. */
+    /** The most favourable trade price, in ticks, since the trailing stop was accepted. */
     long trailingPeak;
 
     /** The order's list membership; null unless it was placed in an order list. */
@@ -79,7 +79,10 @@ final class EngineOrder extends TradingOrder implements Timed {
         return (flags & flag) != 0;
     }
 
-    /** Whether it is, or becomes once triggered, a market order: it has a protection price, and never rests. */
+    /**
+     * Whether this is a market order, or becomes one when triggered. Such an order has a protection price and never
+     * rests.
+     */
     boolean isMarket() {
         return !OrderTypes.hasLimitPrice(type);
     }
@@ -109,7 +112,10 @@ final class EngineOrder extends TradingOrder implements Timed {
         return list == null ? null : holder().list.entry;
     }
 
-    /** Whether market-maker protection counts and cancels it: a level of a mass quote, or a lone post-only order. */
+    /**
+     * Whether market-maker protection applies to this order. It applies to the orders of a mass quote and to standalone
+     * post-only orders.
+     */
     boolean isQuote() {
         return has(OrderFlag.MASS_QUOTE | OrderFlag.POST_ONLY)
                 && type == OrderType.LIMIT
@@ -117,7 +123,7 @@ final class EngineOrder extends TradingOrder implements Timed {
                 && list == null;
     }
 
-    /** Whether it depends on another open order, or another on it. */
+    /** Whether this order is linked to another open order, as an OCO leg, an entry or an exit. */
     boolean isTied() {
         return linked != null || list != null && (list.entry != null || list.exit != null);
     }
@@ -127,7 +133,10 @@ final class EngineOrder extends TradingOrder implements Timed {
         return wouldTriggerAt(ticks, instrument.lastPrice / instrument.tickSize);
     }
 
-    /** Whether the order would trigger, given its trigger and a last price, both in ticks. */
+    /**
+     * Whether the order has the reject-if-triggered flag and the given last price has reached the given trigger price.
+     * Both prices are in ticks.
+     */
     boolean wouldTriggerAt(final long ticks, final long last) {
         return has(OrderFlag.REJECT_IF_TRIGGERED)
                 && isConditional()
@@ -247,7 +256,7 @@ final class EngineOrder extends TradingOrder implements Timed {
         return linked == null ? own : Math.max(own, linked.needWith(linked.price(), promised));
     }
 
-    /** Takes or releases funds so that the order holds exactly its worst case. */
+    /** Holds or releases funds so that the order's hold equals its worst-case cost. */
     void rehold() {
         final long needed = worstHold();
         account.hold(heldAsset(), needed - hold);

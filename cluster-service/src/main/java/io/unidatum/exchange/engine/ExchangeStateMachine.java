@@ -112,8 +112,8 @@ public final class ExchangeStateMachine {
     /**
      * As {@link #onCommand(long, PrincipalKey, DirectBuffer, int, int)}, for a host that has sessions.
      *
-     * @param clusterSessionId session that sent it: see {@link #onSessionClosed}.
-     * @param length of the command in bytes.
+     * @param clusterSessionId the cluster session that sent the command; see {@link #onSessionClosed}.
+     * @param length the length of the command in bytes.
      * @return the length of the response in {@link #response()}, which for a batch holds all outcomes in order.
      */
     public int onCommand(
@@ -201,14 +201,15 @@ public final class ExchangeStateMachine {
     }
 
     /**
-     * Runs an order's own handler up to the point where it would accept the order. This leaves no trace, just as on an
-     * older build that rejects it as malformed, so it need not wait for an encoding version.
+     * Handles TestOrder by running the order's handler up to the point where it would accept the order. No encoding
+     * version is required: the state is unchanged, exactly as on an older build that rejects the command as malformed.
      */
     private int processTestOrder(final PrincipalKey principal) {
         if (!command.openTest() || !router.isWellFormed(command)) {
             return reject(RejectReason.MALFORMED);
         }
-        // While ReplaceOrder is dormant, gateways test it and then send a separate cancel and new order.
+        // ReplaceOrder can be tested before its encoding version is enabled, because gateways then emulate it with a
+        // test, a cancel and a new order.
         if (router.isDormant(command) && command.templateId() != ReplaceOrderDecoder.TEMPLATE_ID) {
             return reject(RejectReason.UNSUPPORTED);
         }
@@ -268,10 +269,11 @@ public final class ExchangeStateMachine {
     }
 
     /**
-     * Moves the sequence past every event that a restore or take-over may have lost, because clients use sequences as
-     * identities. The number of lost events is unknown, and the same backup can be restored twice, so the sequence
-     * continues at the time in microseconds. That is higher unless the exchange has averaged a million events a second
-     * since its last restore, and it is still exact in JavaScript. Call this before {@link #onNewTerm}. Never throws.
+     * Advances the sequence past every event that a restore or take-over may have lost, because clients use sequences
+     * as identifiers. The number of lost events is unknown, and the same backup can be restored twice, so the sequence
+     * jumps to the cluster time in microseconds. That value exceeds all lost sequences unless the exchange has averaged
+     * a million events per second since its last restore, and a JavaScript number can still represent it exactly. Call
+     * this before {@link #onNewTerm}. Never throws.
      */
     public void onRestored(final long timestampNs) {
         if (!state.knowsVersion9()) {
@@ -327,7 +329,9 @@ public final class ExchangeStateMachine {
         preparedCommands = lookahead.read();
     }
 
-    /** The cluster time, in ns, by which the host must call {@link #onTimer}; Long.MAX_VALUE for never. */
+    /**
+     * The cluster time, in ns, by which the host must call {@link #onTimer}, or Long.MAX_VALUE if nothing is scheduled.
+     */
     public long nextDeadline() {
         return state.deadlines.next();
     }
@@ -377,7 +381,7 @@ public final class ExchangeStateMachine {
     /**
      * Restores one message of a snapshot. The machine must be fresh; messages come in the order they were written.
      *
-     * @param length of the message in bytes.
+     * @param length the length of the message in bytes.
      * @throws IllegalStateException if the snapshot is damaged, out of order or of an unknown version. The machine is
      *     unusable then.
      */
@@ -398,7 +402,7 @@ public final class ExchangeStateMachine {
         return snapshotReader.isComplete();
     }
 
-    /** The hash of the whole state, algorithm 1, as a snapshot taken now would carry it. */
+    /** Computes the hash of the whole state with hash algorithm 1. It equals the checksum of a snapshot taken now. */
     public long stateHash() {
         return snapshotWriter.write((buffer, offset, length) -> {});
     }

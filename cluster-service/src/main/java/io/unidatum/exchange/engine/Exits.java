@@ -72,7 +72,7 @@ final class Exits {
         }
     }
 
-    /** Makes a stop-loss the first exit, in place of a take profit that is about to end. */
+    /** Makes a stop-loss the first exit of its list, replacing a take-profit order that is about to close. */
     void promote(final EngineOrder stop, final EngineOrder takeProfit) {
         final ListPart former = takeProfit.list;
         stop.list.entry = former.entry;
@@ -140,7 +140,8 @@ final class Exits {
             if (order.isConditional()) {
                 triggers.add(order);
             } else {
-                // Queue the exit, so that it survives a halt caused by its own entry.
+                // Queue the exit instead of executing it now, so that it is not cancelled if its entry has just halted
+                // the instrument.
                 triggers.addElected(order);
             }
         } else if (order.isResting()) {

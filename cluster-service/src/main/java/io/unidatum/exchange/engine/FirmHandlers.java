@@ -89,7 +89,8 @@ final class FirmHandlers {
         if (from.available(asset) < amount) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        // Moving a whole balance adds none, so funds can always reach the master, which alone can withdraw them.
+        // Transferring an entire balance does not increase the number of balances, so it skips the capacity check.
+        // Funds can therefore always be moved to the master, the only account that can withdraw them.
         final boolean isWhole = from.available(asset) == amount && from.held(asset) == 0;
         final RejectReason room = isWhole ? RejectReason.NONE : state.capacity.checkBalance(to, asset);
         if (room != RejectReason.NONE) {

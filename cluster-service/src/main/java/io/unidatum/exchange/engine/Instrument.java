@@ -18,9 +18,12 @@ final class Instrument implements Timed {
     final Asset quote;
     final long tickSize;
     final long lotSize;
-    /** 20 characters, zero padded. */
+    /** The instrument's symbol, zero padded to 20 characters. */
     final DirectBuffer symbol;
-    /** Quote base units in one tick times one lot, so that a notional is ticks x lots x this, exactly. */
+    /**
+     * The notional of one lot at a price of one tick, in base units of the quote asset. An order's exact notional is
+     * its ticks times its lots times this value.
+     */
     final long notionalPerTickLot;
 
     /** The minimum order notional, expressed as ticks times lots. */
@@ -42,7 +45,7 @@ final class Instrument implements Timed {
     long auctionDurationNs;
 
     InstrumentStatus status = InstrumentStatus.OPEN;
-    /** Whether the instrument is not OPEN or has a collar. Otherwise orders skip those checks. */
+    /** Whether the instrument is not OPEN or has a price collar. If false, orders skip the status and collar checks. */
     boolean isRestricted;
 
     /** The collar's reference price, and the number of the command for which it was captured. */
@@ -55,7 +58,7 @@ final class Instrument implements Timed {
     long lowestTraded = Long.MAX_VALUE;
 
     long highestTraded;
-    /** Membership of the queue of instruments with triggered orders to execute; see {@link TriggerCascade}. */
+    /** Whether this instrument is queued to have its triggered orders executed; see {@link TriggerCascade}. */
     boolean inCascade;
 
     Instrument nextInCascade;

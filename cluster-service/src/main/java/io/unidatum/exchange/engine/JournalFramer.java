@@ -71,7 +71,10 @@ final class JournalFramer {
         this.sink = sink;
     }
 
-    /** Skips the sequences up to this one. A frame must follow at once, because no snapshot holds its flag. */
+    /**
+     * Advances the last sequence to the given value, and flags the next frame as following a gap. The caller must write
+     * that frame immediately, because the pending flag is not stored in snapshots.
+     */
     void skipTo(final long sequence) {
         lastSequence = Math.max(lastSequence, sequence);
         gapFlag = AFTER_GAP;

@@ -15,8 +15,8 @@ final class JournalPositions {
      * Returns the position after a frame. Header and payload are aligned to 32 bytes. A frame that does not fit in the
      * current term starts the next one, after padding.
      *
-     * @param position before the frame.
-     * @param payloadLength of the frame in bytes.
+     * @param position the position before the frame.
+     * @param payloadLength the length of the frame in bytes.
      */
     static long after(final long position, final int payloadLength) {
         final int aligned = BitUtil.align(payloadLength + DATA_HEADER_LENGTH, FRAME_ALIGNMENT);

@@ -29,7 +29,7 @@ public final class JournalRetention {
         return floorSequence;
     }
 
-    /** The journal position just after that event's frame, in bytes. */
+    /** The journal position, in bytes, just after the frame that contains the event at the retention floor. */
     public long floorPosition() {
         return floorPosition;
     }

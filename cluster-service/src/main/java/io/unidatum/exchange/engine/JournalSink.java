@@ -8,9 +8,9 @@ public interface JournalSink {
     /**
      * Called for each completed frame. The buffer is valid only during the call.
      *
-     * @param length of the frame in bytes, at most JournalLayout.MAX_FRAME_LENGTH.
+     * @param length the length of the frame in bytes, at most JournalLayout.MAX_FRAME_LENGTH.
      * @param firstSequence global sequence of the frame's first event.
-     * @param count events in the frame, at least 1.
+     * @param count the number of events in the frame, at least 1.
      * @param chainHashAfter hash over all frames, this one included.
      */
     void onFrame(

@@ -4,7 +4,7 @@ import io.unidatum.exchange.protocol.RollingSum;
 
 /**
  * A market maker's protection in one instrument: its settings and the recently filled quantity of its quotes. The
- * window slides in sixteenths, so a fill counts for the whole window and at most a sixteenth longer.
+ * window advances in steps of 1/16 of its length, so a fill is counted for the full window plus at most one step.
  */
 final class MakerProtection extends RollingSum {
     static final int SLOTS = 16;
@@ -17,7 +17,7 @@ final class MakerProtection extends RollingSum {
     /** The duration of a freeze; 0 means until the protection is set again. */
     final long freezeNs;
 
-    /** Cluster time until which quotes are refused; 0 if it has never fired. */
+    /** The cluster time until which quotes are rejected; 0 if the protection has never fired. */
     long frozenUntil;
 
     /** Whether the protection will fire once the current order has been matched. */

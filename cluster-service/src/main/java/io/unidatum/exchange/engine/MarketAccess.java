@@ -28,7 +28,7 @@ final class MarketAccess {
         return check(instrument, waits, mayRest, !postOnly && wouldTake(instrument, side, ticks));
     }
 
-    /** Checks a new order against the best level that it would meet, which may be null. */
+    /** Checks a new order against the best price level on the opposite side, which is null if that side is empty. */
     static RejectReason checkNew(final EngineOrder order, final PriceLevel best) {
         final boolean takes =
                 !order.has(OrderFlag.POST_ONLY) && wouldTake(order.instrument, best, order.side(), order.price());

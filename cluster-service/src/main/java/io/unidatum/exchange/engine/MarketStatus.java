@@ -64,7 +64,8 @@ final class MarketStatus {
         if (status == InstrumentStatus.OPEN
                 && instrument.status != InstrumentStatus.AUCTION
                 && instrument.triggers.isInterrupted()) {
-            // Only an auction moves the collar. Without one, the same order would halt the instrument again.
+            // Reopen through an auction, which resets the collar's reference price. Otherwise the order that breached
+            // the collar would halt the instrument again.
             change(instrument, InstrumentStatus.AUCTION, 0, reason, byCommand);
         }
         final boolean uncrosses = instrument.status == InstrumentStatus.AUCTION && trades(status);

@@ -34,7 +34,7 @@ final class Money {
     }
 
     /**
-     * Quote base units in one tick times one lot.
+     * Returns the notional of one lot at a price of one tick, in base units of the quote asset.
      *
      * @return OVERFLOW if tick times lot is not a whole number of quote base units, or exceeds 63 bits.
      */
@@ -47,7 +47,7 @@ final class Money {
         if (rests % UNITS_PER_ONE != 0) {
             return OVERFLOW;
         }
-        // (T + t) * L = T * L + t * lotOnes * 10^8 + t * l, each divided by 10^8.
+        // Compute tickSize * lotSize / 10^8 from the whole and fractional parts, to avoid intermediate overflow.
         return add(add(multiply(tickOnes, lotSize), multiply(tickRest, lotOnes)), rests / UNITS_PER_ONE);
     }
 

@@ -14,7 +14,7 @@ final class OrderAcceptance {
         this.specialEvents = specialEvents;
     }
 
-    /** The spending limit that a command's order would count against; null: none. */
+    /** Returns the spending limit that the command's order would be charged to, or null if there is none. */
     Budget budgetOf(final EngineOrder order, final Command command) {
         return state.budgets.of(order.account, command.actor(), order.heldAsset());
     }

@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 import java.util.BitSet;
 
-/** Copies each order that was open when a snapshot began, once, with a key that restores its place in the queue. */
+/** Copies each order that was open when a snapshot began exactly once, with a sort key that preserves its priority. */
 final class OrderCapture implements SnapshotCapture.Scan {
     /** The groups of an instrument's orders, in the order of {@link OrderSnapshotWriter}. */
     private enum Group {
@@ -59,7 +59,8 @@ final class OrderCapture implements SnapshotCapture.Scan {
             return;
         }
         copied.set(order.number);
-        // Only a missing barrier could leave an order without a place. That must fail the totals, not the command.
+        // The order's location is null only if a barrier call is missing. Skip the order in that case, so that the
+        // snapshot fails its totals check and the running command is unaffected.
         if (order.place() != null) {
             copy(order);
         }

@@ -147,7 +147,8 @@ final class OrderExecution implements MarketResumption {
     /** Halts the instrument. A triggered order waits for the auction that reopens it; any other is cancelled. */
     private void stopAtCollar(final EngineOrder order, final Outcome outcome) {
         final Instrument instrument = order.instrument;
-        // In the auction, the rest of a partly filled market entry could trade with its own take profit.
+        // A partly filled market entry must not wait for the auction, where its remainder could trade with its own
+        // take-profit order.
         final boolean hasWokenExits = order.isMarket()
                 && order.list != null
                 && order.list.exit != null

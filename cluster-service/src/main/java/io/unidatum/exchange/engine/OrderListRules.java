@@ -17,7 +17,10 @@ final class OrderListRules {
                 && !order.has(OrderFlag.REDUCE_ONLY);
     }
 
-    /** Whether an order waits for a better price, in the order book or for its trigger. */
+    /**
+     * Whether an order can act as a take-profit: it waits for a better price, either in the book or as a conditional
+     * order.
+     */
     static boolean takesProfit(final EngineOrder order) {
         return OrderTypes.takesProfit(order.type)
                 || order.type == OrderType.LIMIT && order.mayRest && order.display() == 0;
@@ -30,17 +33,26 @@ final class OrderListRules {
                 && first.quantityLots == stop.quantityLots;
     }
 
-    /** Whether a pair's prices are on the right sides of each other. */
+    /**
+     * Whether an OCO pair's prices are valid: the first leg's price is more favourable than the stop's trigger, and the
+     * stop stays funded.
+     */
     static boolean areApart(final EngineOrder first, final EngineOrder stop) {
         return isBetter(first, level(first), stop.stopTicks) && staysFunded(stop, stop.price(), first.price());
     }
 
-    /** A pair of buys shares one hold, so the take profit must cost less than the part of the stop that it replaces. */
+    /**
+     * Whether the shared hold of a pair still covers a persistent buy stop after its take-profit order has partly
+     * filled. This requires the take-profit price to be below the stop's price. All other stops pass.
+     */
     static boolean staysFunded(final EngineOrder stop, final long ticks, final long takeProfitTicks) {
         return !stop.has(OrderFlag.PERSISTENT) || !stop.isBuy() || ticks > takeProfitTicks;
     }
 
-    /** Whether the prices of a tied order can be amended: those of exits, and of a pair with a persistent stop. */
+    /**
+     * Whether the prices of a linked order can be amended. This is allowed for exits, and for both legs of a pair that
+     * has a persistent stop.
+     */
     static boolean mayMove(final EngineOrder order) {
         return order.isExit()
                 || order.has(OrderFlag.PERSISTENT)

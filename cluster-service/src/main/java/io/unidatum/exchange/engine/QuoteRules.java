@@ -62,7 +62,10 @@ final class QuoteRules {
                 : RejectReason.QUANTITY_TOO_LARGE;
     }
 
-    /** Checks the sending key's spending limits, to which reused quotes are moved. Call after {@link #check}. */
+    /**
+     * Checks the spending limits of the sending API key. Existing quotes that are reused are charged to that key too.
+     * Call after {@link #check}.
+     */
     RejectReason checkSpending(final AccountPosition position, final Command command) {
         final boolean fits = isCovered(position, command, position.instrument.quote, buyHold)
                 && isCovered(position, command, position.instrument.base, sellHold);

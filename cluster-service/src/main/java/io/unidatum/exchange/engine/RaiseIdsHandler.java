@@ -8,7 +8,10 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * none is reused. The change appears in the journal as a recorded state hash.
  */
 final class RaiseIdsHandler implements CommandHandler {
-    /** More ids than any exchange issues in a year. The limit keeps a typing error from exhausting the id space. */
+    /**
+     * The maximum increase of an id counter, which is more than any exchange issues in a year. The limit keeps a typing
+     * error from exhausting the id space.
+     */
     private static final long MAX_GAP = 1L << 50;
 
     private final RaiseIdsDecoder decoder = new RaiseIdsDecoder();

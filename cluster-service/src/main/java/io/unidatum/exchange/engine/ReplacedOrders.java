@@ -6,11 +6,12 @@ import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.sbe.common.CancelReason;
 
 /**
- * The orders that a cancel would end, and what it would release. It lets a replacement be checked as if the cancel had
- * happened, without changing anything. Empty for an order that replaces none.
+ * Describes the orders that a cancellation would close and the funds that it would release. This allows a replacement
+ * order to be validated as if the cancellation had happened, without changing the state. It is empty if no order is
+ * being replaced.
  */
 final class ReplacedOrders {
-    /** An entry and its two exits. */
+    /** A cancellation closes at most an entry order and its two exits. */
     private static final int MAX_ORDERS = 3;
 
     private final EngineOrder[] orders = new EngineOrder[MAX_ORDERS];
@@ -21,16 +22,22 @@ final class ReplacedOrders {
 
     private long releasedBySurvivor;
 
-    /** The lots of a stop that count against position limits once its take profit no longer counts for both. */
+    /**
+     * The lots of the surviving stop that begin to count against position limits. Until the cancellation, the pair is
+     * counted through its take-profit leg.
+     */
     private long countedBySurvivor;
 
-    /** Works out what {@link OrderExecution#cancel} and {@link Exits#catchUp} would do for the owner's cancel. */
+    /**
+     * Computes the effect that {@link OrderExecution#cancel} and {@link Exits#catchUp} would have if the owner
+     * cancelled the order.
+     */
     void ifCancelled(final EngineOrder order, final StopLosses stopLosses) {
         count = 0;
         survivor = null;
         countedBySurvivor = 0;
         if (order.linked != null && stopLosses.outlivesCancel(order.linked, CancelReason.USER)) {
-            // The stop takes over what it needs of the pair's hold.
+            // The stop stays open and keeps the part of the pair's hold that it needs.
             orders[count++] = order;
             survivor = order.linked;
             releasedBySurvivor = -survivor.holdWith(order.list == null ? 0 : order.list.promisedLots);
@@ -83,7 +90,7 @@ final class ReplacedOrders {
         return sum;
     }
 
-    /** The lots of a side that no longer count against position limits. */
+    /** Returns the lots on one side that would stop counting against position limits after the cancellation. */
     long countedLots(final BookSide side) {
         long sum = survivor != null && survivor.side() == side ? -countedBySurvivor : 0;
         for (int i = 0; i < count; i++) {
@@ -92,7 +99,9 @@ final class ReplacedOrders {
         return sum;
     }
 
-    /** The lots of a side that no longer rest or wait to rest. */
+    /**
+     * Returns the lots on one side that the cancellation would remove, whether they are resting or could rest later.
+     */
     long lotsToRest(final BookSide side) {
         long sum = 0;
         for (int i = 0; i < count; i++) {

@@ -15,11 +15,11 @@ import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 
 /**
- * Decides whether the request store has room for a new request. The reserve is counted separately, so that a flood of
- * requests, even of cancels, cannot take it from low-volume firms.
+ * Decides whether the request store has room for a new request. Part of the store is reserved for low-volume firms and
+ * counted separately, so that a flood of requests, even of cancels, cannot lock those firms out.
  */
 final class RequestAdmission {
-    /** Protective commands are remembered until they exceed the limit by a quarter. */
+    /** Protective commands, such as cancels, are still stored until the store exceeds its limit by a quarter. */
     private static final int HEADROOM_DIVISOR = 4;
 
     enum Verdict {
@@ -69,8 +69,8 @@ final class RequestAdmission {
     }
 
     /**
-     * Whether the command is a withdrawal, or a signed command of an operator or a service. The cost of checking their
-     * signatures limits how many of these can arrive before the first expires.
+     * Whether the command is a withdrawal, or a signed command of an operator or a service. Signature verification is
+     * slow, which bounds the number of such requests that can be stored at any one time.
      */
     private static boolean isEssential(final Command command) {
         return command.role() == Role.GATEWAY
@@ -78,7 +78,9 @@ final class RequestAdmission {
                 : CommandProof.isNeeded(command.templateId(), command.account());
     }
 
-    /** Whether the command only cancels orders or decides when they are cancelled. Repeating it spends nothing. */
+    /**
+     * Whether the command only cancels orders or schedules their cancellation. Executing it twice cannot spend funds.
+     */
     private static boolean isProtective(final Command command) {
         return switch (command.templateId()) {
             case CancelOrderDecoder.TEMPLATE_ID,

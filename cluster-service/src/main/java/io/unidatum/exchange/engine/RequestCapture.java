@@ -3,8 +3,8 @@ package io.unidatum.exchange.engine;
 import static io.unidatum.exchange.engine.RequestTable.PAGE_RECORDS;
 
 /**
- * Copies the requests that were remembered when a snapshot began. It notes where each list of the {@link RequestWheel}
- * ended, and reads the list backwards from there, as its pages are linked.
+ * Copies the requests that were stored when a snapshot began. It records the end of each list of the
+ * {@link RequestWheel} and reads backwards from there, because each page links to the previous one.
  */
 final class RequestCapture implements SnapshotCapture.Scan {
     private static final int EMPTY_LISTS_PER_STEP = 256;

@@ -211,8 +211,8 @@ final class RequestStore {
     }
 
     /**
-     * All records in the order in which they expire, in a new array. Those of one tick come in the order of its list,
-     * so that restoring them in this order yields the same lists.
+     * Returns a new array of all records in expiry order. Records that expire in the same tick keep their list order,
+     * so that restoring them yields identical lists.
      */
     int[] inOrder() {
         final int[] records = new int[size];

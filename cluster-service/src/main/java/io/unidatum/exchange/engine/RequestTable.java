@@ -25,7 +25,9 @@ final class RequestTable {
     static final int LAST_SEQUENCE = 12;
     static final int TIME = 13;
 
-    /** The firm whose share of the reserve the record uses; 0 for none. */
+    /**
+     * The field that holds the id of the firm whose reserved share is charged for the record, or 0 if none is charged.
+     */
     static final int RESERVE_FIRM = 14;
 
     private static final int RECORD_BITS = 4;

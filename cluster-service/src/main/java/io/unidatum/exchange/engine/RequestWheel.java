@@ -18,7 +18,7 @@ final class RequestWheel {
     private final int[] firstPages = new int[TICKS];
     /** The page with a list's last record. Each page links to the previous one. */
     private final int[] lastPages = new int[TICKS];
-    /** Records in a list. All its pages but the last are full. */
+    /** The number of records in each list. All pages of a list except the last are full. */
     private final int[] sizes = new int[TICKS];
 
     RequestWheel(final RequestTable table) {

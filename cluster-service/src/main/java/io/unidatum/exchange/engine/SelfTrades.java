@@ -16,7 +16,10 @@ final class SelfTrades {
         };
     }
 
-    /** Translates the protocol's value for the book; an absent one means cancel newest. Null if it is unknown. */
+    /**
+     * Converts the protocol's value to the order book's mode. An absent value means cancel-newest. Returns null for an
+     * unknown value.
+     */
     static Prevention prevention(final SelfTradePrevention value) {
         return switch (value) {
             case CANCEL_NEWEST, NULL_VAL -> Prevention.CANCEL_NEWEST;

@@ -52,7 +52,10 @@ final class SetAccountLimitsHandler implements CommandHandler {
         return RejectReason.NONE;
     }
 
-    /** Only the master may set a sub-account's limits, since it could remove any that an operator had set. */
+    /**
+     * Checks that a change to a sub-account's limits comes from a master that may make it. Operators cannot set these
+     * limits, because the master could simply remove them.
+     */
     private RejectReason checkMaster(final Account master, final Command command) {
         if (command.role() != Role.GATEWAY) {
             return RejectReason.MASTER_ACCOUNT_ONLY;

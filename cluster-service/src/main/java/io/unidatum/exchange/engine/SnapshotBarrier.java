@@ -3,7 +3,8 @@ package io.unidatum.exchange.engine;
 /**
  * The write barrier of a snapshot in progress; see {@link SnapshotCapture}. Code must preserve an item before it
  * changes anything that the item contributes to a snapshot. Preserving early or twice is harmless, so the look-ups of
- * {@link AccountRegistry} and {@link OpenOrders} do it for their callers. Without a snapshot, each call is one test.
+ * {@link AccountRegistry} and {@link OpenOrders} do it for their callers. When no snapshot is in progress, each call
+ * costs only a null check.
  */
 final class SnapshotBarrier {
     /** The snapshot in progress, or null. */

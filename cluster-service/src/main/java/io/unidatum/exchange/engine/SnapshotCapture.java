@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /**
  * Copies a point-in-time state while commands continue to change it. State whose size does not depend on customers is
  * copied immediately. Every other item is copied exactly once: by a scan that runs in slices between commands, or
- * through the {@link SnapshotBarrier} just before it first changes. Sorted, the messages are those of
+ * through the {@link SnapshotBarrier} just before it first changes. Once sorted, the messages are identical to those of
  * {@link SnapshotWriter}.
  */
 final class SnapshotCapture {
@@ -52,7 +52,8 @@ final class SnapshotCapture {
         withdrawalDays = new SortedMapCapture<>(state.withdrawals.days.amounts(time), this::copyDay);
         writer.writeSummary(output);
 
-        // Requests come first because they soon expire, and the maps next because their barriers need memory.
+        // Scan requests first, because they expire soon. Scan the maps next, because their write barriers use memory
+        // for each key that changes before the scan reaches it.
         scans.add(requests);
         scans.add(apiKeys);
         scans.add(withdrawalDays);

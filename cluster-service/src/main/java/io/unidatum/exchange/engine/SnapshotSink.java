@@ -8,7 +8,7 @@ public interface SnapshotSink {
     /**
      * Called for each snapshot message. The buffer is valid only during the call.
      *
-     * @param length header and block, in bytes.
+     * @param length the length of the message in bytes, including its header.
      */
     void onMessage(DirectBuffer buffer, int offset, int length);
 }

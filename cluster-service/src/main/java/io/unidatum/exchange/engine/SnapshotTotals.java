@@ -1,8 +1,9 @@
 package io.unidatum.exchange.engine;
 
 /**
- * Checks that a {@link SnapshotCapture} adds up to the state at its beginning. If a change to money or orders ever
- * bypassed the barrier, the snapshot fails now rather than when a node needs it.
+ * Checks that the totals copied by a {@link SnapshotCapture} match those of the state when the snapshot began. If a
+ * change to balances or orders bypassed the write barrier, the snapshot fails while it is taken rather than when a node
+ * loads it.
  */
 final class SnapshotTotals {
     private final long[] missingSupply;

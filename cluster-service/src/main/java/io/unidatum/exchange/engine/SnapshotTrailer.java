@@ -4,7 +4,10 @@ import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
 
-/** Passes on the sorted messages of a snapshot, and ends them with their count and checksum. Needs no state machine. */
+/**
+ * Forwards the sorted messages of a snapshot, and appends their count and checksum. It does not access the state
+ * machine.
+ */
 public final class SnapshotTrailer implements SnapshotSink {
     private final SnapshotSink sink;
     private long hash = ChainHash.INITIAL;

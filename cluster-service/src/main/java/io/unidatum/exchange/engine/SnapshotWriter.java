@@ -43,7 +43,7 @@ final class SnapshotWriter {
         output.end(output.count(), output.hash());
     }
 
-    /** Writes the part of the state that customers cannot grow. */
+    /** Writes the part of the state whose size does not depend on customer activity. */
     void writeSummary(final SnapshotOutput output) {
         writeRegistries(output);
         if (output.version() >= 3) {

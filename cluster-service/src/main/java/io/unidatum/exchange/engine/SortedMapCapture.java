@@ -6,9 +6,9 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** Copies each entry that a map of immutable values had when a snapshot began, once. */
+/** Copies a map of immutable values as it was when a snapshot began. Each entry is copied exactly once. */
 final class SortedMapCapture<K extends Comparable<K>, V> implements SnapshotCapture.Scan {
-    /** The keys that have changed ahead of the scan. */
+    /** The keys that changed before the scan reached them. The scan skips these keys. */
     private final Set<K> preserved = new HashSet<>();
 
     private final NavigableMap<K, V> map;

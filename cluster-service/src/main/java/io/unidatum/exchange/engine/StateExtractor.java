@@ -161,7 +161,10 @@ final class StateExtractor {
         return order;
     }
 
-    /** Open withdrawals are few and have no index by account, so one pass serves the whole page. */
+    /**
+     * Writes the open withdrawals of the page's accounts. Withdrawals are few and not indexed by account, so all of
+     * them are scanned once per page.
+     */
     private void writeWithdrawals() {
         final WithdrawalSnapshotWriter withdrawals = new WithdrawalSnapshotWriter(output);
         for (final Withdrawal withdrawal : state.withdrawals.all()) {

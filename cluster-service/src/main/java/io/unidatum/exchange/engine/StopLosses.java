@@ -27,7 +27,10 @@ final class StopLosses {
                 || OrderTypes.stopsLoss(order.type) && order.isExit() && state.knowsVersion9();
     }
 
-    /** Whether a leg stays linked when the other is triggered. OTO lists keep Binance's rule that it does not. */
+    /**
+     * Whether an OCO leg stays linked when the other leg is triggered. In an OTO list, a leg that is not persistent
+     * does not, which matches Binance's behaviour.
+     */
     boolean outlivesTrigger(final EngineOrder leg) {
         return leg.has(OrderFlag.PERSISTENT) || isStopLoss(leg) && leg.list.type == ListType.BRACKET;
     }
@@ -52,7 +55,10 @@ final class StopLosses {
         return order.has(OrderFlag.STANDBY) || order.isMarket() && isStopLoss(order);
     }
 
-    /** Unlinks a take profit that is about to end. Its stop takes over the entry and the funds that it needs. */
+    /**
+     * Unlinks a take-profit order that is about to close. Its stop inherits the link to the entry order and the part of
+     * the hold that it needs.
+     */
     void detach(final EngineOrder takeProfit) {
         final EngineOrder stop = takeProfit.linked;
         takeProfit.linked = null;
@@ -81,7 +87,8 @@ final class StopLosses {
         stop.instrument.triggers.resize(stop, stop.leaves() - lots);
         order.rehold();
         if (order.leaves() == 0) {
-            // Self-trade prevention or reduce-only had made the take profit smaller than its stop.
+            // The take-profit order is filled but the stop still has open quantity. This happens if self-trade
+            // prevention or reduce-only has reduced the take-profit order.
             detach(order);
         }
         return stop;

@@ -41,7 +41,10 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
         restOrClose(maker);
     }
 
-    /** Both orders were resting, so both pay their maker rate, without rebates. The older is reported as the maker. */
+    /**
+     * Settles an auction match. Both orders were resting, so both pay their maker rate, without rebates. The older
+     * order is reported as the maker.
+     */
     @Override
     public void onAuctionMatch(final EngineOrder bid, final EngineOrder ask, final long ticks, final long lots) {
         final boolean bidIsOlder = bid.id < ask.id;
@@ -60,7 +63,7 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
             final boolean auction) {
         final Instrument instrument = maker.instrument;
         final long quantity = instrument.quantity(lots);
-        // No overflow: it is part of the maker's own notional, which was checked when it was accepted.
+        // This cannot overflow, because it is at most the maker's notional, which was checked on acceptance.
         final long notional = ticks * lots * instrument.notionalPerTickLot;
         final long takerFee = taker.addFill(notional, auction);
         final long rebate = maker.makerRate < 0 && !auction ? maker.addRebate(notional, takerFee) : 0;
@@ -198,7 +201,8 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
             account.takeHeld(base, released);
             account.addAvailable(quote, notional - orderFee);
             if (released != quantity) {
-                // A decremented limit leg held more than its own quantity in order to cover the other leg.
+                // Release the excess. An OCO limit leg that was reduced holds more than its own quantity, because its
+                // hold also covers the other leg.
                 account.addAvailable(base, released - quantity);
             }
         }

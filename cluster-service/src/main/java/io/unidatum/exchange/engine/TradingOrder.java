@@ -42,7 +42,10 @@ abstract class TradingOrder extends BookOrder {
 
     long acceptedTime;
 
-    /** Ascends along a price level or the queue of triggered orders. Not part of the replicated state. */
+    /**
+     * The order's time priority within its price level or the queue of triggered orders; lower values come first. Not
+     * part of the replicated state.
+     */
     long priority;
     /** The logical connection whose end cancels this order; 0 if there is none. */
     long connectionId;
@@ -67,7 +70,10 @@ abstract class TradingOrder extends BookOrder {
 
     EngineOrder nextOfAccount;
     EngineOrder nextInPool;
-    /** WAITING, TRIGGERED, STANDBY or PENDING; null otherwise: see {@link EngineOrder#place()}. */
+    /**
+     * The order's location in the trigger book (WAITING, TRIGGERED, STANDBY or PENDING), or null if it is not in that
+     * book; see {@link EngineOrder#place()}.
+     */
     OrderPlace waitingPlace;
 
     /** The other leg of an OCO pair, or null. */

@@ -99,7 +99,7 @@ final class TriggerBook {
         count(order, order.leaves());
     }
 
-    /** Returns an order that the price collar has stopped to the head of the queue. */
+    /** Puts an order back at the head of the queue after the price collar has stopped it. */
     void addInterrupted(final EngineOrder order) {
         order.flags |= OrderFlag.INTERRUPTED;
         order.waitingPlace = OrderPlace.TRIGGERED;
@@ -193,7 +193,7 @@ final class TriggerBook {
         return order == null ? firstElected : order;
     }
 
-    /** Adds the ids of the orders on standby, by priority, and then those of the queue. */
+    /** Appends the ids of the standby orders in priority order, followed by the ids of the queued orders. */
     void collectTriggered(final LongArrayList ids) {
         collect(standbySells, ids);
         collect(standbyBuys, ids);
@@ -228,7 +228,10 @@ final class TriggerBook {
         return orders;
     }
 
-    /** Empties and refills the heap, since its layout is not the same on a node that has loaded a snapshot. */
+    /**
+     * Appends the ids of a heap's orders in priority order. The heap is drained and refilled rather than iterated,
+     * because its internal layout differs on a node that has loaded a snapshot.
+     */
     private static void collect(final TriggerHeap heap, final LongArrayList ids) {
         EngineOrder taken = null;
         while (heap.size() != 0) {

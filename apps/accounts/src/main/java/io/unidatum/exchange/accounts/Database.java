@@ -88,7 +88,7 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** Runs one statement in its own transaction, as do the next three methods. See {@link Sql}. */
+    /** Runs one statement in its own transaction. See {@link Sql}. */
     int change(final String sql, final Object... values) {
         return run(connection -> Sql.change(connection, sql, values));
     }

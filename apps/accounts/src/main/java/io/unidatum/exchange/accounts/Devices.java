@@ -15,8 +15,8 @@ record Devices(Database database) {
     static final Duration LIFETIME = Duration.ofDays(400);
 
     /**
-     * Examines a few rows from a random point of the primary key. A log-in adds at most one row, so this keeps up
-     * without scanning the table or indexing a column that every log-in changes.
+     * Deletes the expired devices among 50 rows, starting at a random primary key. A login adds at most one row, so
+     * this cleanup keeps up without a table scan, and without an index on a column that every login updates.
      */
     private static final String FORGET_EXPIRED = """
             DELETE FROM device WHERE ctid = ANY (ARRAY(

@@ -15,7 +15,7 @@ record DisabledWebhooks(AccountsContext context, Database database, MailQueue ma
     private static final Logger LOGGER = LoggerFactory.getLogger(DisabledWebhooks.class);
     private static final Duration LIFETIME = Duration.ofDays(3);
 
-    /** Stays below the mail queue's capacity, to leave room for password reset e-mail. */
+    /** The queue length at which these notifications pause, to leave room for password reset e-mail. */
     private static final int MAX_QUEUED = 1_000;
 
     /** The gateways create this table when webhooks are first used, and they own it. */
@@ -32,7 +32,10 @@ record DisabledWebhooks(AccountsContext context, Database database, MailQueue ma
             RETURNING webhook_id, account_id, (SELECT person_id FROM person WHERE account = coalesce(
               (SELECT master_account FROM public.accounts a WHERE a.account_id = e.account_id), e.account_id))""";
 
-    /** Omits the URL and the error, because any API key holder can control them and the URL may contain a token. */
+    /**
+     * The notification text. It omits the URL and the error, because any API key holder can control them and the URL
+     * may contain a token.
+     */
     private static final String TEXT = """
             Webhook %1$s of account %2$s has been disabled.
 

@@ -108,7 +108,10 @@ final class KeyCommands {
                 .validUntil(client.clusterTimeNs() + TIMEOUT_NS);
     }
 
-    /** Only a key that the cluster does not have can lack room, and such a key needs no disabling. */
+    /**
+     * Sends a command that disables a key. An API_KEY_CAPACITY rejection is ignored: it means that the key does not
+     * exist in the cluster, so there is nothing to disable.
+     */
     private void disable(final CommandEncoder command) {
         final RejectReason reason = send(command);
         if (reason != RejectReason.API_KEY_CAPACITY) {

@@ -19,7 +19,7 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
 public final class Passwords {
     static final int MIN_LENGTH = 10;
     private static final int MAX_LENGTH = 200;
-    /** As OWASP recommends: 19 MiB, 2 passes, 1 lane. */
+    /** The memory cost in KiB. OWASP recommends 19 MiB with 2 passes and 1 lane. */
     static final int MEMORY_KB = 19 * 1024;
 
     private static final int PASSES = 2;

@@ -72,8 +72,8 @@ final class UserKeys {
     record CreatedKey(KeyTerms terms, String message) {}
 
     /**
-     * Starts a session. At the user's session limit, or if the exchange has no room for another key, the oldest is
-     * revoked, so that the user can still log in to cancel and withdraw.
+     * Starts a session. If the user is at the session limit or the exchange is at its key limit, the user's oldest
+     * session is revoked, so that the user can still log in to cancel orders and withdraw funds.
      */
     KeyTerms begin(final Person person, final KeyRequest request) {
         list(person).stream().filter(Listed::isSession).skip(MAX_KEYS - 1).forEach(session -> revoke(session.terms()));
@@ -186,7 +186,8 @@ final class UserKeys {
             commands.set(key, true);
         } catch (final Refusal ex) {
             if (KeyCommands.lacksRoomForKey(ex)) {
-                // The cluster does not have this id, so it must not be reused in preference to one that it has.
+                // The cluster never stored this key. Delete its row, so that later requests reuse the id of a key that
+                // the cluster does store, which needs no additional capacity.
                 database.change("DELETE FROM market_key WHERE key_id = ?", key.id());
             } else {
                 revoke(key);

@@ -52,7 +52,10 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
         return AccountsResponse.of(Map.of());
     }
 
-    /** Returns false if the request has been seen. Only one of several concurrent copies may use the code. */
+    /**
+     * Claims a request id, and returns false if it is already claimed. This ensures that only one of several concurrent
+     * duplicates consumes the one-time code.
+     */
     private boolean claim(final Person person, final UUID id, final String terms) {
         return database.run(connection -> {
             Sql.change(connection, "DELETE FROM withdrawal_confirmation WHERE expires_at < now()");
@@ -60,7 +63,11 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
         });
     }
 
-    /** The cluster forgets a request id long before its confirmation expires, so the ledger is consulted as well. */
+    /**
+     * Handles the retry of a confirmed request, and returns its withdrawal if it has already been executed. The
+     * withdrawal is looked up in the ledger, because the cluster discards a request id long before the confirmation
+     * expires.
+     */
     private AccountsResponse retry(final Person person, final UUID id, final String terms) {
         final Confirmation first = database.find(
                 "SELECT terms, after_id FROM withdrawal_confirmation" + WHERE + " AND confirmed",

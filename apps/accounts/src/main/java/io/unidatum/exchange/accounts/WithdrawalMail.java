@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 record WithdrawalMail(Database database, SecurityNotifier notifier) {
     private static final int BATCH = 200;
 
-    /** Leaves room in the mail queue for password resets. Delayed withdrawals are combined into fewer messages. */
+    /**
+     * The queue length at which these notifications pause, to leave room for password reset e-mail. Delayed
+     * notifications are combined into fewer messages.
+     */
     private static final int MAX_QUEUED = 1_000;
 
     private static final String POSITION = """

@@ -148,7 +148,7 @@ class MailerTest {
     void shouldWriteToTheMailboxThatWasTyped() {
         assertThat(Person.checkEmail(" ann@bücher.example ")).isEqualTo("ann@xn--bcher-kva.example");
         assertThat(Person.keyOf("ANN@BÜCHER.example")).isEqualTo("ann@xn--bcher-kva.example");
-        // SMTP would truncate the first letter to one byte, which is a B.
+        // SMTP would truncate the first character, U+0142, to the byte 0x42, which is the letter B.
         assertThatThrownBy(() -> Person.checkEmail("\u0142ukasz@example.com")).hasMessageContaining("accents");
     }
 

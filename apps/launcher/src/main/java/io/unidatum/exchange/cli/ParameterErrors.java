@@ -10,7 +10,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Reports an invalid command line or setting in one line, with the setting's name, origin and allowed values. */
 final class ParameterErrors implements IParameterExceptionHandler {
-    /** An option that is misspelt, or belongs to another command, can still be followed by a secret. */
+    /** Matches options whose value may be a secret, even if they are misspelt or belong to another command. */
     private static final Pattern SECRET_OPTION = Pattern.compile("(?i)-.*(pas+w|secret|mail|repository|url).*");
 
     private final SettingSource source;

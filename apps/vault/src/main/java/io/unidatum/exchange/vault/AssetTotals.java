@@ -9,7 +9,10 @@ import org.agrona.concurrent.EpochClock;
 
 /** The sum of all balances of each asset, now and at the sequences of the last few minutes. Thread safe. */
 final class AssetTotals {
-    /** The length of the history. A statement therefore cannot omit a deposit older than this. */
+    /**
+     * The retention time of past totals. A statement of liabilities must refer to a sequence within this period, so it
+     * cannot omit an older deposit.
+     */
     static final long KEEP_MS = TimeUnit.MINUTES.toMillis(5);
 
     private static final int MAX_CHANGES = 1_000_000;
@@ -32,7 +35,7 @@ final class AssetTotals {
         oldestSequence = Long.MAX_VALUE;
     }
 
-    /** Adds a balance of the state image. */
+    /** Adds a balance that was read from the state image to its asset's total. */
     synchronized void add(final String asset, final long amount) {
         totals.merge(asset, amount, Long::sum);
     }
@@ -48,7 +51,7 @@ final class AssetTotals {
         forget();
     }
 
-    /** The totals in base units after an event that has been read. */
+    /** Returns each asset's total in base units as of the given sequence, which must already have been read. */
     synchronized Map<String, Long> at(final long sequence) throws Refusal {
         forget();
         if (sequence < oldestSequence) {

@@ -47,7 +47,8 @@ final class OpenWithdrawals implements Agent, FollowedState, JournalHandler {
     private volatile String stopReason = "";
 
     OpenWithdrawals(final List<MemberEndpoints> members, final String aeronDirectoryName, final String ownHost) {
-        // After a divergence, a reload would reopen ended withdrawals and restore balances that were paid out.
+        // Reload the state only if the journal was trimmed. After the journal has diverged, a reload would reopen
+        // finished withdrawals and restore balances that were paid out.
         follower = new StateFollower(
                 new JournalAccess(members, aeronDirectoryName, ownHost), 1, FaultPolicy.RELOAD_IF_TRIMMED, this);
     }
@@ -67,7 +68,8 @@ final class OpenWithdrawals implements Agent, FollowedState, JournalHandler {
     }
 
     /**
-     * Returns the reason why reading has stopped until a restart; empty if it has not.
+     * Returns the reason why the vault stopped following the journal, or an empty string if it has not stopped. It
+     * resumes only after a restart.
      */
     String stopReason() {
         return stopReason;
@@ -78,7 +80,7 @@ final class OpenWithdrawals implements Agent, FollowedState, JournalHandler {
         return follower.status().connected();
     }
 
-    /** Whether the journal is being followed, and has been read up to an event. */
+    /** Returns whether the journal is being followed and has been read up to the given sequence. */
     boolean knows(final long wanted) {
         return isConnected() && sequence >= wanted;
     }

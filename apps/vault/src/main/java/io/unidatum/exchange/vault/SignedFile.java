@@ -205,7 +205,7 @@ final class SignedFile implements AutoCloseable {
         byNonce.clear();
         spent.clear();
         kept.forEach(this::put);
-        // Otherwise a power failure could restore the old file and lose subsequent appends.
+        // Flush the directory, or a power failure could restore the old file and lose subsequent appends.
         DurableFiles.flush(file.getParent());
     }
 }

@@ -24,7 +24,10 @@ import org.agrona.concurrent.EpochClock;
  * limits. Every other transfer goes to the exchange's own addresses or to the cold address.
  */
 final class Vault {
-    /** The retention of finished payments. After restoring an older backup, paid withdrawals cannot be identified. */
+    /**
+     * The retention time of finished payments. If the exchange is restored from a backup older than this, the vault
+     * cannot identify all withdrawals that were already paid.
+     */
     private static final long KEEP_MS = TimeUnit.DAYS.toMillis(7);
 
     private static final int PAGE = 100;

@@ -46,7 +46,7 @@ final class VaultEndpoint implements HttpHandler {
      * Creates the endpoint.
      *
      * @param isReady tests whether the vault has read the journal up to a sequence.
-     * @param copy null without a second site.
+     * @param copy replicates the vault's file to the second site; null if there is no second site.
      */
     VaultEndpoint(
             final Vault vault,

@@ -27,7 +27,10 @@ import javax.net.ssl.SSLException;
  * The connection then uses a checked address directly, so DNS rebinding cannot redirect it. Thread safe.
  */
 final class DeliveryClient {
-    /** The body is read only so that the connection can be used again. */
+    /**
+     * The maximum size of a response's headers and of its body. The body is read only so that the connection can be
+     * reused.
+     */
     static final int MAX_RESPONSE_BYTES = 16 * 1024;
 
     private static final int MAX_ADDRESSES = 3;
@@ -35,7 +38,7 @@ final class DeliveryClient {
     private final SenderContext ctx;
     private final Transport transport;
 
-    /** A client with {@link #options} that returns the status of a response. */
+    /** Sends an HTTP request and returns the response status. Its client is configured with {@link #options}. */
     @FunctionalInterface
     interface Transport {
         Future<Status> send(RequestOptions request, String body, Duration timeout);

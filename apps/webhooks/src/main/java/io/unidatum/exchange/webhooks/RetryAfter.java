@@ -8,7 +8,7 @@ import java.time.format.DateTimeParseException;
 final class RetryAfter {
     private RetryAfter() {}
 
-    /** Returns 0 if the header is null, malformed or in the past. */
+    /** Returns the delay in seconds, or 0 if the header is null, malformed or a date in the past. */
     static long seconds(final String header, final Instant now) {
         final String text = header == null ? "0" : header.strip();
         if (text.matches("\\d{1,18}")) {

@@ -4,7 +4,10 @@ import picocli.CommandLine.IVersionProvider;
 
 /** The version of this build. */
 public final class Version implements IVersionProvider {
-    /** Version and commit, such as {@code 0.3.0+1a2b3c4d}, from the distribution's manifest; else "development". */
+    /**
+     * Returns the version and commit from the distribution's manifest, such as {@code 0.3.0+1a2b3c4d}, or "development"
+     * if there is no version.
+     */
     public static String text() {
         final String version = Version.class.getPackage().getImplementationVersion();
         // A build from a source archive has no commit id, so strip the unresolved placeholder.

@@ -27,7 +27,10 @@ record AlarmRule(
         String summary,
         String advice,
         String command) {
-    /** Relies on the fixed layout of the rules file. A test compares the result with that of a YAML parser. */
+    /**
+     * Matches one alerting rule. The pattern relies on the fixed layout of the rules file, so a test compares the
+     * result with that of a YAML parser.
+     */
     private static final Pattern RULE = Pattern.compile("- alert: (\\w+)\n(.*?)(?=\n +- |\\z)", Pattern.DOTALL);
 
     private static final Pattern TIME = Pattern.compile("(\\d+)([sm])");

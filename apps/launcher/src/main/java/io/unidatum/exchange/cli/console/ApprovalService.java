@@ -46,7 +46,10 @@ final class ApprovalService {
     /** Either the output of an executed action or the id of the request that awaits approval. */
     record Outcome(String result, Long waiting) {}
 
-    /** An action that the operator may execute. {@code reason} is false for read-only actions, which need none. */
+    /**
+     * An action that the operator may execute. {@code reason} indicates whether the operator must enter a reason, which
+     * read-only actions do not require.
+     */
     record AvailableAction(String name, List<String> description, List<ActionForm.Field> fields, boolean reason) {}
 
     List<AvailableAction> offered(final Person person) {

@@ -111,7 +111,7 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
                             source, key, cluster.members(), network.ownHost(), processes(), desk.prometheus()),
                     new OperatorConsole.Rules(desk.limits(), gateway.ctx.testAccounts));
             if (gateway.ctx.testAccounts) {
-                // Test accounts are open to everyone, so printing an invitation exposes nothing further.
+                // Anyone can already use the test accounts of this exchange, so it is safe to print an invitation.
                 print("The operators' page, link valid for an hour: " + link(key, "developer", Role.parse(ALL_ROLES)));
             }
             return running;

@@ -15,7 +15,7 @@ record Person(String name, Set<Role> roles, String password, String secret, long
     /** Names are short because they prefix each reason in the journal, which is limited to 64 characters. */
     private static final String FORM = "[a-z][a-z0-9.-]{1,15}";
 
-    /** Returns the name if it is valid, and refuses it otherwise. */
+    /** Returns the name if it is valid, and throws otherwise. */
     static String checkName(final String name) {
         if (!name.matches(FORM)) {
             throw new UserError(

@@ -38,7 +38,10 @@ public final class EnvFile {
         this.environment = environment;
     }
 
-    /** Parses a file. Its variables come from the environment, or else from its earlier lines. Never throws. */
+    /**
+     * Parses a file. Variable references are resolved from the environment first, and then from earlier lines of the
+     * file. Never throws.
+     */
     public static EnvFile parse(final byte[] content, final Map<String, String> environment) {
         final String text = new String(content, StandardCharsets.UTF_8)
                 .replaceFirst("^\uFEFF", "")

@@ -4,7 +4,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Replaces the variables in one value: {@code $NAME}, {@code ${NAME}}, {@code ${NAME:-default}} and its relatives. */
+/** Replaces the variables in one value: {@code $NAME}, {@code ${NAME}}, {@code ${NAME:-default}} and similar forms. */
 final class Interpolation {
     private static final int MAX_DEPTH = 16;
     private static final int MAX_LENGTH = 65_536;
@@ -14,7 +14,7 @@ final class Interpolation {
     private final UnaryOperator<String> variables;
     private Defect defect;
 
-    /** The lookup returns null for a variable that is not set. */
+    /** Creates an instance. {@code variables} returns a variable's value, or null if it is not set. */
     Interpolation(final UnaryOperator<String> variables) {
         this.variables = variables;
     }

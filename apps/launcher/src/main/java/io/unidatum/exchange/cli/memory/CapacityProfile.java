@@ -30,12 +30,13 @@ public enum CapacityProfile {
     }
 
     /**
-     * Returns the limits for an exchange that is already in use. Where it has outgrown a default, it starts at three
-     * quarters of its limit, which is below the alert and the reserve.
+     * Returns the limits for an exchange that is already in use. A default limit is raised where necessary, so that
+     * current usage is at most three quarters of it. Usage at that level neither fires the capacity alert nor reaches
+     * the reserved part of the limit.
      */
     public Capacity limitsFor(final Capacity usage) {
         return limits().max(Capacity.of(resource -> {
-            // The window of deposit ids is meant to be full.
+            // Deposit ids need no headroom, because the oldest are evicted when their limit is reached.
             final long room = resource == Resource.DEPOSIT_IDS ? 0 : usage.get(resource) / 3;
             return Math.min(resource.maximum(), usage.get(resource) + room);
         }));

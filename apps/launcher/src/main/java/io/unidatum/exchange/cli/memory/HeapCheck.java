@@ -11,8 +11,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Compares the heap of this process with the exchange's capacity, at start and whenever the capacity changes. It reads
- * the nodes' health, so the warning does not depend on loading a state that may not fit. It never stops the process:
- * an exchange that is far from its limits must be able to start, if only to have them lowered.
+ * the nodes' health, so the warning does not depend on loading a state that may not fit. The check never stops the
+ * process, because actual usage may be far below the limits, and the exchange must be running before an operator can
+ * lower them.
  */
 public final class HeapCheck {
     private static final long FIRST_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);

@@ -9,7 +9,7 @@ import org.agrona.BitUtil;
  * The heap that a process needs, as a linear function of the exchange's capacity. Each process publishes its model in
  * its health response, so that an operator's command need not know its settings or its build.
  *
- * @param fixedBytes the caches, buffers and connections, which depend on settings only.
+ * @param fixedBytes the memory for caches, buffers and connections, which depends only on settings.
  * @param bytesPerVolume the additional bytes per account if fees depend on trading volume.
  * @param headroomPercent the room that the garbage collector needs in addition to the live data.
  */
@@ -21,8 +21,8 @@ public record HeapModel(
     private static final long ROUNDING_BYTES = 32 * MIB;
 
     /**
-     * Returns the heap that is needed with every limit reached at once. Usage can exceed a limit that was lowered, and
-     * an exchange without limits is judged by its usage alone.
+     * Returns the heap size in bytes that is needed if every limit is reached at once. Current usage is used instead
+     * where it exceeds a lowered limit, or if the exchange has no limits.
      */
     public long neededBytes(final CapacityFacts facts) {
         final Capacity counts = facts.isLimited() ? facts.limits().max(facts.usage()) : facts.usage();

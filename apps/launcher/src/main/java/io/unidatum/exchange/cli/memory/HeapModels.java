@@ -19,15 +19,20 @@ public final class HeapModels {
     /** The state machine allocates nothing in steady state, so its collector needs little room. */
     private static final int NODE_HEADROOM_PERCENT = 20;
 
-    /** This includes the cache of closed orders, which takes up to a sixteenth of the heap. */
+    /** The gateway's headroom also covers its cache of closed orders, which takes up to a sixteenth of the heap. */
     private static final int GATEWAY_HEADROOM_PERCENT = 35;
 
     private static final int ADAPTER_HEADROOM_PERCENT = 30;
 
-    /** Aeron, a snapshot in progress, and the partly filled pages of the request store. */
+    /**
+     * A node's fixed memory, which covers Aeron, a snapshot in progress and the request store's partly filled pages.
+     */
     private static final long NODE_FIXED_BYTES = 96 * MIB;
 
-    /** The servers, the replay windows of private streams, and the queues between threads. */
+    /**
+     * A gateway's fixed memory, which covers its servers, the replay windows of private streams and the queues between
+     * threads.
+     */
     private static final long GATEWAY_FIXED_BYTES = 128 * MIB;
 
     private static final long MARKET_DATA_FIXED_BYTES = 48 * MIB;
@@ -43,7 +48,7 @@ public final class HeapModels {
 
     public static HeapModel node() {
         final Capacity bytesPerItem = Capacity.of(resource -> switch (resource) {
-            // An order that is alone at its price. One that shares a level takes 475 bytes.
+            // Assume that each order has its own price level. An order that shares a level takes 475 bytes.
             case ORDERS -> 580;
             case ACCOUNTS -> 290;
             case BALANCES -> 48;
@@ -52,7 +57,7 @@ public final class HeapModels {
             case SPENDING_LIMITS -> 170;
             case CONNECTIONS -> 150;
             case WITHDRAWALS -> 400;
-            // Cancels may exceed this limit by a quarter.
+            // This size includes an allowance for cancel requests, which may exceed the request limit by 25%.
             case REQUESTS -> 185;
             case DEPOSIT_IDS -> 64;
         });
@@ -86,7 +91,10 @@ public final class HeapModels {
         return new HeapModel(MARKET_DATA_FIXED_BYTES, 350 * KIB, 0, bytesPerItem, ADAPTER_HEADROOM_PERCENT);
     }
 
-    /** The ledger holds every balance for a proof of reserves, and a wallet per account in segregated custody. */
+    /**
+     * Returns the ledger adapter's model. The adapter holds every balance in memory if it proves reserves, and one
+     * wallet per account if custody is segregated.
+     */
     public static HeapModel ledger(final boolean provesReserves, final boolean isSegregated) {
         final Capacity bytesPerItem = Capacity.NONE
                 .with(Resource.BALANCES, provesReserves ? 144 : 0)

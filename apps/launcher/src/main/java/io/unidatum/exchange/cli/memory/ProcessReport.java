@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * A running process's report on its heap and, if it is a node, on the exchange's capacity.
  *
- * @param health the fields of a node's health, which are missing for other processes and without a response.
+ * @param health the node's health; its fields are unset if the process is not a node or did not respond.
  * @param heap null if the process did not report it.
  */
 public record ProcessReport(String name, String endpoint, NodeHealth health, HeapHealth heap) {
@@ -42,7 +42,7 @@ public record ProcessReport(String name, String endpoint, NodeHealth health, Hea
                 .map(health -> CapacityFacts.fromHealth(health.trading().capacity()));
     }
 
-    /** False if the process does not respond, or runs a build without a memory model. */
+    /** Returns whether the process reported its heap model. Unreachable processes and older builds report none. */
     public boolean isHeapKnown() {
         return heap != null && heap.model() != null;
     }
@@ -55,7 +55,7 @@ public record ProcessReport(String name, String endpoint, NodeHealth health, Hea
         return heap == null ? 0 : heap.liveBytes() / HeapModel.MIB;
     }
 
-    /** Returns the heap that the process needs for a capacity. Its heap must be known. */
+    /** Returns the heap size in MiB that the process needs for a capacity. Requires {@code isHeapKnown()}. */
     public long neededMb(final CapacityFacts facts) {
         return MAPPER.convertValue(heap.model(), HeapModel.class).neededBytes(facts) / HeapModel.MIB;
     }
@@ -68,7 +68,10 @@ public record ProcessReport(String name, String endpoint, NodeHealth health, Hea
         return heap != null && profile.name().equals(heap.profile());
     }
 
-    /** Explains why the process may not hold a capacity. Returns an empty string if it can. */
+    /**
+     * Returns the reason why the process's heap may be too small for a capacity, or an empty string if it is large
+     * enough.
+     */
     public String problem(final CapacityFacts facts) {
         if (!isHeapKnown()) {
             return "does not report its heap at " + endpoint;

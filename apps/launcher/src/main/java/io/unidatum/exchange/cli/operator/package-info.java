@@ -3,7 +3,7 @@
  * {@code deploy} and {@code preflight} prepare hosts. {@code backup}, {@code history} and {@code journal} work with
  * stored data, and {@code settlement} with the chains. {@code monitor} and {@code shell} inspect a running exchange.
  *
- * <p>The web console builds on these packages. They must not use it, and the commands in {@code cli.process} must use
- * neither.
+ * <p>The web console builds on these packages. They must not depend on the console, and {@code cli.process} must depend
+ * on neither the console nor these packages.
  */
 package io.unidatum.exchange.cli.operator;

@@ -6,7 +6,7 @@ import io.unidatum.exchange.cli.settings.InstanceSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import picocli.CommandLine.Mixin;
 
-/** Base class of the commands that run a cluster client with multiple instances. */
+/** Base class of the commands that run one of several instances of a cluster client, such as a gateway. */
 abstract class InstanceCommand extends DataCommand {
     @Mixin
     NetworkSettings network;

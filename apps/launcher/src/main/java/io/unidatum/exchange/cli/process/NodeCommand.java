@@ -84,7 +84,7 @@ public class NodeCommand extends ClusterCommand implements ProcessCommand {
         });
     }
 
-    /** Returns the nodes whose capacity this process must be able to hold. */
+    /** Returns the nodes that report the capacity limits against which this process's heap is checked. */
     List<MemberEndpoints> capacitySources(final ExchangeNodeContext ctx) throws IOException {
         return ctx.members;
     }

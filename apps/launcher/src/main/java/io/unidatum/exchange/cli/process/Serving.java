@@ -99,7 +99,8 @@ public final class Serving {
     /** Shuts the process down with an error. May be called from any thread. */
     public void failed(final String reason) {
         if (failure.compareAndSet(null, reason)) {
-            // A starved process misses its timeouts, so the first error that it sees blames something else.
+            // A process that is short of heap usually fails with an unrelated timeout, so report the heap shortage as
+            // the cause if there is one.
             LOG.error(
                     "state=failed reason={}",
                     heap.starvation()

@@ -40,7 +40,10 @@ public final class StandbyCommand extends NodeCommand {
         super.checkSettings(isGiven);
     }
 
-    /** A heap that is too small for the first site must be noticed before a promotion. */
+    /**
+     * Also includes the first site's nodes until the promotion, so that a heap too small for that site's capacity is
+     * detected in advance.
+     */
     @Override
     List<MemberEndpoints> capacitySources(final ExchangeNodeContext ctx) throws IOException {
         return Standby.isOver(ctx.dataDir)

@@ -40,7 +40,7 @@ public final class WitnessCommand extends DataCommand implements ProcessCommand 
                     + "exit. Only if no site that was revoked can still reach it")
     private boolean enrols;
 
-    /** The witness' own settings. */
+    /** Settings that only the witness uses. */
     public static final class Settings extends SettingGroup {
         @Setting(
                 name = "WITNESS_PORT",

@@ -39,7 +39,9 @@ public final class Health {
             return code == HttpURLConnection.HTTP_OK;
         }
 
-        /** Reads the body as the health of any process, including a gateway, whose heap is among its components. */
+        /**
+         * Parses the body as the health summary of any process. A gateway reports its heap as one of its components.
+         */
         public HealthSummary summary() {
             final HealthSummary summary = HealthJson.readOrEmpty(body, HealthSummary.class);
             if (!summary.component().isEmpty()) {

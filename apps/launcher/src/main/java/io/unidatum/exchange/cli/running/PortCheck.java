@@ -88,7 +88,7 @@ public final class PortCheck {
         }
     }
 
-    /** Returns the port if it is free, else another one that is. */
+    /** Returns the given port if it is free, otherwise a free ephemeral port. */
     public static int portOrEphemeral(final String host, final int port) {
         try {
             return bindTcp(new InetSocketAddress(host, port));

@@ -119,7 +119,10 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
         return lines.print(out) ? 0 : 1;
     }
 
-    /** A process that is short of heap reports it or stops responding. The gateway does not monitor every process. */
+    /**
+     * Returns a problem that the gateway's health may not show: the process is out of heap, or it does not respond and
+     * the gateway does not monitor it.
+     */
     private static Optional<String> problemOf(final String name, final HealthSummary health) {
         if (health.isStarved()) {
             return Optional.of(name + " is out of heap");
@@ -128,7 +131,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
         return isSilent ? Optional.of(name + " does not answer") : Optional.empty();
     }
 
-    /** Prints the line of a process, and returns its health. */
+    /** Prints the status line of a process and returns its health. */
     private HealthSummary describe(
             final PrintWriter out, final String name, final String pid, final Health.Answer health) {
         if (name.startsWith("node-")) {

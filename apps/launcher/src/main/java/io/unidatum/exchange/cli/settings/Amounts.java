@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Amounts of several assets, in units of 10<sup>-8</sup> by the asset's name. */
+/** Maps asset names to amounts, in units of 10<sup>-8</sup>. */
 public record Amounts(Map<String, Long> units) {
     /** The empty set of amounts. */
     public static final Amounts NONE = new Amounts(Map.of());

@@ -13,7 +13,7 @@ public final class ArchiveSettings extends SettingGroup {
         return List.of(archive);
     }
 
-    /** Rejects a schedule without a folder. */
+    /** Throws if automatic archiving is enabled but no archive folder is configured. */
     public void check() {
         if (archive.afterDays > 0 && archive.folder == null) {
             throw new UserError("HISTORY_ARCHIVE_AFTER_DAYS needs HISTORY_ARCHIVE_DIR: name a folder for the files");

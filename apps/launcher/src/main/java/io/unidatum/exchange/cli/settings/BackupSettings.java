@@ -40,7 +40,7 @@ public final class BackupSettings extends SettingGroup {
         return Duration.ofSeconds(intervalS);
     }
 
-    /** Restic's name for the repository, which may hold a password; empty for none. */
+    /** Returns the restic repository's address, which may contain a password, or an empty string if it is not set. */
     public String repository() {
         return repository == null ? "" : repository.value();
     }

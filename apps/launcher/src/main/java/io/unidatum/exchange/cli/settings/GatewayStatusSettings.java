@@ -13,12 +13,15 @@ public final class GatewayStatusSettings extends SettingGroup {
                     + "hosts. Not set: the gateways that `run` starts")
     private Endpoints gateways;
 
-    /** HOST:PORT of each gateway; empty if they are not set. */
+    /** Returns the host:port of each configured gateway, or an empty list if none is configured. */
     public List<String> all() {
         return gateways == null ? List.of() : gateways.all();
     }
 
-    /** HOST:PORT of each gateway; if they are not set, of those that {@code run} starts on consecutive ports. */
+    /**
+     * Returns the host:port of each configured gateway. The default is the local gateways that {@code run} starts on
+     * consecutive ports.
+     */
     public List<String> orLocal(final String host, final int firstPort, final int count) {
         return gateways == null
                 ? IntStream.range(0, count)

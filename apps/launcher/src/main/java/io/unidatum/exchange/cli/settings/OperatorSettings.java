@@ -36,7 +36,9 @@ public final class OperatorSettings extends SettingGroup {
         return KeyFile.load(data.resolve(keyFile), "OPERATOR_KEY_FILE");
     }
 
-    /** Returns the key for a command that also works without one; empty if the file is missing or unusable. */
+    /**
+     * Returns the operator's key, or empty if its file is missing or unusable. For commands that do not require a key.
+     */
     public Optional<Ed25519Key> optionalKey(final DataSettings data) {
         try {
             return Optional.of(key(data));

@@ -97,7 +97,7 @@ public final class PostgresSettings extends SettingGroup {
                 "PGTARGETSESSIONATTRS", server.host.contains(",") ? "primary" : "any");
     }
 
-    /** Absolute path of the certificates; empty if there are none. */
+    /** Returns the absolute path of the root certificate file, or an empty string if it is not set. */
     public String rootCertFile(final DataSettings data) {
         return data.resolveOrEmpty(server.rootCertFile);
     }

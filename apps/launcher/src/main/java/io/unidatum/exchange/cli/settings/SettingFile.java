@@ -57,7 +57,7 @@ final class SettingFile {
     /**
      * Returns the values by name.
      *
-     * @param migration null if no legacy value is kept.
+     * @param migration decides which lines keep their legacy value; null if none does.
      * @throws UserError if a line cannot be read.
      */
     Map<String, String> values(final SyntaxMigration migration, final Consumer<String> warnings) {

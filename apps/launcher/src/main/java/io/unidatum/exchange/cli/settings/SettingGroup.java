@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** Settings that commands have in common, as a mixin: its annotated fields become options. */
+/** Base class of the picocli mixins for settings that commands share. Annotated fields become options. */
 @Command
 public abstract class SettingGroup {
     /** The objects that declare the settings, in the order in which these are documented. */
@@ -72,7 +72,7 @@ public abstract class SettingGroup {
                 .getter(reader)
                 .setter(reader);
         if (setting.type() == URI.class) {
-            // Help would show the configured URL as the default, with its credentials.
+            // Hide the default value, because the help would otherwise print the configured URL with its credentials.
             option.showDefaultValue(Visibility.NEVER);
             if (setting.defaultText() != null) {
                 option.description(option.description()[0], "  Default: " + setting.defaultText());

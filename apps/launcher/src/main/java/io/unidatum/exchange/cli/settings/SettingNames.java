@@ -18,12 +18,15 @@ final class SettingNames {
             Pattern.compile(".*_(PASSWORD|SECRET|ACCESS_KEY)|MAIL_SERVER|BACKUP_REPOSITORY");
     private static final Pattern PATH = Pattern.compile(".*_(FILE|DIR|FOLDER)|ANVIL|PROCESS_WRAPPER");
 
-    /** Variables of Compose, Java, restic and its stores, and PostgreSQL's programs. */
+    /** Matches the environment variables of other programs, such as Compose, Java, restic and PostgreSQL's clients. */
     private static final Pattern FOREIGN =
             Pattern.compile("(COMPOSE|DOCKER|JAVA|MALLOC|RESTIC|RCLONE|AWS|AZURE|B2|GOOGLE|OS|LC|SSL)_\\w+"
                     + "|PG[A-Z]+|TZ|LANG|TMPDIR|PATH");
 
-    /** Names shorter than this allow only one edit, because two would often match another program's variable. */
+    /**
+     * A name shorter than this counts as a misspelling only at an edit distance of 1. A distance of 2 would often match
+     * another program's variable.
+     */
     private static final int SHORT_NAME = 16;
 
     private SettingNames() {}
@@ -32,7 +35,7 @@ final class SettingNames {
         return ALL.contains(name) || FOREIGN.matcher(name).matches();
     }
 
-    /** Whether the launcher script or a program that a process starts reads the variable, from the environment. */
+    /** Returns whether the launcher script or an external program reads this environment variable. */
     static boolean isReadByOthers(final String name) {
         return name.equals("JVM_PROFILE")
                 || name.equals("EXCHANGE_JAVA_OPTS")

@@ -107,7 +107,7 @@ public final class SettingSource implements IDefaultValueProvider {
     /** Returns warnings about unknown names, ambiguous lines and values awaiting migration. None contains a value. */
     public List<String> warnings() {
         final List<String> all = new ArrayList<>(warnings);
-        // Most variables belong to other programs, so only near misses are reported.
+        // Most environment variables belong to other programs, so report only likely misspellings of a setting.
         for (final String name : new TreeSet<>(values.keySet())) {
             if (name.contains("_") && origin(name).equals(IN_ENVIRONMENT) && !SettingNames.isKnown(name)) {
                 SettingNames.closest(name)

@@ -59,7 +59,10 @@ public final class SettingTable {
             return setting.name();
         }
 
-        /** Observers accept most settings just to locate the exchange, so they count only if there are no users. */
+        /**
+         * Returns the commands that this setting configures or, if there are none, its observers. Observers are
+         * otherwise omitted because they accept most settings only to locate the exchange.
+         */
         List<String> commands() {
             return users.isEmpty() ? observers : users;
         }
@@ -126,7 +129,10 @@ public final class SettingTable {
         return out.toString();
     }
 
-    /** Names the commands that use the whole section once, and any others in a column. */
+    /**
+     * Appends a section of the page. Commands that use all of its settings are listed once, and other commands are
+     * listed per setting in a table column.
+     */
     private static void appendSection(final StringBuilder out, final String heading, final List<Entry> section) {
         final List<String> common = new ArrayList<>(section.get(0).commands());
         section.forEach(entry -> common.retainAll(entry.commands()));

@@ -26,7 +26,7 @@ public final class SyntaxMigration {
 
     private final Path dataDir;
 
-    /** Paths that begin with DATA_DIR are looked up in this folder. */
+    /** Creates an instance that resolves paths beginning with DATA_DIR against the given folder. */
     SyntaxMigration(final Path dataDir) {
         this.dataDir = dataDir;
     }
@@ -84,8 +84,8 @@ public final class SyntaxMigration {
 
     private boolean mayExist(final String path) {
         final Path file = DataSettings.resolve(dataDir, SettingLoader.path(path));
-        // Only the legacy syntax creates a folder that starts with a quote. Check the folder itself, because a vault
-        // keeps other files in it.
+        // A folder whose name starts with a quote can only have been created under the legacy syntax. In that case test
+        // for the folder rather than the file, because a vault stores other files in it.
         return !Files.notExists(path.startsWith("'") && path.contains("/") ? file.getParent() : file);
     }
 }

@@ -32,7 +32,7 @@ abstract class DeskCases {
     /** Opens a view as an operator with all roles. */
     static void visit(final String view) {
         if (operator == null || !operator.startsWith("ana")) {
-            // Use a new operator, because each can log in only once per 30-second code.
+            // Use a new operator, because a TOTP code is valid for only one login and changes every 30 seconds.
             enter("ana" + ++logIns, ALL);
         }
         // Dispatch the event explicitly, so that the view reloads if it is already open.

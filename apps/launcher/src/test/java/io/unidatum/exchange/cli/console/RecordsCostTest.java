@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The lists of a busy customer read only a small part of the history. */
+/** Tests that the queries for a very active customer read only a small part of the history. */
 class RecordsCostTest {
     @ParameterizedTest
     @CsvSource({

@@ -26,7 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares the model with the heaps of the real launcher script, which runs a JVM that prints its arguments. */
+/**
+ * Compares the heap model with the heap sizes that the launcher script sets. The script runs a stub JVM that prints its
+ * arguments.
+ */
 class HeapModelsTest {
     @TempDir
     private Path javaHome;

@@ -172,7 +172,7 @@ public final class AdminConsole implements AutoCloseable {
         return checks.held();
     }
 
-    /** The id, in hex, under which a deposit or a payment with this reference is booked. */
+    /** Returns the hex transaction id under which a deposit or payment with this reference is recorded. */
     public static String transactionId(final String reference) {
         return HexFormat.of().formatHex(Bootstrap.transactionId(reference));
     }

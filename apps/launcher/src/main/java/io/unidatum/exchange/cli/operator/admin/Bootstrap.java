@@ -84,7 +84,10 @@ public final class Bootstrap {
         return this;
     }
 
-    /** Leaves a new development exchange at the last unsigned version, without limits and the accounts role. */
+    /**
+     * Enables bulk import mode. A new development exchange then stays at the last encoding version that accepts
+     * unsigned commands, and has neither capacity limits nor the accounts role.
+     */
     public Bootstrap bulkImport(final boolean enabled) {
         isBulkImport = enabled;
         return this;
@@ -123,7 +126,8 @@ public final class Bootstrap {
                         Set.of(RejectReason.UNSUPPORTED_VERSION));
             }
             if (isNew && members.size() == 1) {
-                // By default order entry is suspended when two nodes are short of disk, but there is only one.
+                // By default, order entry is suspended when two nodes are low on disk space. This cluster has only one
+                // node, so lower that threshold.
                 apply(
                         client,
                         List.of(Requests.setRetention(ProtocolLimits.DEFAULT_RETENTION_MARGIN_NS, 1, "one node")));
@@ -153,7 +157,10 @@ public final class Bootstrap {
         ClusterCapacity.setDefaults(client, members, result.lastSequence());
     }
 
-    /** Sets the limits if an earlier setup was interrupted right after it had enabled their encoding version. */
+    /**
+     * Sets the default capacity limits if an earlier setup was interrupted between enabling the encoding version that
+     * supports limits and setting them.
+     */
     private void completeLimits(final OperatorClient client) {
         ProcessReport.ofNodes(members).stream()
                 .map(ProcessReport::health)

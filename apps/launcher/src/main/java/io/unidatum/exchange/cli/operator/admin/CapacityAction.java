@@ -84,7 +84,8 @@ final class CapacityAction extends AdminAction implements UsesRunningSettings {
         final long sequence =
                 apply(client, Requests.setCapacity(changes, reason(reason))).lastSequence();
         out().println("The limits are set (sequence " + sequence + ")");
-        // Reports are sampled. Wait for the next, so that a following command sees these limits.
+        // Nodes refresh their health reports periodically. Wait for a report that includes this change, so that the
+        // operator's next command sees the new limits.
         ClusterCapacity.read(cluster.members(), sequence);
     }
 

@@ -7,7 +7,7 @@ import io.unidatum.exchange.protocol.Resource;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The options that name new limits. */
+/** The command line options that specify new capacity limits. */
 final class CapacityOptions {
     @Option(
             names = "--profile",
@@ -71,7 +71,8 @@ final class CapacityOptions {
         if (profile != null) {
             return profile.limitsFor(usage);
         }
-        // The first limits must be complete, because no usual heap holds the maxima of those that were not named.
+        // When limits are first set, unspecified ones get the profile's defaults. Otherwise they would stay at their
+        // maximum values, which a typical heap cannot hold.
         return isEmpty() || present.facts().isLimited()
                 ? Capacity.NONE
                 : present.profile().limitsFor(usage);

@@ -7,7 +7,7 @@ import io.unidatum.exchange.protocol.Resource;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** Prints the exchange's capacity, and the heaps that it needs. */
+/** Prints the exchange's capacity limits and the heap sizes that they require. */
 final class CapacityTables {
     private CapacityTables() {}
 

@@ -132,7 +132,9 @@ final class ClusterActions {
         }
     }
 
-    /** Finds the hash at a sequence, unless it covers only a summary of the state. */
+    /**
+     * Captures the state hash recorded at a sequence. The result is null if the hash does not cover the whole state.
+     */
     private record HashHandler(long at, AtomicReference<Long> hash) implements JournalHandler {
         @Override
         public void onEvent(
@@ -153,7 +155,7 @@ final class ClusterActions {
         @Override
         public void onFrameEnd(
                 final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
-            // Only the event matters.
+            // Frame boundaries are not needed to find the hash.
         }
     }
 }

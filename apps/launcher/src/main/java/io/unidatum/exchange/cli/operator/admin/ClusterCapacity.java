@@ -19,9 +19,9 @@ record ClusterCapacity(CapacityFacts facts, List<ProcessReport> nodes) {
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /**
-     * Reads the reports, once a node's report includes the given journal sequence.
+     * Polls the nodes until one reports a capacity that reflects the given journal sequence.
      *
-     * @throws UserError if none does in time.
+     * @throws UserError if no node does so before the timeout.
      */
     static ClusterCapacity read(final List<MemberEndpoints> members, final long minSequence) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
@@ -63,7 +63,10 @@ record ClusterCapacity(CapacityFacts facts, List<ProcessReport> nodes) {
                 .anyMatch(version -> version != null && version >= EncodingVersions.CAPACITY);
     }
 
-    /** The nodes decide the profile, because an operator's command may run with a different one. */
+    /**
+     * Returns the profile that suits the nodes. It is derived from their reports, because this command's own JVM may
+     * run with a different profile.
+     */
     CapacityProfile profile() {
         final CapacityFacts large = facts.withLimits(CapacityProfile.SERVER.limits());
         final List<ProcessReport> known =

@@ -165,7 +165,7 @@ final class FeeActions {
         return "maker " + percent(maker) + ", taker " + percent(taker);
     }
 
-    /** Reads parts per million, or a percentage. */
+    /** Parses a fee rate given in parts per million or as a percentage. */
     static final class Rate implements ITypeConverter<Integer> {
         @Override
         public Integer convert(final String text) {

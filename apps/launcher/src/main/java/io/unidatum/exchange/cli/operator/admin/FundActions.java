@@ -56,7 +56,8 @@ final class FundActions {
                 if (!Rejects.isCauseOf(RejectReason.DEPOSIT_NOT_CHECKED, ex)) {
                     throw ex;
                 }
-                // PostgreSQL is needed only once the cluster has forgotten some ids.
+                // The cluster has evicted old deposit ids, so it cannot rule out a duplicate. Search the ledger in
+                // PostgreSQL and retry.
                 final long checked = searchLedger(depositId);
                 applyAndReport(
                         client,
@@ -65,7 +66,10 @@ final class FundActions {
             }
         }
 
-        /** Returns the event up to which the ledger has no deposit with this id. */
+        /**
+         * Checks that the ledger has no deposit with this id, and returns the last journal sequence that the search
+         * covered.
+         */
         private long searchLedger(final byte[] depositId) {
             try (Connection connection =
                     postgres.connections(data, "exchange-deposit").getConnection()) {

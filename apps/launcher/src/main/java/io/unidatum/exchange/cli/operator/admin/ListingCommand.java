@@ -36,7 +36,10 @@ abstract class ListingCommand extends ClusterCommand {
         out().flush();
     }
 
-    /** Prints a result as a table. The heading waits for the first page, so that it does not precede an error. */
+    /**
+     * Prints a result as a table. The heading is printed only once the first page has arrived, so that a failed query
+     * prints just the error.
+     */
     final void printTable(final StateQuery query, final String columns, final BiConsumer<StatePage, Table> rows) {
         print(query, new Consumer<>() {
             private Table table;

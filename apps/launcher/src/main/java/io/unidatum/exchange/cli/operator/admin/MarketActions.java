@@ -95,7 +95,10 @@ final class MarketActions {
             }
         }
 
-        /** Returns a request that copies the model's collar and durations, or null if they all have their defaults. */
+        /**
+         * Returns a request that copies the price collar and the halt and auction durations from {@code model}, or null
+         * if they all have their default values.
+         */
         private static Request rulesOf(final InstrumentView model, final InstrumentTerms terms) {
             final int collar = model.collar();
             final long haltNs = model.haltDuration();

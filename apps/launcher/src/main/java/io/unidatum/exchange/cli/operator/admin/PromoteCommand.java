@@ -56,7 +56,10 @@ import picocli.CommandLine.Option;
             "'exchange manual second-site' has the whole procedure."
         })
 public final class PromoteCommand extends ClusterCommand implements UsesRunningSettings {
-    /** Exceeds the number of ids that the first site could have assigned without replicating them. */
+    /**
+     * The number of ids to skip. It exceeds the number that the first site could have assigned without replicating
+     * them.
+     */
     private static final long ID_GAP = 1_000_000_000;
 
     /** Maximum time that the chain comparison delays trading. Payouts wait until it has finished. */
@@ -184,7 +187,7 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
         final Optional<String> rejection = PromotionChecks.rejection(database, operatorKey, keys);
         if (rejection.isPresent()) {
             final String finding = rejection.get() + ", according to this site's PostgreSQL";
-            // A database that is out of date must not prevent the recovery from a lost site.
+            // The database may be out of date, so the operator can override this check if the first site is down.
             if (!isOff || !acceptsLag) {
                 throw new UserError(finding);
             }

@@ -9,7 +9,10 @@ interface Request {
     /** Encodes the command. The encoder already has the request id and expiry time. */
     void encode(CommandEncoder commands);
 
-    /** Encodes the command, valid until a cluster time in ns, at the buffer's start; returns its length. */
+    /**
+     * Encodes the command at the start of the buffer and returns its length. The expiry is a cluster time in
+     * nanoseconds.
+     */
     default int encode(
             final MutableDirectBuffer buffer,
             final long requestIdHigh,

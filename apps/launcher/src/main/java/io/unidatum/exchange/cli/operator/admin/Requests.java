@@ -77,7 +77,7 @@ final class Requests {
                 .lastWithdrawalId(last.withdrawal());
     }
 
-    /** Changes the limits that are not zero. */
+    /** Builds a command that changes the capacity limits. A value of 0 leaves that limit unchanged. */
     static Request setCapacity(final Capacity limits, final String reason) {
         return commands -> limits.encode(commands.setCapacity().reason(reason).limits());
     }

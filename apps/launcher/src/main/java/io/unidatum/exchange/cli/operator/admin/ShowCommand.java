@@ -83,7 +83,10 @@ final class ShowCommand extends ListingCommand {
                 : StateQuery.of(firm ? Scope.FIRM : Scope.LISTED, account, details);
     }
 
-    /** Leaves out the rest of the firm if {@code --firm} is given with a sub-account. */
+    /**
+     * Filters a page to the requested account and its sub-accounts. If {@code --firm} is given with a sub-account, the
+     * firm's other accounts are therefore omitted.
+     */
     private StatePage chosen(final StatePage page) {
         return page.filter(each ->
                 account == null || each.account() == account || each.master().account() == account);

@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.List;
 import java.util.Objects;
 
-/** Compares whole states by the checksums of the nodes' newest snapshots. */
+/** Checks that the nodes have identical state by comparing the checksums of their latest snapshots. */
 final class SnapshotHashes {
     private SnapshotHashes() {}
 

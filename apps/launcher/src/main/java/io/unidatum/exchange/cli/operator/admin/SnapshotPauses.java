@@ -26,7 +26,7 @@ final class SnapshotPauses {
         this.members = members;
         before = new long[members.size()];
         for (int i = 0; i < before.length; i++) {
-            // A snapshot that is already under way must not be taken for the one that is about to be requested.
+            // Wait for any snapshot in progress, so that it is not mistaken for the one about to be requested.
             final Health.Answer health = await(i, answer -> !isWriting(answer));
             if (health.node().disk().lacksSnapshotRoom()) {
                 throw new UserError("no snapshot can be taken: the disk of node "

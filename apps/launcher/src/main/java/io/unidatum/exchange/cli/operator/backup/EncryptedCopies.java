@@ -23,7 +23,7 @@ final class EncryptedCopies {
 
     /** Creates an instance. The repository is not accessed until the first copy. */
     EncryptedCopies(final String repository, final Path passwordFile, final Path folder) {
-        // The name may hold a password, so the marker has only its hash.
+        // The repository's address may contain a password, so the marker file is named after its hash.
         marker = folder.resolve(".repository-" + Integer.toHexString(repository.hashCode()));
         environment = Map.of("RESTIC_REPOSITORY", repository, "RESTIC_PASSWORD_FILE", passwordFile.toString());
     }

@@ -26,7 +26,7 @@ public record Replica(DataSource database) {
     /**
      * Checks that the user has the rights that {@link #promote} needs. Changes nothing.
      *
-     * @return the sequence of its last event; empty if it is a primary already.
+     * @return the sequence of the replica's last event, or empty if the database is already a primary.
      */
     public OptionalLong check() throws SQLException {
         try (Connection connection = database.getConnection()) {

@@ -41,14 +41,14 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "train", hidden = true, description = "Part of the build: loads the classes that the processes need.")
 public final class ClassArchiveCommand implements Callable<Integer>, NeedsAllCommands {
-    /** Whether this JVM can write an AOT cache, which holds the profiles of methods beside their classes. */
+    /** Whether this JVM can write an AOT cache, which stores method profiles in addition to classes. */
     public static final boolean KEEPS_PROFILES = Runtime.version().feature() >= 25;
 
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(45);
     private static final Duration LOAD = Duration.ofSeconds(15);
     private static final long POLL_MS = 50;
     private static final String HOST = "127.0.0.1";
-    /** The range lies below the operating system's ephemeral ports. */
+    /** The start of the port range for training, which lies below the operating system's ephemeral ports. */
     private static final int FIRST_PORT = 12_000;
 
     private static final int LAST_PORT = 32_000;

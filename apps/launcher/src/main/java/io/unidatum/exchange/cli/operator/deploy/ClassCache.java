@@ -23,7 +23,7 @@ public final class ClassCache {
     private final Path lib;
     private final String training;
 
-    /** {@code training} names the command whose classes are cached. */
+    /** Creates an instance. {@code training} is the command that is run to determine which classes to cache. */
     public ClassCache(final Path distribution, final String training) {
         this.lib = distribution.resolve("lib");
         this.training = training;

@@ -35,11 +35,11 @@ final class DeploymentSecrets {
             Path.of("node", "node.key"),
             Path.of("accounts", "accounts.key"));
 
-    /** PostgreSQL's superuser: no process of the exchange needs it. */
+    /** The password of PostgreSQL's superuser, which no process of the exchange needs. */
     private static final Password SUPERUSER =
             new Password("POSTGRES_PASSWORD", "postgres.password", List.of("postgres"));
 
-    /** The superuser password as all processes share it in databases that were created without separate roles. */
+    /** The superuser password of a database that was created without separate roles. All processes share it. */
     private static final Password SHARED_SUPERUSER = new Password(
             "POSTGRES_PASSWORD",
             "postgres.password",
@@ -66,7 +66,10 @@ final class DeploymentSecrets {
 
     private static final Path SEED = Path.of("ledger", "custody.seed");
 
-    /** Shows that an operator key was generated. The private key is moved off the host after setup. */
+    /**
+     * The operator's public key. Its presence shows that the key pair was generated, even after the private key has
+     * been moved off the host.
+     */
     private static final Path OPERATOR_PUBLIC = Path.of("operator", "operator.public");
 
     private static final String MISSING = " is missing";

@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code exchange history archive}. */
+/** {@code exchange history archive}: moves old history from the database to archive files. */
 @Command(name = "archive", description = "Writes old partitions to files, verifies them, and then frees their space.")
 public final class ArchivePeriodsCommand extends ArchiveAction {
     @Option(

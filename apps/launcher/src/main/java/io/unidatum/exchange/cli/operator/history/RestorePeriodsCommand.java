@@ -8,7 +8,7 @@ import java.time.LocalDate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code exchange history restore}. */
+/** {@code exchange history restore}: loads archived history back into the database. */
 @Command(name = "restore", description = "Loads archived periods back into the database. Their files stay.")
 public final class RestorePeriodsCommand extends ArchiveAction {
     @Option(names = "--from", required = true, paramLabel = "DATE", description = "First day to restore (UTC)")

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** {@code exchange history verify}. */
+/** {@code exchange history verify}: checks the integrity of the archive files. */
 @Command(name = "verify", description = "Compares the archive's files with the checksums in the database.")
 public final class VerifyFilesCommand extends ArchiveAction {
     @Override

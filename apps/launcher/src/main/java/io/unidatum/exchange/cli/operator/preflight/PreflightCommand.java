@@ -294,7 +294,8 @@ public final class PreflightCommand extends ClusterCommand
         }
         final Path folder = data.dataDir().resolve("secrets");
         if (parts.contains(Part.GATEWAY)) {
-            // API keys may still use the earlier secret, and the gateway's service may have a role of its own.
+            // These files are optional: the previous master secret, which API keys may still use, and the password of
+            // the gateway's own database role.
             check.expect(folder.resolve("api-master-old.secret"));
             check.expect(folder.resolve("gateway.password"));
         }

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /**
- * Rebuilds a view from the archives, and gives up with advice if it outgrows the heap. The size is not known in
- * advance, so this class holds a reserve through a soft reference, which the JVM clears before it runs out of memory.
+ * Rebuilds a view from the archives, and fails with an explanatory error if the view outgrows the heap. To detect this,
+ * the class holds a spare block of memory through a soft reference, which the JVM clears before it runs out of memory.
  * Not thread safe.
  */
 final class GuardedView<T extends JournalHandler & SnapshotMessageHandler> implements FollowedState, JournalHandler {
@@ -33,7 +33,7 @@ final class GuardedView<T extends JournalHandler & SnapshotMessageHandler> imple
         return view;
     }
 
-    /** Whether the view includes the given sequence, and no partly applied command. */
+    /** Returns whether the view has reached the given sequence and is at a command boundary. */
     boolean hasReached(final long minSequence) {
         return sequence >= minSequence && isBetweenCommands;
     }

@@ -27,7 +27,7 @@ final class NodeClient {
 
     private final Supplier<Optional<Ed25519Key>> key;
 
-    /** By member id, the URL parameters that satisfy the member's latest challenge. */
+    /** Maps each member id to the URL parameters that answer that member's latest authentication challenge. */
     private final Map<Integer, String> credentials = new ConcurrentHashMap<>();
 
     /** Creates a client. The operator's key is requested only if a node demands a signature. */
@@ -38,7 +38,8 @@ final class NodeClient {
     /**
      * Requests one page.
      *
-     * @return empty if the node declines, because its build has no state queries or we have no operator's key.
+     * @return the page, or empty if the node's build does not support state queries or it requires an operator key and
+     *     none is available.
      * @throws IOException if the request failed, but may succeed later.
      */
     Optional<StateExtract> query(final MemberEndpoints node, final StateQuery query, final long minSequence)

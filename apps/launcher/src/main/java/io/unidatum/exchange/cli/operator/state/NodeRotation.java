@@ -28,8 +28,8 @@ final class NodeRotation {
     /**
      * Creates a rotation.
      *
-     * @param nodes in order of preference.
-     * @param timeout applies to each page.
+     * @param nodes the nodes to query, in order of preference.
+     * @param timeout the maximum time to wait for each page.
      */
     NodeRotation(
             final NodeClient client,
@@ -42,12 +42,12 @@ final class NodeRotation {
         this.timeout = timeout;
     }
 
-    /** The sequence that every page must include. */
+    /** Returns the journal sequence that a node must have reached before it serves a page. */
     long minSequence() {
         return minSequence;
     }
 
-    /** Prefers the next node from now on, provided that it has reached the given sequence. */
+    /** Switches to the next node for subsequent pages, and requires them to reflect at least the given sequence. */
     void continueElsewhere(final long sequence) {
         minSequence = sequence;
         rotate();
@@ -60,7 +60,7 @@ final class NodeRotation {
     /**
      * Requests a page.
      *
-     * @return empty if a node declines the query, and no other serves it.
+     * @return the page, or empty if at least one node declines the query and no other node serves it.
      * @throws UserError if all nodes fail until the timeout.
      */
     Optional<StateExtract> query(final StateQuery query) {
@@ -69,7 +69,8 @@ final class NodeRotation {
         while (true) {
             final List<String> failures = new ArrayList<>();
             final Optional<StateExtract> extract = tryEach(query, failures);
-            // Once a node has served the first page, the rest cannot come from the archives, so keep trying.
+            // If a node declines the first page, the caller can read the archives instead. That is not possible for
+            // later pages, so keep retrying the nodes that failed.
             final boolean isDeclined =
                     failures.size() < nodes.size() && query.from().equals(StateQuery.Cursor.START);
             if (extract.isPresent() || isDeclined || failures.isEmpty()) {

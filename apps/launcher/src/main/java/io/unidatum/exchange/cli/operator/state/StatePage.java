@@ -22,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * One page of the result of a {@link StateQuery}.
  *
- * @param view has the reference data and the requested details. Callers must not rely on it having any more, or less.
+ * @param view contains the reference data and the requested details. It may or may not contain other state.
  * @param accounts the selected accounts on this page.
  * @param orderCounts gives a selected account's number of open orders, even if the view does not have the orders.
  */

@@ -31,7 +31,10 @@ import java.util.function.Supplier;
  * state is rebuilt from the snapshot and journal in the nodes' archives. Thread safe.
  */
 public final class StateSource {
-    /** Outlasts the longest command, such as the cancellation of all orders, during which nodes serve no queries. */
+    /**
+     * The query timeout of CLI commands. Nodes serve no queries while they execute a cluster command, so it must exceed
+     * the duration of the slowest one, such as cancelling all orders.
+     */
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration CONSOLE_TIMEOUT = Duration.ofSeconds(10);
@@ -47,8 +50,8 @@ public final class StateSource {
      *
      * @param key supplies the operator's key, if there is one.
      * @param sessionSequence supplies the sequence of the caller's last change, which every result must include.
-     * @param liveView the fallback of a long-running process, which must release it after each use of this source; null
-     *     for a command, which reads the archives when it needs to.
+     * @param liveView the view that a long-running process uses if the nodes serve no queries. The caller must release
+     *     it after each use of this source. If it is null, the archives are read on demand.
      */
     public StateSource(
             final List<MemberEndpoints> members,

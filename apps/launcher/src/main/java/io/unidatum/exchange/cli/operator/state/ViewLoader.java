@@ -22,7 +22,10 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Reads from the nodes' archives for a command. Its timeout counts only the time without progress. Thread safe. */
+/**
+ * Loads state from the nodes' archives for a CLI command. The timeout restarts whenever loading makes progress. Thread
+ * safe.
+ */
 public final class ViewLoader {
     private static final long STALL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Upgrades a real node to limits and changes them. One status server reports the heap of all other processes. */
+/**
+ * Tests enabling and changing capacity limits on a real node. A single status server stands in for all other processes
+ * and reports their heap.
+ */
 @Timeout(180)
 class CapacityActionTest {
     private final Map<String, String> environment = new HashMap<>();

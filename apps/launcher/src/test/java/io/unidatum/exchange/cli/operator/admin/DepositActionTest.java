@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator's deposit is checked in the ledger once the cluster has forgotten deposit ids. */
+/** Tests that an operator's deposit is checked against the ledger once the cluster has evicted old deposit ids. */
 class DepositActionTest {
     private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;
 

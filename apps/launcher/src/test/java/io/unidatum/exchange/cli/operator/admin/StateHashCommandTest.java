@@ -45,7 +45,7 @@ class StateHashCommandTest {
                     .startsWith((String) cluster.node(0).health().toMap().get("snapshotHash"))
                     .contains("from a snapshot, the same on 1 of 1 nodes");
 
-            // A snapshot of this size has passed through the temporary file.
+            // A snapshot this large is written through a temporary file. Restart the node to check that it loads.
             final Object orders = cluster.node(0).health().toMap().get("openOrders");
             cluster.stop(0);
             cluster.start(0);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code exchange history}, with PostgreSQL alone. */
+/** Tests {@code exchange history} against PostgreSQL, without a cluster. */
 class HistoryCommandTest {
     private final TestPostgres postgres = TestPostgres.shared();
     private final String database = postgres.createDatabase();

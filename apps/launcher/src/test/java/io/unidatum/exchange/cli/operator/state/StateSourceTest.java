@@ -124,7 +124,7 @@ class StateSourceTest {
         }
     }
 
-    /** The status port of a build without state queries. */
+    /** Starts a status server that imitates a leader whose build does not support state queries. */
     private static StatusServer olderLeader() throws IOException {
         record Leader(HealthStatus status, String role, long term, long lastSequence) implements ComponentHealth {}
         final Leader health = new Leader(HealthStatus.UP, "LEADER", 99, lastSequence());
