@@ -86,7 +86,7 @@ final class ScriptedMarket {
         }
     }
 
-    /** Sets rules, then requests and ends withdrawals of USD at random. */
+    /** Sets the USD withdrawal rules, then randomly requests withdrawals and resolves pending ones. */
     void withdraw(final Random random, final int steps) {
         final WithdrawalRulesChangedEncoder rules = script.event(new WithdrawalRulesChangedEncoder());
         script.origin(rules.origin());

@@ -22,7 +22,7 @@ final class Progress {
     /** A value that the scan leaves for its next pass. */
     long nextMark;
 
-    /** The sums of a slice that needs more than one step. */
+    /** Partial sums that are carried between steps when a slice is too large for one step. */
     List<PartialSum> sums = List.of();
 
     /** The events or accounts that differ. The next pass checks them even if they have not changed. */

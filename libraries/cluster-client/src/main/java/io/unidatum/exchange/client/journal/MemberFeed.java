@@ -190,7 +190,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
             try {
                 session.stopReplay(replaySessionId);
             } catch (final RuntimeException ignored) {
-                // The replay ended with the archive's connection, so there is no need to stop it.
+                // The replay ended when the archive connection closed, so there is nothing to stop.
                 replaySessionId = Aeron.NULL_VALUE;
             }
         }

@@ -236,7 +236,7 @@ class OtherNodesTest {
         fuzz(anvil.call("debug_traceBlockByHash", block.path("hash"), BlockDetails.TRACER), CallTraces::ofBlock);
     }
 
-    /** A reader that returns must have consumed exactly its value, or the rest of a batch would be misread. */
+    /** Unless it throws, a reader must consume exactly one JSON value, or the rest of a batch would be misread. */
     private static void fuzz(final JsonNode valid, final JsonRpc.ResultReader<?> reader) {
         final List<String> values = List.of("null", "[]", "{}", "[[{}],1]", "-1", "\"\"", "\"0x-1\"", "\"calls\"");
         final List<MatchResult> strings = Pattern.compile("\"[^\"]*\"")

@@ -310,8 +310,8 @@ public final class RunningExchange implements AutoCloseable {
     }
 
     /**
-     * The metrics of all nodes and ledger adapters, and of the first gateway and market data publisher, as one text in
-     * Prometheus' format.
+     * Returns the concatenated metrics of all nodes and ledger adapters, the first gateway and the first market data
+     * publisher, in Prometheus text format.
      */
     public String metrics() {
         final List<Integer> statusPorts = new ArrayList<>(List.of(ports.rest(0), ports.marketDataStatus(0)));
