@@ -99,7 +99,8 @@ class ManualExamplesTest {
                 "docs/developers/binary-api.md",
                 "docs/developers/clients.md",
                 "docs/traders/people.md",
-                "docs/developers/webhooks.md"
+                "docs/developers/webhooks.md",
+                "docs/traders/withdrawals.md"
             })
     void shouldRespondAsTheGuideShows(final String page) throws IOException {
         final TranscriptWebhook webhook = new TranscriptWebhook(
