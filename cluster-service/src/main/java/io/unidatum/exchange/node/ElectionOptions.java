@@ -11,8 +11,9 @@ public final class ElectionOptions {
             name = "CLUSTER_HEARTBEAT_TIMEOUT_MS",
             scale = Setting.MS_IN_NS,
             text = "How long followers wait for a heartbeat before they start an election, and how long a leader "
-                    + "carries on without a majority. Short values cause needless elections on busy machines. If the "
-                    + "leader's process ends, nobody waits: see CLUSTER_PEER_WATCH")
+                    + "waits for a majority before it steps down. Low values cause unnecessary elections on busy "
+                    + "machines. CLUSTER_PEER_WATCH detects an exit of the leader's process without waiting for this "
+                    + "timeout")
     public long leaderHeartbeatTimeoutNs = 1_000 * Setting.MS_IN_NS;
 
     @Setting(

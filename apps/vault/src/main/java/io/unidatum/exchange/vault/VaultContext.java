@@ -22,8 +22,8 @@ public final class VaultContext extends ComponentContext {
     /** The file from which the caller loads {@link #seed}. */
     @Setting(
             name = "VAULT_SEED_FILE",
-            text = "Seed of the wallets on the networks of NETWORKS_FILE. Keep it on the vault's host alone, and a "
-                    + "copy offline: whoever has it has the money")
+            text = "File with the seed of the wallets on the networks in NETWORKS_FILE. Anyone with the seed can "
+                    + "spend the funds, so keep it only on the vault's host and in an offline backup")
     public Path seedFile = Path.of("DATA_DIR/secrets/vault.seed");
 
     @Setting(
@@ -36,8 +36,8 @@ public final class VaultContext extends ComponentContext {
             name = "VAULT_STANDBY",
             label = "HOST:PORT",
             allowed = "a host and port",
-            text = "On a first site: the second site's vault. Nothing is paid before that has a copy of it, so payouts "
-                    + "wait while it is away")
+            text = "Address of the second site's vault, set on the first site. Each payout is replicated there "
+                    + "before it is sent, so payouts wait while that vault is unreachable")
     public Endpoints standby;
 
     public MasterSeed seed;
