@@ -2,6 +2,8 @@ package io.unidatum.exchange.cli.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.gateway.ops.health.GatewayHealth;
+import io.unidatum.exchange.runtime.health.HealthJson;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +32,12 @@ public final class TestTraders {
      * @throws UserError if they cannot.
      */
     public static void requireTestAccounts(final RestClient rest) {
-        final RestResponse health = rest.call(RestRequest.get("/health", 0));
-        if (!health.body().path("accepting_orders").asBoolean(false)) {
+        final RestResponse response = rest.call(RestRequest.get("/health", 0));
+        final GatewayHealth health = HealthJson.readOrEmpty(response.body(), GatewayHealth.class);
+        if (!health.acceptingOrders()) {
             throw new UserError("the exchange does not accept orders now: see its /health");
         }
-        if (!health.body().path("development_mode").asBoolean(false)) {
+        if (!health.developmentMode()) {
             throw new UserError(
                     "the exchange runs without test accounts: set ENABLE_TEST_ACCOUNTS=true and restart it");
         }
@@ -72,23 +75,23 @@ public final class TestTraders {
         final String filter = symbol == null ? "" : "&symbol=" + RestRequest.escape(symbol);
         final JsonNode page = rest.get("/api/v1/orders?status=open&limit=" + PAGE + filter, account);
         final JsonNode orders = page.isArray() ? page : page.path("orders");
-        final List<CompletableFuture<RestResponse>> answers = new ArrayList<>();
+        final List<CompletableFuture<RestResponse>> responses = new ArrayList<>();
         for (final JsonNode order : orders) {
-            answers.add(rest.send(new RestRequest(
+            responses.add(rest.send(new RestRequest(
                     "DELETE", "/api/v1/orders/" + order.path("order_id").asText(), account, null, null)));
         }
         int cancelled = 0;
-        for (final CompletableFuture<RestResponse> future : answers) {
-            final RestResponse answer = future.join();
-            if (answer.isOk()) {
+        for (final CompletableFuture<RestResponse> future : responses) {
+            final RestResponse response = future.join();
+            if (response.isOk()) {
                 cancelled++;
-            } else if (answer.status() < RestResponse.TOO_MANY && answer.status() != 404 && answer.status() != 409) {
-                throw new UserError("an order left resting cannot be cancelled: " + answer.error());
+            } else if (response.status() < RestResponse.TOO_MANY && response.status() != 404 && response.status() != 409) {
+                throw new UserError("an order left resting cannot be cancelled: " + response.error());
             }
         }
-        if (cancelled < answers.size()) {
+        if (cancelled < responses.size()) {
             LockSupport.parkNanos(RETRY_NS);
         }
-        return answers.isEmpty() ? 0 : Math.max(1, cancelled);
+        return responses.isEmpty() ? 0 : Math.max(1, cancelled);
     }
 }
