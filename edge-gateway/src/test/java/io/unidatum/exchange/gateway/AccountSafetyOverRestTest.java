@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import org.junit.jupiter.api.AfterEach;
@@ -51,10 +51,10 @@ class AccountSafetyOverRestTest {
                 + "{\"op\":\"oco\",\"symbol\":\"DEC11/BTC11\",\"side\":\"sell\",\"quantity\":1,\"price\":0.02,"
                 + "\"stop_price\":0.000001}]}";
         final RestClient once = trader.with("Idempotency-Key", "batch");
-        final Answer answer = once.post("/api/v1/orders/batch", batch);
+        final Response response = once.post("/api/v1/orders/batch", batch);
 
-        assertThat(answer.status()).isEqualTo(200);
-        final JsonNode results = answer.json().get("results");
+        assertThat(response.status()).isEqualTo(200);
+        final JsonNode results = response.json().get("results");
         assertThat(results).hasSize(7);
         assertThat(statuses(results)).isEqualTo("201 200 400 404 200 400 201 ");
         assertThat(results.get(0).at("/order/client_order_id").asText()).isEqualTo("b-1");
@@ -82,11 +82,11 @@ class AccountSafetyOverRestTest {
 
         assertThat(trader.delete("/api/v1/orders").code()).isEqualTo("MISSING_FIELD");
         assertThat(trader.delete("/api/v1/orders?side=up").code()).isEqualTo("INVALID_SIDE");
-        final Answer bids = trader.delete("/api/v1/orders?side=buy&symbol=DEC11-BTC11");
+        final Response bids = trader.delete("/api/v1/orders?side=buy&symbol=DEC11-BTC11");
         assertThat(bids.json().get("cancelled_orders").asInt()).isEqualTo(1);
-        final Answer symbol = trader.delete("/api/v1/orders?symbol=DEC11-BTC11");
+        final Response symbol = trader.delete("/api/v1/orders?symbol=DEC11-BTC11");
         assertThat(symbol.json().get("cancelled_orders").asInt()).isEqualTo(1);
-        final Answer all = trader.delete("/api/v1/orders?all=true");
+        final Response all = trader.delete("/api/v1/orders?all=true");
         assertThat(all.json().get("cancelled_orders").asInt()).isEqualTo(1);
         assertThat(trader.delete("/api/v1/orders?all=true")
                         .json()
@@ -102,7 +102,7 @@ class AccountSafetyOverRestTest {
 
     @Test
     void shouldReplaceQuotesInOneMessage() {
-        final Answer first = trader.put(
+        final Response first = trader.put(
                 "/api/v1/quotes/DEC11-BTC11",
                 "{\"bids\":[[0.004,5],[\"0.003\",\"7\"]],\"asks\":[{\"price\":0.06,\"quantity\":3}],"
                         + "\"post_only\":true}");
@@ -111,14 +111,15 @@ class AccountSafetyOverRestTest {
         assertThat(levels(first.json().get("asks"))).isEqualTo("3@0.06 ");
         assertThat(first.json().at("/bids/0/mass_quote").asBoolean()).isTrue();
 
-        final Answer second = trader.put("/api/v1/quotes/DEC11/BTC11", "{\"bids\":[[0.004,4],[0.0035,1]],\"asks\":[]}");
+        final Response second =
+                trader.put("/api/v1/quotes/DEC11/BTC11", "{\"bids\":[[0.004,4],[0.0035,1]],\"asks\":[]}");
         assertThat(levels(second.json().get("bids"))).isEqualTo("4@0.004 1@0.0035 ");
         assertThat(second.json().get("asks")).isEmpty();
         assertThat(second.json().at("/bids/0/order_id")).isEqualTo(first.json().at("/bids/0/order_id"));
         assertThat(levels(trader.get("/api/v1/quotes/DEC11-BTC11").json().get("bids")))
                 .isEqualTo("4@0.004 1@0.0035 ");
 
-        final Answer crossed = trader.put("/api/v1/quotes/DEC11-BTC11", "{\"bids\":[[0.05,1]],\"asks\":[[0.05,1]]}");
+        final Response crossed = trader.put("/api/v1/quotes/DEC11-BTC11", "{\"bids\":[[0.05,1]],\"asks\":[[0.05,1]]}");
         assertThat(crossed.status()).isEqualTo(400);
         assertThat(crossed.code()).isEqualTo("INVALID_QUOTE");
         assertThat(trader.put("/api/v1/quotes/DEC11-BTC11", "{\"bids\":[[0.05]],\"asks\":[]}")
@@ -138,11 +139,11 @@ class AccountSafetyOverRestTest {
             bids.append(i == 1 ? "" : ",").append("[0.00").append(100 + i).append(",1]");
             asks.append(i == 1 ? "" : ",").append("[0.05").append(100 + i).append(",1]");
         }
-        final Answer answer =
+        final Response response =
                 trader.put("/api/v1/quotes/DEC11-BTC11", "{\"bids\":[" + bids + "],\"asks\":[" + asks + "]}");
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.json().get("bids")).hasSize(32);
-        assertThat(answer.json().get("asks")).hasSize(32);
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.json().get("bids")).hasSize(32);
+        assertThat(response.json().get("asks")).hasSize(32);
     }
 
     @Test
@@ -173,7 +174,7 @@ class AccountSafetyOverRestTest {
     @Test
     void shouldCancelAllWhenTheDeadMansTimerRunsOut() {
         final String orderId = order("buy", "BTC11/USD", "6");
-        final Answer set = trader.post("/api/v1/account/cancel-all-after", "{\"timeout_ms\":60000}");
+        final Response set = trader.post("/api/v1/account/cancel-all-after", "{\"timeout_ms\":60000}");
         assertThat(set.status()).isEqualTo(200);
         assertThat(set.text("deadline")).endsWith("Z");
         assertThat(trader.get("/api/v1/account/risk")
@@ -209,17 +210,17 @@ class AccountSafetyOverRestTest {
             trader.post("/api/v1/account/cancel-all-after", "{\"timeout_ms\":60000}");
             final JsonNode timer = event(socket, "dead_man_timer");
             assertThat(timer.at("/dead_man_timer/timeout_ms").asInt()).isEqualTo(60_000);
-            final Answer answer = trader.post("/api/v1/account/kill-switch", "{\"reason\":\"runaway bot\"}");
-            assertThat(answer.status()).isEqualTo(200);
-            assertThat(answer.text("status")).isEqualTo("blocked");
-            assertThat(answer.json().get("open_orders").asInt()).isZero();
+            final Response response = trader.post("/api/v1/account/kill-switch", "{\"reason\":\"runaway bot\"}");
+            assertThat(response.status()).isEqualTo(200);
+            assertThat(response.text("status")).isEqualTo("blocked");
+            assertThat(response.json().get("open_orders").asInt()).isZero();
             assertThat(event(socket, "account_status").get("status").asText()).isEqualTo("blocked");
             assertThat(event(socket, "order").at("/order/cancel_reason").asText())
                     .isEqualTo("kill_switch");
             assertThat(trader.get("/api/v1/orders/" + orderId).text("cancel_reason"))
                     .isEqualTo("kill_switch");
             assertThat(trader.get("/api/v1/account/info").text("status")).isEqualTo("blocked");
-            final Answer refused = trader.order("buy", "1", "5");
+            final Response refused = trader.order("buy", "1", "5");
             assertThat(refused.status()).isEqualTo(403);
             assertThat(refused.code()).isEqualTo("ACCOUNT_BLOCKED");
         } finally {
@@ -233,7 +234,7 @@ class AccountSafetyOverRestTest {
     void shouldHoldAnAccountToItsLimits() {
         SANDBOX.exchange().setAccountLimits(11012, BTC_USD, 300_000_000L, 0, 0);
         try {
-            final Answer refused = trader.post(
+            final Response refused = trader.post(
                     "/api/v1/orders",
                     "{\"symbol\":\"BTC11/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":3.5,\"price\":5}");
             assertThat(refused.status()).isEqualTo(422);
@@ -248,12 +249,12 @@ class AccountSafetyOverRestTest {
     }
 
     private String order(final String side, final String symbol, final String price) {
-        final Answer answer = trader.post(
+        final Response response = trader.post(
                 "/api/v1/orders",
                 "{\"symbol\":\"" + symbol + "\",\"side\":\"" + side + "\",\"type\":\"limit\",\"quantity\":1,\"price\":"
                         + price + "}");
-        assertThat(answer.status()).isEqualTo(201);
-        return answer.text("order_id");
+        assertThat(response.status()).isEqualTo(201);
+        return response.text("order_id");
     }
 
     /** Trades against a matching order from another account. */
@@ -261,7 +262,7 @@ class AccountSafetyOverRestTest {
         final String fields = ",\"type\":\"limit\",\"quantity\":" + quantity + ",\"price\":" + price + "}";
         final String otherSide = "buy".equals(side) ? "sell" : "buy";
         other.post("/api/v1/orders", "{\"symbol\":\"BTC11/USD\",\"side\":\"" + otherSide + "\"" + fields);
-        final Answer taken =
+        final Response taken =
                 taker.post("/api/v1/orders", "{\"symbol\":\"BTC11/USD\",\"side\":\"" + side + "\"" + fields);
         assertThat(taken.text("status")).isEqualTo("filled");
     }

@@ -102,7 +102,7 @@ class ArchivedHistoryTest {
 
     private void assertListsMarked(final RestClient owner, final boolean isArchived) {
         for (final String path : LISTS) {
-            final RestClient.Answer page = owner.get(path.replace("{symbol}", "DEC-USD") + "?after=0");
+            final RestClient.Response page = owner.get(path.replace("{symbol}", "DEC-USD") + "?after=0");
             assertThat(api.differences("GET", path, 200, page.json())).as(path).isEmpty();
             assertThat(page.json().has("archived")).as(path).isEqualTo(isArchived);
         }
@@ -116,7 +116,7 @@ class ArchivedHistoryTest {
                 "/api/v1/candles?symbol=DEC-USD&interval=1s",
                 "/api/v3/historicalTrades?symbol=DECUSD&fromId=0",
                 "/api/v3/aggTrades?symbol=DECUSD&startTime=1")) {
-            final RestClient.Answer response = owner.get(path);
+            final RestClient.Response response = owner.get(path);
             assertThat(response.status()).as(path + " " + response.json()).isEqualTo(410);
             assertThat(response.json().toString()).contains("is archived");
         }

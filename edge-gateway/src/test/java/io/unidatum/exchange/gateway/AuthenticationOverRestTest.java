@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,7 +33,7 @@ class AuthenticationOverRestTest {
 
     @Test
     void shouldCarryOutASignedOrderForTheKeysAccount() {
-        final Answer placed = rest.signed(trader, "POST", ORDERS, BODY, null);
+        final Response placed = rest.signed(trader, "POST", ORDERS, BODY, null);
 
         assertThat(placed.status()).isEqualTo(201);
         assertThat(placed.text("account")).isEqualTo(Long.toString(ACCOUNT));
@@ -49,8 +49,8 @@ class AuthenticationOverRestTest {
     void shouldNotCarryOutTheSameSignedRequestTwice() {
         final String timestamp = Long.toString(System.currentTimeMillis());
 
-        final Answer first = rest.signed(trader, timestamp, "POST", ORDERS, BODY, null);
-        final Answer replay = rest.signed(trader, timestamp, "POST", ORDERS, BODY, null);
+        final Response first = rest.signed(trader, timestamp, "POST", ORDERS, BODY, null);
+        final Response replay = rest.signed(trader, timestamp, "POST", ORDERS, BODY, null);
 
         assertThat(first.status()).isEqualTo(201);
         assertThat(replay.text("order_id")).isEqualTo(first.text("order_id"));
@@ -87,8 +87,8 @@ class AuthenticationOverRestTest {
         assertThat(overheard.with("Idempotency-Key", "added").post(ORDERS, BODY).code())
                 .isEqualTo("INVALID_SIGNATURE");
 
-        final Answer first = rest.signed(trader, "POST", ORDERS, BODY, "signed-key");
-        final Answer again = rest.signed(trader, "POST", ORDERS, BODY, "signed-key");
+        final Response first = rest.signed(trader, "POST", ORDERS, BODY, "signed-key");
+        final Response again = rest.signed(trader, "POST", ORDERS, BODY, "signed-key");
         assertThat(first.status()).isEqualTo(201);
         assertThat(again.text("order_id")).isEqualTo(first.text("order_id"));
     }
@@ -123,7 +123,7 @@ class AuthenticationOverRestTest {
     void shouldKeepReadersFromTradingAndFollowKeysThatChange() {
         final long reader = SANDBOX.exchange().createApiKey(ACCOUNT, false, true);
         assertThat(rest.signed(reader, "GET", BALANCE, null, null).status()).isEqualTo(200);
-        final Answer refused = rest.signed(reader, "POST", ORDERS, BODY, null);
+        final Response refused = rest.signed(reader, "POST", ORDERS, BODY, null);
         assertThat(refused.status()).isEqualTo(403);
         assertThat(refused.code()).isEqualTo("NOT_PERMITTED");
 
@@ -141,8 +141,8 @@ class AuthenticationOverRestTest {
         assertThat(rest.get("/health").json().has("warning")).isFalse();
     }
 
-    private static void expect(final String code, final Answer answer) {
-        assertThat(answer.code()).isEqualTo(code);
-        assertThat(answer.status()).isEqualTo(401);
+    private static void expect(final String code, final Response response) {
+        assertThat(response.code()).isEqualTo(code);
+        assertThat(response.status()).isEqualTo(401);
     }
 }

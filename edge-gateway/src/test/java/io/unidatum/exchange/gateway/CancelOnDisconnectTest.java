@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -138,13 +138,13 @@ class CancelOnDisconnectTest {
             socket.send("{\"type\":\"auth\",\"account\":\"" + ACCOUNT + "\"}");
             assertThat(socket.next("error").get("code").asText()).isEqualTo("ALREADY_CONNECTED");
             socket.send("{\"type\":\"logout\",\"id\":7}");
-            final JsonNode answer = socket.next("logged_out");
-            assertThat(answer.get("connection_id").asText()).isEqualTo(id);
-            assertThat(answer.get("id").asText()).isEqualTo("7");
+            final JsonNode response = socket.next("logged_out");
+            assertThat(response.get("connection_id").asText()).isEqualTo(id);
+            assertThat(response.get("id").asText()).isEqualTo("7");
             assertThat(trader.get("/api/v1/orders/" + orderId).text("cancel_reason"))
                     .isEqualTo("disconnect");
 
-            final Answer refused = place(id);
+            final Response refused = place(id);
             assertThat(refused.status()).isEqualTo(409);
             assertThat(refused.code()).isEqualTo("UNKNOWN_CONNECTION");
             assertThat(place("x").code()).isEqualTo("INVALID_CONNECTION_ID");
@@ -169,7 +169,7 @@ class CancelOnDisconnectTest {
                     open(socket, "\"grace_ms\":0").get("connection_id").asText();
             final RestClient tied = trader.with("X-Connection-Id", id);
             final RestClient once = tied.with("Idempotency-Key", "closed-" + kind);
-            final Answer first = once.post(path, body);
+            final Response first = once.post(path, body);
             socket.send("{\"type\":\"logout\"}").next("logged_out");
             SANDBOX.awaitSeen();
 
@@ -197,7 +197,7 @@ class CancelOnDisconnectTest {
             socket.send("{\"type\":\"logout\"}").next("logged_out");
             SANDBOX.awaitSeen();
 
-            final Answer stop =
+            final Response stop =
                     trader.get("/api/v1/orders/" + placed.at("/result/order_id").asText());
             assertThat(stop.text("status")).as(placed.toString()).isEqualTo("new");
             assertThat(stop.text("persistent")).isEqualTo("true");
@@ -282,7 +282,7 @@ class CancelOnDisconnectTest {
                 .next("authenticated");
     }
 
-    private Answer place(final String connectionId) {
+    private Response place(final String connectionId) {
         return trader.with("X-Connection-Id", connectionId).post("/api/v1/orders", ORDER);
     }
 

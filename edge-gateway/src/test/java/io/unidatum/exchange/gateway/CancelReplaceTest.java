@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -75,7 +75,7 @@ class CancelReplaceTest {
     void shouldPlaceOnceWithoutACancelIfThatIsAllowed() {
         final SpotApiClient trader = trader(83004);
 
-        final Answer first = trader.send("POST", REPLACE, bid(10) + ALLOW + SAME_NAME);
+        final Response first = trader.send("POST", REPLACE, bid(10) + ALLOW + SAME_NAME);
         final long placedMs = first.json().findValue("transactTime").asLong();
         // After this delay, a rejected request can be retried with a new signature.
         await().until(() -> System.currentTimeMillis() > placedMs + 1_200);
@@ -91,7 +91,7 @@ class CancelReplaceTest {
         trader.send("POST", "order", bid(10) + "&newClientOrderId=a");
         final String only = bid(11) + STOP + SAME_NAME + "&cancelRestrictions=ONLY_";
 
-        final Answer refused = trader.send("POST", REPLACE, only + "PARTIALLY_FILLED");
+        final Response refused = trader.send("POST", REPLACE, only + "PARTIALLY_FILLED");
 
         assertThat(results(refused)).isEqualTo("400 FAILURE NOT_ATTEMPTED");
         assertThat(refused.json().toString()).contains("cancel restrictions");
@@ -131,8 +131,9 @@ class CancelReplaceTest {
         return trader.send("GET", "openOrders", "symbol=DEC83USD").json();
     }
 
-    private static String results(final Answer answer) {
-        return answer.status() + " " + answer.json().findPath("cancelResult").asText() + " "
-                + answer.json().findPath("newOrderResult").asText();
+    private static String results(final Response response) {
+        return response.status() + " "
+                + response.json().findPath("cancelResult").asText() + " "
+                + response.json().findPath("newOrderResult").asText();
     }
 }

@@ -35,19 +35,19 @@ class DocsTest {
 
     @Test
     void shouldBeFoundFromAnErrorAndServedAsPagesAndAsMarkdown() {
-        final RestClient.Answer error = client.get("/api/v1/nothing");
+        final RestClient.Response error = client.get("/api/v1/nothing");
         final URI address = URI.create(error.json().at("/error/documentation").asText());
         final String page = address.getPath();
 
         assertThat(address.getFragment()).isEqualTo(error.code());
-        assertThat(client.get(page).response().body()).contains("id=\"" + error.code() + "\"");
+        assertThat(client.get(page).http().body()).contains("id=\"" + error.code() + "\"");
         assertThat(client.get(page).header("Content-Security-Policy")).startsWith("default-src 'none'");
         assertThat(client.get(page + ".md").header("Content-Type")).startsWith("text/markdown");
         assertThat(client.get("/docs").header("Location")).isEqualTo("docs/");
-        assertThat(client.get("/docs/openapi.yaml").response().body()).startsWith("openapi: 3");
-        assertThat(client.get("/docs/fix-api").response().body()).contains("First session");
+        assertThat(client.get("/docs/openapi.yaml").http().body()).startsWith("openapi: 3");
+        assertThat(client.get("/docs/fix-api").http().body()).contains("First session");
         assertThat(client.get("/docs/fix/orders.xml").header("Content-Type")).isEqualTo("application/xml");
-        assertThat(client.get("/docs/fix/market-data.xml").response().body()).contains("MarketDataRequest");
+        assertThat(client.get("/docs/fix/market-data.xml").http().body()).contains("MarketDataRequest");
         assertThat(client.get("/docs/nothing").code()).isEqualTo("NOT_FOUND");
         assertThat(client.get("/docs/images/trading-page.png").header("Content-Type"))
                 .isEqualTo("image/png");
@@ -55,7 +55,7 @@ class DocsTest {
 
     @Test
     void shouldTellProgramsToSignUpWhereThereAreNoTestAccounts() {
-        assertThat(client.get("/llms.txt").response().body())
+        assertThat(client.get("/llms.txt").http().body())
                 .contains("POST /api/v1/people", "/api/v1/account/fills", "/docs/errors.json")
                 .doesNotContain("X-Test-Account");
     }
@@ -88,7 +88,7 @@ class DocsTest {
     @Test
     @Needs(Tool.PYTHON)
     void shouldShowAPythonProgramThatRuns() throws IOException, InterruptedException {
-        final String page = client.get("/docs/first-program.md").response().body();
+        final String page = client.get("/docs/first-program.md").http().body();
         assertRuns(
                 "first.py",
                 page.split("```python\n")[1].split("```")[0],
@@ -108,7 +108,7 @@ class DocsTest {
     }
 
     private static String example(final String file) {
-        return client.get("/docs/examples/" + file).response().body();
+        return client.get("/docs/examples/" + file).http().body();
     }
 
     private void assertRuns(final String file, final String program, final String... command)

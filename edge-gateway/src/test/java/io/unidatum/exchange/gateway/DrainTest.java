@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,7 +44,7 @@ class DrainTest {
         final Thread client = new Thread(() -> {
             // Like a load balancer, keep sending requests until signalled to stop.
             while (!leaving.get()) {
-                final Answer order = rest.order("buy", "1", "50");
+                final Response order = rest.order("buy", "1", "50");
                 assertThat(order.status()).isEqualTo(201);
                 assertThat(rest.delete("/api/v1/orders/" + order.text("order_id"))
                                 .status())
@@ -60,7 +60,7 @@ class DrainTest {
         final Thread closing = new Thread(gateway::close);
         closing.start();
         await().until(() -> rest.get("/health").json().path("stopping").asBoolean());
-        final Answer health = rest.get("/health");
+        final Response health = rest.get("/health");
         assertThat(health.status()).isEqualTo(503);
         assertThat(health.text("reason")).isEqualTo("this gateway is about to stop: use another one");
         assertThat(health.header("Connection")).isEqualTo("close");

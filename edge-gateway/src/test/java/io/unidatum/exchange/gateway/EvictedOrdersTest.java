@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import io.unidatum.exchange.gateway.core.history.History;
 import io.unidatum.exchange.gateway.core.history.OrderFinder;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
@@ -45,7 +45,7 @@ class EvictedOrdersTest {
         final RestClient maker = rest(SANDBOX.sharedGateway(), 87001);
         final RestClient taker = rest(SANDBOX.sharedGateway(), 87002).with("Idempotency-Key", "once");
         maker.order("sell", "3", "100");
-        final Answer filled = taker.order("buy", "1", "100");
+        final Response filled = taker.order("buy", "1", "100");
         awaitStored();
 
         assertThat(orders(rest(evicting, 87001))).isEqualTo(orders(maker));
@@ -70,7 +70,7 @@ class EvictedOrdersTest {
         spot(evicting, key(87003)).send("POST", "order", limit("ETH87USD", "BUY", 1, 52));
         final long key = key(87004);
         final String sale = "symbol=ETH87USD&side=SELL&type=MARKET&quoteOrderQty=52&newClientOrderId=all";
-        final Answer first = spot(SANDBOX.sharedGateway(), key).send("POST", "order", sale);
+        final Response first = spot(SANDBOX.sharedGateway(), key).send("POST", "order", sale);
         assertThat(first.text("status")).isEqualTo("FILLED");
         awaitStored();
 
@@ -83,7 +83,7 @@ class EvictedOrdersTest {
         spot(evicting, key(87005)).send("POST", "order", limit("ETH87USD", "BUY", 1, 60));
         final long key = key(87006);
         final String order = limit("ETH87USD", "SELL", 2, 60) + "&newClientOrderId=half";
-        final Answer first = spot(SANDBOX.sharedGateway(), key).send("POST", "order", order);
+        final Response first = spot(SANDBOX.sharedGateway(), key).send("POST", "order", order);
         assertThat(first.json().path("fills")).hasSize(1);
         awaitStored();
 
@@ -137,7 +137,7 @@ class EvictedOrdersTest {
         spot(evicting, key(87010)).send("POST", "order", limit("BTC87USD", "SELL", 1, 70));
         final long key = key(87011);
         final SpotApiClient trader = spot(evicting, key);
-        final Answer list = trader.send(
+        final Response list = trader.send(
                 "POST",
                 "orderList/oto",
                 "symbol=BTC87USD&workingType=LIMIT&workingSide=BUY&workingPrice=70&workingQuantity=1"
@@ -163,8 +163,8 @@ class EvictedOrdersTest {
         }
     }
 
-    private static void assertInDoubt(final Answer answer) {
-        assertThat(SpotApiClient.code(answer)).as(answer.json().toString()).isEqualTo(-1007);
+    private static void assertInDoubt(final Response response) {
+        assertThat(SpotApiClient.code(response)).as(response.json().toString()).isEqualTo(-1007);
     }
 
     private static void awaitStored() {

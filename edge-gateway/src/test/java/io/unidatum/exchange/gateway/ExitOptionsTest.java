@@ -18,7 +18,7 @@ class ExitOptionsTest {
     @Test
     void shouldMoveAndShrinkAPersistentStopLoss() {
         final RestClient trader = SANDBOX.rest();
-        final RestClient.Answer placed = trader.post(ORDERS, """
+        final RestClient.Response placed = trader.post(ORDERS, """
                 {"symbol":"DEC88/USD","side":"buy","type":"limit","quantity":5,"price":100,
                 "take_profit":{"price":110,"self_trade_prevention":"cancel_both"},
                 "stop_loss":{"stop_price":95,"persistent":true,"keep_on_disconnect":true}}""");
@@ -44,7 +44,7 @@ class ExitOptionsTest {
     @Test
     void shouldProtectAHoldingWithAPersistentPair() {
         final RestClient trader = SANDBOX.rest();
-        final RestClient.Answer placed = trader.post(ORDERS + "/oco", """
+        final RestClient.Response placed = trader.post(ORDERS + "/oco", """
                 {"symbol":"DEC88/USD","side":"sell","quantity":5,"price":150,"stop_price":50,"persistent":true}""");
         final JsonNode legs = placed.json().path("orders");
 
@@ -60,7 +60,7 @@ class ExitOptionsTest {
         final RestClient seller = SANDBOX.rest().as(88002);
         final JsonNode ask = seller.order("sell", "1", "100").json();
 
-        final RestClient.Answer refused = SANDBOX.rest().post(ORDERS, """
+        final RestClient.Response refused = SANDBOX.rest().post(ORDERS, """
                 {"symbol":"DEC88/USD","side":"buy","type":"limit","quantity":1,"price":106,
                 "stop_loss":{"stop_price":102},"reject_if_triggered":true}""");
 

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.client.binary.BinaryClientContext;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.SpendingLimit;
@@ -58,10 +58,10 @@ abstract class FirmCases {
                 .isEqualTo("Günlük");
 
         final RestClient repeating = master.with("Idempotency-Key", "once");
-        final Answer moved = described("POST", TRANSFERS, repeating.post(TRANSFERS, transfer(1006, desk, "500.5")));
+        final Response moved = described("POST", TRANSFERS, repeating.post(TRANSFERS, transfer(1006, desk, "500.5")));
         assertThat(repeating.post(TRANSFERS, transfer(1006, desk, "500.5")).json())
                 .isEqualTo(moved.json());
-        final Answer back = master.post(TRANSFERS, transfer(desk, 1006, "0.5"));
+        final Response back = master.post(TRANSFERS, transfer(desk, 1006, "0.5"));
         assertThat(master.post(TRANSFERS, transfer(desk, 1006, "501")).code()).isEqualTo("INSUFFICIENT_BALANCE");
         assertThat(master.post(TRANSFERS, transfer(desk, desk, "1")).code()).isEqualTo("INVALID_FIELD");
 
@@ -90,16 +90,16 @@ abstract class FirmCases {
                         desk + " transfer 500.5",
                         desk + " transfer -0.5",
                         "1006 transfer 0.5");
-        assertThat(master.get(ACCOUNT + "statement.csv?firm=true").response().body())
+        assertThat(master.get(ACCOUNT + "statement.csv?firm=true").http().body())
                 .contains(",sequence,account\r\n")
                 .contains(",transfer,USD,500.5,," + moved.text("transfer_id") + ",," + moved.text("transfer_id") + ","
                         + desk);
-        assertThat(master.get(ACCOUNT + "statement.csv").response().body())
+        assertThat(master.get(ACCOUNT + "statement.csv").http().body())
                 .contains(",to account " + desk + ",", ",from account " + desk + ",")
                 .doesNotContain(",USD,500.5,");
         assertThat(entries.findValuesAsText("counter_account")).containsExactly("" + desk, "1006", "1006", "" + desk);
         assertThat(master.get(ACCOUNT + "statement.csv?asset=USD&kind=deposit")
-                        .response()
+                        .http()
                         .body()
                         .lines()
                         .skip(1))
@@ -114,7 +114,7 @@ abstract class FirmCases {
         final long sibling = subAccount(1007, "Sibling");
         final long key = key(desk);
         rest.as(1007).post(TRANSFERS, transfer(1007, sibling, "10"));
-        for (final Answer refused : List.of(
+        for (final Response refused : List.of(
                 signed(key, "GET", SUBS, null),
                 signed(key, "GET", TRANSFERS, null),
                 signed(key, "POST", SUBS, "{'name':'Mine'}"),
@@ -123,7 +123,7 @@ abstract class FirmCases {
                 signed(key, "GET", ACCOUNT + "balance?sub_account=" + sibling, null),
                 signed(key, "DELETE", ORDERS + "?all=true&sub_account=" + sibling, null),
                 signed(key, "GET", ACCOUNT + "deposit-address?asset=DEC", null))) {
-            assertThat(refused.code()).as(refused.response().uri().toString()).isEqualTo("MASTER_ACCOUNT_ONLY");
+            assertThat(refused.code()).as(refused.http().uri().toString()).isEqualTo("MASTER_ACCOUNT_ONLY");
         }
         assertThat(signed(key, "GET", ACCOUNT + "ledger?firm=true", null).json().path("entries"))
                 .isEmpty();
@@ -131,14 +131,14 @@ abstract class FirmCases {
                 .isEqualTo("Desk");
 
         final RestClient stranger = rest.as(STRANGER);
-        for (final Answer refused : List.of(
+        for (final Response refused : List.of(
                 stranger.get(ORDERS + "?sub_account=" + desk),
                 stranger.get(ACCOUNT + "balance?sub_account=1007"),
                 stranger.put(SUBS + "/" + desk, json("{'name':'Mine'}")),
                 stranger.put(SUBS + "/" + desk + "/limits", "{}"),
                 stranger.put(SUBS + "/" + STRANGER + "/limits", "{}"),
                 stranger.post(TRANSFERS, transfer(sibling, STRANGER, "1")))) {
-            assertThat(refused.code()).as(refused.response().uri().toString()).isEqualTo("UNKNOWN_SUB_ACCOUNT");
+            assertThat(refused.code()).as(refused.http().uri().toString()).isEqualTo("UNKNOWN_SUB_ACCOUNT");
         }
         final long reading = exchange.createApiKey(1007, false, true);
         assertThat(signed(reading, "DELETE", ORDERS + "?all=true&sub_account=" + desk, null)
@@ -236,8 +236,8 @@ abstract class FirmCases {
                             .toString())
                     .contains("137=-0.00250025");
         }
-        assertThat(maker.get(ACCOUNT + "fills.csv").response().body()).contains(",-0.00250025,USD,maker,");
-        assertThat(maker.get(ACCOUNT + "statement.csv").response().body()).contains(",fee,USD,0.00250025,BTC/USD,");
+        assertThat(maker.get(ACCOUNT + "fills.csv").http().body()).contains(",-0.00250025,USD,maker,");
+        assertThat(maker.get(ACCOUNT + "statement.csv").http().body()).contains(",fee,USD,0.00250025,BTC/USD,");
         assertThat(spot.send("GET", "myTrades", "symbol=BTCUSD").json().findValuesAsText("commission"))
                 .containsExactly("-0.00250025");
         assertThat(texts(
@@ -523,7 +523,7 @@ abstract class FirmCases {
 
     private List<String> lastColumn(final long key, final String file) {
         return signed(key, "GET", ACCOUNT + file, null)
-                .response()
+                .http()
                 .body()
                 .lines()
                 .map(line -> line.substring(line.lastIndexOf(',') + 1))
@@ -531,14 +531,14 @@ abstract class FirmCases {
     }
 
     /** Places an order and checks that the result matches its preview. */
-    private Answer previewed(final long key, final String order) {
+    private Response previewed(final long key, final String order) {
         // Make a round trip through the cluster, so that the gateway has seen all earlier events.
         final String now = rest.as(STRANGER)
                 .post(ACCOUNT + "cancel-all-after", json("{'timeout_ms':86400000}"))
                 .text("sequence");
         rest.get("/api/v1/market/fees?min_sequence=" + now);
-        final Answer trial = signed(key, "POST", ORDERS + "/test", order);
-        final Answer placed = signed(key, "POST", ORDERS, order);
+        final Response trial = signed(key, "POST", ORDERS + "/test", order);
+        final Response placed = signed(key, "POST", ORDERS, order);
         assertThat(trial.code() + texts(trial.json(), "status", "fee"))
                 .isEqualTo(placed.code() + texts(placed.json(), "status", "fee"));
         return placed;
@@ -553,7 +553,7 @@ abstract class FirmCases {
         return exchange.createApiKey(account, true, true);
     }
 
-    private Answer signed(final long key, final String method, final String path, final String body) {
+    private Response signed(final long key, final String method, final String path, final String body) {
         return rest.signed(
                 key,
                 method,
@@ -562,11 +562,11 @@ abstract class FirmCases {
                 UUID.randomUUID().toString());
     }
 
-    private static Answer described(final String method, final String path, final Answer answer) {
-        assertThat(answer.status()).as(answer.json().toString()).isLessThan(300);
-        assertThat(API.differences(method, path, answer.status(), answer.json()))
+    private static Response described(final String method, final String path, final Response response) {
+        assertThat(response.status()).as(response.json().toString()).isLessThan(300);
+        assertThat(API.differences(method, path, response.status(), response.json()))
                 .isEmpty();
-        return answer;
+        return response;
     }
 
     private static String transfer(final long from, final long to, final String amount) {

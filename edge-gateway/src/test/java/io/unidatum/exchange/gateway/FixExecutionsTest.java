@@ -107,7 +107,7 @@ class FixExecutionsTest {
                 .asLong();
     }
 
-    private static RestClient.Answer order(final long account, final String side, final String terms) {
+    private static RestClient.Response order(final long account, final String side, final String terms) {
         return rest.as(account)
                 .post("/api/v1/orders", "{\"symbol\":\"DEC51/USD\",\"side\":\"" + side + "\"," + terms + "}");
     }

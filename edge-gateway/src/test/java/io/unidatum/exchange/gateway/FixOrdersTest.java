@@ -266,7 +266,7 @@ class FixOrdersTest {
         final String sequence = rest.signed(agent, "POST", "/api/v1/orders", order.formatted(5), null)
                 .text("sequence");
 
-        final RestClient.Answer left = rest.signed(agent, "GET", limits + "?min_sequence=" + sequence, null, null);
+        final RestClient.Response left = rest.signed(agent, "GET", limits + "?min_sequence=" + sequence, null, null);
         assertThat(new ApiDescription().differences("GET", limits, left.status(), left.json()))
                 .isEmpty();
         assertThat(left.json().at("/limits/0/remaining").asText()).isEqualTo("4.99");
@@ -339,7 +339,7 @@ class FixOrdersTest {
         for (final String path : List.of("/api/v1/orders", "/api/v1/orders/test")) {
             assertThat(buyer.post(path, entry.formatted(91)).code()).isEqualTo("INVALID_EXIT");
         }
-        final RestClient.Answer placed = buyer.post("/api/v1/orders", entry.formatted(120));
+        final RestClient.Response placed = buyer.post("/api/v1/orders", entry.formatted(120));
         assertThat(new ApiDescription().differences("POST", "/api/v1/orders", placed.status(), placed.json()))
                 .isEmpty();
         assertThat(placed.json().path("exits").findValuesAsText("waiting_for_entry"))

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
@@ -70,14 +70,14 @@ class FundsOverRestTest {
                 "/internal/withdrawals",
                 Map.of("withdrawals", List.of(withdrawal("7"), withdrawal("5")), "sequence", 1_000_000));
 
-        final Answer answer =
+        final Response response =
                 rest.as(1003).get("/api/v1/account/withdrawals?asset=dec&status=pending&limit=2&before=9");
 
-        assertThat(answer.status()).as(answer.json().toString()).isEqualTo(200);
-        assertThat(answer.text("account")).isEqualTo("1003");
-        assertThat(answer.json().get("withdrawals")).hasSize(2);
-        assertThat(answer.json().at("/withdrawals/0/withdrawal_id").asText()).isEqualTo("7");
-        assertThat(answer.text("next_before")).isEqualTo("5");
+        assertThat(response.status()).as(response.json().toString()).isEqualTo(200);
+        assertThat(response.text("account")).isEqualTo("1003");
+        assertThat(response.json().get("withdrawals")).hasSize(2);
+        assertThat(response.json().at("/withdrawals/0/withdrawal_id").asText()).isEqualTo("7");
+        assertThat(response.text("next_before")).isEqualTo("5");
         assertThat(asked.get().query())
                 .containsEntry("account", "1003")
                 .containsEntry("asset", "DEC")
@@ -93,11 +93,11 @@ class FundsOverRestTest {
     void shouldShowOneWithdrawalOfTheCaller() {
         serve("/internal/withdrawals", Map.of("withdrawals", List.of(withdrawal("7")), "sequence", 1_000_000));
 
-        final Answer answer = rest.as(1003).get("/api/v1/account/withdrawals/7");
+        final Response response = rest.as(1003).get("/api/v1/account/withdrawals/7");
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.text("withdrawal_id")).isEqualTo("7");
-        assertThat(answer.text("status")).isEqualTo("pending");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.text("withdrawal_id")).isEqualTo("7");
+        assertThat(response.text("status")).isEqualTo("pending");
         assertThat(asked.get().path()).isEqualTo("7");
         assertThat(asked.get().text("account")).isEqualTo("1003");
         assertThat(rest.get("/api/v1/account/withdrawals/x").code()).isEqualTo("INVALID_WITHDRAWAL_ID");
@@ -109,10 +109,10 @@ class FundsOverRestTest {
                 "/internal/withdrawals",
                 request -> JsonResponse.error(404, "UNKNOWN_WITHDRAWAL", "the account has no withdrawal 8"));
 
-        final Answer answer = rest.get("/api/v1/account/withdrawals/8");
+        final Response response = rest.get("/api/v1/account/withdrawals/8");
 
-        assertThat(answer.status()).isEqualTo(404);
-        assertThat(answer.code()).isEqualTo("UNKNOWN_WITHDRAWAL");
+        assertThat(response.status()).isEqualTo(404);
+        assertThat(response.code()).isEqualTo("UNKNOWN_WITHDRAWAL");
     }
 
     @Test
@@ -133,7 +133,7 @@ class FundsOverRestTest {
                         .asText())
                 .isEqualTo("1.5");
         assertThat(rest.get("/api/v1/account/deposits?before=7").code()).isEqualTo("INVALID_PARAMETER");
-        final Answer address = rest.as(1003).get("/api/v1/account/deposit-address?asset=DEC");
+        final Response address = rest.as(1003).get("/api/v1/account/deposit-address?asset=DEC");
 
         assertThat(address.status()).isEqualTo(200);
         assertThat(address.text("address")).isEqualTo(ADDRESS);
@@ -153,11 +153,11 @@ class FundsOverRestTest {
                 "/internal/deposit-address",
                 Map.of("account", "1003", "asset", "DEC", "address", address, "network", "decoin"));
 
-        final Answer answer = rest.as(1003).get("/api/v1/account/deposit-address?asset=DEC&network=decoin&qr=true");
+        final Response response = rest.as(1003).get("/api/v1/account/deposit-address?asset=DEC&network=decoin&qr=true");
 
-        assertThat(answer.text("network")).isEqualTo("decoin");
-        assertThat(answer.json().at("/qr/path").asText()).startsWith("M4 4h7v1h-7z");
-        assertThat(answer.json().at("/qr/size").asInt()).isGreaterThan(29);
+        assertThat(response.text("network")).isEqualTo("decoin");
+        assertThat(response.json().at("/qr/path").asText()).startsWith("M4 4h7v1h-7z");
+        assertThat(response.json().at("/qr/size").asInt()).isGreaterThan(29);
         assertThat(asked.get().query()).containsEntry("asset", "DEC").containsEntry("network", "decoin");
         assertThat(rest.get("/api/v1/account/deposit-address?asset=DEC&network=%27")
                         .code())
@@ -175,9 +175,9 @@ class FundsOverRestTest {
                 "/internal/settlement/trades",
                 Map.of("trade_id", "3", "maker_account", "1002", "taker_account", "1003", "state", "confirmed"));
 
-        final Answer maker = rest.as(1002).get("/api/v1/settlement/trades/3");
-        final Answer taker = rest.as(1003).get("/api/v1/settlement/trades/3");
-        final Answer other = rest.as(1004).get("/api/v1/settlement/trades/3");
+        final Response maker = rest.as(1002).get("/api/v1/settlement/trades/3");
+        final Response taker = rest.as(1003).get("/api/v1/settlement/trades/3");
+        final Response other = rest.as(1004).get("/api/v1/settlement/trades/3");
 
         assertThat(maker.text("role")).isEqualTo("maker");
         assertThat(taker.text("role")).isEqualTo("taker");
@@ -194,10 +194,10 @@ class FundsOverRestTest {
                 request -> JsonResponse.error(404, "UNKNOWN_TRADE", "there is no trade 4"));
         serve("/internal/withdrawals", Map.of("withdrawals", List.of(), "sequence", 1_000_000));
 
-        final Answer answer = rest.as(1002).get("/api/v1/settlement/trades/4");
+        final Response response = rest.as(1002).get("/api/v1/settlement/trades/4");
 
-        assertThat(answer.status()).isEqualTo(404);
-        assertThat(answer.code()).isEqualTo("UNKNOWN_TRADE");
+        assertThat(response.status()).isEqualTo(404);
+        assertThat(response.code()).isEqualTo("UNKNOWN_TRADE");
     }
 
     @Test
@@ -253,7 +253,7 @@ class FundsOverRestTest {
         assertThat(questions.get()).isEqualTo(3);
 
         serve("/internal/withdrawals", request -> JsonResponse.error(503, "NOT_YET", "not there yet"));
-        final Answer late = rest.get("/api/v1/account/withdrawals?min_sequence=500");
+        final Response late = rest.get("/api/v1/account/withdrawals?min_sequence=500");
         assertThat(late.status()).isEqualTo(503);
         assertThat(late.code()).isEqualTo("SEQUENCE_NOT_REACHED");
         assertThat(late.header("Retry-After")).isNotNull();
@@ -280,8 +280,8 @@ class FundsOverRestTest {
             final String request =
                     "{\"asset\":\"DEC\",\"amount\":\"5\",\"address\":\"" + ADDRESS + "\",\"max_fee\":0.1}";
 
-            final Answer first = owner.post(PATH, request);
-            final Answer again = owner.post(PATH, request);
+            final Response first = owner.post(PATH, request);
+            final Response again = owner.post(PATH, request);
 
             assertThat(first.status()).as(first.json().toString()).isEqualTo(201);
             assertThat(first.text("account")).isEqualTo("1012");
@@ -324,11 +324,11 @@ class FundsOverRestTest {
     }
 
     private static void assertRefused(final int status, final String code, final String amount, final String address) {
-        final Answer answer =
+        final Response response =
                 rest.as(1011).post(PATH, "{\"asset\":\"DEC\",\"amount\":" + amount + ",\"address\":" + address + "}");
-        assertThat(answer.code()).as(answer.json().toString()).isEqualTo(code);
-        assertThat(answer.status()).as(code).isEqualTo(status);
-        assertThat(answer.json().at("/error/message").asText()).isNotBlank();
+        assertThat(response.code()).as(response.json().toString()).isEqualTo(code);
+        assertThat(response.status()).as(code).isEqualTo(status);
+        assertThat(response.json().at("/error/message").asText()).isNotBlank();
     }
 
     private static BigDecimal dec(final RestClient owner, final String part) {
@@ -361,10 +361,10 @@ class FundsOverRestTest {
     }
 
     private static void expectUnavailable(final RestClient client, final String path) {
-        final Answer answer = client.get(path);
-        assertThat(answer.status()).as(path).isEqualTo(503);
-        assertThat(answer.code()).isEqualTo("LEDGER_UNAVAILABLE");
-        assertThat(answer.header("Retry-After")).isEqualTo("2");
+        final Response response = client.get(path);
+        assertThat(response.status()).as(path).isEqualTo(503);
+        assertThat(response.code()).isEqualTo("LEDGER_UNAVAILABLE");
+        assertThat(response.header("Retry-After")).isEqualTo("2");
     }
 
     private void serve(final String path, final Map<String, Object> body) {

@@ -69,7 +69,7 @@ class GatewayContextTest {
         try (EdgeGateway gateway = EdgeGateway.launch(ctx)) {
             final RestClient rest = new RestClient(gateway.restPort());
 
-            final RestClient.Answer health = rest.get("/health");
+            final RestClient.Response health = rest.get("/health");
             assertThat(health.status()).isEqualTo(503);
             assertThat(health.json().get("accepting_orders").asBoolean()).isFalse();
             assertThat(rest.order("buy", "1", "1").code()).isEqualTo("STARTING");

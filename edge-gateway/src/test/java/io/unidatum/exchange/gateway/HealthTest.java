@@ -128,7 +128,7 @@ class HealthTest {
         awaitHealth(rest, "the key has no role", health -> health.path("code")
                 .asText()
                 .equals("KEY_WITHOUT_ROLE"));
-        final RestClient.Answer useless = rest.get("/health");
+        final RestClient.Response useless = rest.get("/health");
         assertThat(useless.status()).isEqualTo(503);
         assertThat(useless.json().get("accepting_orders").asBoolean()).isFalse();
         assertThat(useless.json().at("/components/gateway/problem").asText())
@@ -146,11 +146,11 @@ class HealthTest {
         }
         awaitHealth(rest, "all markets are halted", health -> !health.get("accepting_orders")
                 .asBoolean());
-        final RestClient.Answer halted = rest.get("/health");
+        final RestClient.Response halted = rest.get("/health");
         assertThat(halted.status()).as("cancels and reads go on").isEqualTo(200);
         assertThat(halted.text("code")).isEqualTo("MARKETS_HALTED");
         assertThat(halted.text("status")).isEqualTo("degraded");
-        assertThat(rest.get("/metrics").response().body())
+        assertThat(rest.get("/metrics").http().body())
                 .as("nobody is woken")
                 .contains(
                         "exchange_gateway_accepting_orders{component=\"gateway\"} 0.0",
@@ -187,12 +187,12 @@ class HealthTest {
         exchange.cluster().stop(leader);
         awaitHealth(
                 rest, "no majority", health -> !health.get("accepting_orders").asBoolean());
-        final RestClient.Answer answer = rest.get("/health");
-        assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.text("status")).isEqualTo("unhealthy");
-        assertThat(answer.header("Retry-After")).isNotNull();
+        final RestClient.Response response = rest.get("/health");
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.text("status")).isEqualTo("unhealthy");
+        assertThat(response.header("Retry-After")).isNotNull();
         await().untilAsserted(() -> {
-            final RestClient.Answer refused = rest.order("buy", "1", "1");
+            final RestClient.Response refused = rest.order("buy", "1", "1");
             assertThat(refused.code()).isEqualTo("NO_LEADER");
             assertThat(refused.status()).isEqualTo(503);
             assertThat(refused.header("Retry-After")).isEqualTo("1");
@@ -236,7 +236,7 @@ class HealthTest {
                             .at("/results/0/error/code")
                             .asText())
                     .isEqualTo("NO_LEADER");
-            for (final RestClient.Answer refused : List.of(
+            for (final RestClient.Response refused : List.of(
                     trader.signed(key, "POST", orders, order, null),
                     trader.signed(key, "POST", orders + "/batch", "{\"orders\":[" + order + "]}", null),
                     trader.signed(key, "PUT", orders + "/1", "{\"price\":2}", null),

@@ -256,20 +256,20 @@ class HistoryOverRestTest {
             before = ids.size();
             after = read(reader, "/api/v1/account/fills", "fills", after, ids);
         }
-        final RestClient.Answer file = reader.get("/api/v1/account/fills.csv?zone=America/New_York");
+        final RestClient.Response file = reader.get("/api/v1/account/fills.csv?zone=America/New_York");
         assertThat(file.header("Content-Disposition")).isEqualTo("attachment; filename=\"fills.csv\"");
-        final List<String> lines = file.response().body().lines().toList();
+        final List<String> lines = file.http().body().lines().toList();
         assertThat(lines.get(0)).startsWith("time,utc_time,symbol,side,price,quantity,");
         assertThat(lines.stream().skip(1).map(line -> line.split(",")[10])).containsExactlyElementsOf(ids);
 
-        assertThat(reader.get("/api/v1/account/statement.csv").response().body().lines())
+        assertThat(reader.get("/api/v1/account/statement.csv").http().body().lines())
                 .hasSizeGreaterThan(3 * ids.size());
-        assertThat(reader.get("/api/v1/account/deposits.csv").response().body().lines())
+        assertThat(reader.get("/api/v1/account/deposits.csv").http().body().lines())
                 .hasSizeGreaterThan(1);
-        assertThat(reader.get("/api/v1/account/withdrawals.csv").response().body())
+        assertThat(reader.get("/api/v1/account/withdrawals.csv").http().body())
                 .startsWith("requested,utc_requested,asset,amount,");
         assertThat(reader.get("/api/v1/account/fills.csv?to=2020-01-01")
-                        .response()
+                        .http()
                         .body()
                         .lines())
                 .hasSize(1);
@@ -309,13 +309,13 @@ class HistoryOverRestTest {
 
     /** Sends a request, and checks the response against the OpenAPI document. */
     private static JsonNode get(final RestClient reader, final String path, final String query) {
-        final RestClient.Answer answer = reader.get(query);
-        assertThat(answer.status()).as(query + " " + answer.json()).isEqualTo(200);
-        assertThat(API.differences("GET", path, answer.status(), answer.json()))
+        final RestClient.Response response = reader.get(query);
+        assertThat(response.status()).as(query + " " + response.json()).isEqualTo(200);
+        assertThat(API.differences("GET", path, response.status(), response.json()))
                 .as(query)
                 .isEmpty();
-        assertThat(answer.json().has("warning")).as(query).isFalse();
-        return answer.json();
+        assertThat(response.json().has("warning")).as(query).isFalse();
+        return response.json();
     }
 
     /** Reads the page after an id, and returns the last id that was read. */

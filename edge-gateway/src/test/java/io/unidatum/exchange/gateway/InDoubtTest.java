@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class InDoubtTest {
             // Block the leader's disk, so that the order arrives but is not committed. If the node were stopped first,
             // the gateway might detect that and never send the order.
             exchange.cluster().holdDisk(0, true);
-            final Answer inDoubt = rest.post("/api/v1/orders", ORDER);
+            final Response inDoubt = rest.post("/api/v1/orders", ORDER);
             exchange.cluster().holdDisk(0, false);
             exchange.cluster().abort(0);
 
@@ -32,7 +32,7 @@ class InDoubtTest {
             assertThat(inDoubt.code()).isEqualTo("IN_DOUBT");
             assertThat(inDoubt.json().at("/error/client_order_id").asText()).isEqualTo("find-me");
             await().untilAsserted(() -> {
-                final Answer refused = rest.post("/api/v1/orders", ORDER);
+                final Response refused = rest.post("/api/v1/orders", ORDER);
                 assertThat(refused.status()).isEqualTo(503);
                 assertThat(refused.code()).isEqualTo("NO_LEADER");
             });

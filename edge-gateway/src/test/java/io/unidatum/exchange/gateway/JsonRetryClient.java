@@ -23,8 +23,9 @@ record JsonRetryClient(RestClient rest, WsClient socket, Trader trader) implemen
         final String[] route = route(write).split(" ");
         final String body = route[0].equals("DELETE") ? null : object(fields(write));
         return RetryClient.inBackground(() -> {
-            final RestClient.Answer answer = rest.with("Idempotency-Key", "key").send(route[0], route[1], body);
-            return response(answer.json(), answer.header("Idempotent-Replayed") != null);
+            final RestClient.Response response =
+                    rest.with("Idempotency-Key", "key").send(route[0], route[1], body);
+            return response(response.json(), response.header("Idempotent-Replayed") != null);
         });
     }
 

@@ -56,7 +56,7 @@ class LostHistoryTest {
         assertThat(rest.order("buy", "1", "10").code()).isEqualTo(CODE);
         assertThat(rest.get("/api/v1/account/balance").code()).isEqualTo(CODE);
         assertThat(rest.get("/api/v1/websocket").code()).isEqualTo(CODE);
-        final RestClient.Answer spot = rest.get("/api/v3/depth?symbol=DECUSD");
+        final RestClient.Response spot = rest.get("/api/v3/depth?symbol=DECUSD");
         assertThat(spot.status()).isEqualTo(503);
         assertThat(spot.json().path("code").asInt()).isNegative();
         assertCloses(gateway.webSocketPort());
@@ -74,7 +74,7 @@ class LostHistoryTest {
 
     private static void assertDown(final int port, final String reasonField) {
         await().untilAsserted(() -> {
-            final RestClient.Answer health = new RestClient(port).get("/health");
+            final RestClient.Response health = new RestClient(port).get("/health");
             assertThat(health.status()).isEqualTo(503);
             assertThat(health.json().at(reasonField).asText()).contains(REASON);
         });

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.JsonResponse;
@@ -65,7 +65,7 @@ class NetworksOverRestTest {
     @Test
     void shouldWithdrawOnceOnTheChosenNetworkAndNameItEverywhere() {
         final RestClient owner = rest.as(1002).with("Idempotency-Key", "rent");
-        final Answer first;
+        final Response first;
         try (WsClient client = follow(1002)) {
             client.next("subscribed");
             first = withdraw(owner, "USD", "1.000001", " " + LOWER + " ", "Arbitrum");
@@ -83,7 +83,7 @@ class NetworksOverRestTest {
             assertGoes(client.next("account").at("/withdrawals/0"), ADDRESS, "arbitrum");
         }
         books.awaitWritten(first.json().get("sequence").asLong());
-        assertThat(owner.get(PATH + ".csv").response().body().lines().skip(1))
+        assertThat(owner.get(PATH + ".csv").http().body().lines().skip(1))
                 .singleElement()
                 .satisfies(
                         line -> assertThat(line).contains("," + ADDRESS + ",").endsWith(",arbitrum"));
@@ -121,7 +121,7 @@ class NetworksOverRestTest {
 
     @Test
     void shouldTellWhereDepositsAreStoppedAndPageThemByTheirIds() {
-        final Answer assets = rest.get("/api/v1/market/assets");
+        final Response assets = rest.get("/api/v1/market/assets");
 
         assertThat(new ApiDescription().differences("GET", "/api/v1/market/assets", assets.status(), assets.json()))
                 .isEmpty();
@@ -207,7 +207,7 @@ class NetworksOverRestTest {
         }
     }
 
-    private static Answer withdraw(
+    private static Response withdraw(
             final RestClient owner, final String asset, final String amount, final String to, final String network) {
         return owner.post(
                 PATH,
@@ -227,10 +227,11 @@ class NetworksOverRestTest {
         assertThat(withdrawal.path("network").textValue()).isEqualTo(network);
     }
 
-    private static void assertRefused(final Answer answer, final int status, final String code, final String words) {
-        assertThat(answer.code()).as(answer.json().toString()).isEqualTo(code);
-        assertThat(answer.status()).isEqualTo(status);
-        assertThat(answer.json().at("/error/message").asText()).contains(words);
+    private static void assertRefused(
+            final Response response, final int status, final String code, final String words) {
+        assertThat(response.code()).as(response.json().toString()).isEqualTo(code);
+        assertThat(response.status()).isEqualTo(status);
+        assertThat(response.json().at("/error/message").asText()).contains(words);
     }
 
     private static WsClient follow(final long account) {

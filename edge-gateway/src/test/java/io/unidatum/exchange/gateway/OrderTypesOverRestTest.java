@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.time.Duration;
@@ -47,7 +47,7 @@ class OrderTypesOverRestTest {
 
     @Test
     void shouldHoldAStopBackUntilTheLastPriceIsThere() {
-        final Answer waiting = order(trader, "sell", "\"type\":\"STOP\",\"quantity\":1,\"stop_price\":0.0095");
+        final Response waiting = order(trader, "sell", "\"type\":\"STOP\",\"quantity\":1,\"stop_price\":0.0095");
         assertThat(waiting.status()).isEqualTo(201);
         assertThat(waiting.text("type")).isEqualTo("stop");
         assertThat(waiting.text("status")).isEqualTo("new");
@@ -58,7 +58,7 @@ class OrderTypesOverRestTest {
         assertThat(waiting.json().has("triggered_at")).isFalse();
 
         final String path = "/api/v1/orders/" + waiting.text("order_id");
-        final Answer amended = trader.put(path, "{\"stop_price\":\"0.0096\"}");
+        final Response amended = trader.put(path, "{\"stop_price\":\"0.0096\"}");
         assertThat(amended.status()).isEqualTo(200);
         assertThat(amended.text("stop_price")).isEqualTo("0.0096");
         assertThat(amended.json().get("waiting_for_trigger").asBoolean()).isTrue();
@@ -67,7 +67,7 @@ class OrderTypesOverRestTest {
         order(buyer, "buy", "\"type\":\"limit\",\"quantity\":2,\"price\":0.0094");
         order(seller, "sell", "\"type\":\"limit\",\"quantity\":1,\"price\":0.0094");
 
-        final Answer fired = awaitStatus(trader, waiting, "filled");
+        final Response fired = awaitStatus(trader, waiting, "filled");
         assertThat(fired.text("average_price")).isEqualTo("0.0094");
         assertThat(fired.text("triggered_at")).endsWith("Z");
         assertThat(fired.json().has("waiting_for_trigger")).isFalse();
@@ -86,11 +86,11 @@ class OrderTypesOverRestTest {
         };
         final String[] stopPrices = {"0.0095", "0.0105", "0.0105", "0.0095", "0.0099"};
         for (int i = 0; i < orders.length; i++) {
-            final Answer answer = order(trader, "sell", orders[i]);
-            assertThat(answer.status()).as(orders[i]).isEqualTo(201);
-            assertThat(answer.text("stop_price")).as(orders[i]).isEqualTo(stopPrices[i]);
-            assertThat(answer.json().get("waiting_for_trigger").asBoolean()).isTrue();
-            final Answer cancelled = trader.delete("/api/v1/orders/" + answer.text("order_id"));
+            final Response response = order(trader, "sell", orders[i]);
+            assertThat(response.status()).as(orders[i]).isEqualTo(201);
+            assertThat(response.text("stop_price")).as(orders[i]).isEqualTo(stopPrices[i]);
+            assertThat(response.json().get("waiting_for_trigger").asBoolean()).isTrue();
+            final Response cancelled = trader.delete("/api/v1/orders/" + response.text("order_id"));
             assertThat(cancelled.text("status")).isEqualTo("cancelled");
             assertThat(cancelled.text("cancel_reason")).isEqualTo("user");
             assertThat(cancelled.json().has("waiting_for_trigger")).isFalse();
@@ -99,16 +99,16 @@ class OrderTypesOverRestTest {
 
     @Test
     void shouldShowAnIcebergsTipAlone() {
-        final Answer iceberg =
+        final Response iceberg =
                 order(seller, "sell", "\"type\":\"limit\",\"quantity\":10,\"price\":0.0110,\"display_quantity\":2");
         assertThat(iceberg.text("display_quantity")).isEqualTo("2");
         assertThat(iceberg.text("remaining_quantity")).isEqualTo("10");
         awaitBook("asks", "[[\"0.011\",\"2\"]]");
 
-        final Answer taken = order(buyer, "buy", "\"type\":\"limit\",\"quantity\":3,\"price\":0.0110");
+        final Response taken = order(buyer, "buy", "\"type\":\"limit\",\"quantity\":3,\"price\":0.0110");
         assertThat(taken.text("status")).isEqualTo("filled");
         assertThat(taken.json().get("fills")).hasSize(2);
-        final Answer left = seller.get("/api/v1/orders/" + iceberg.text("order_id"));
+        final Response left = seller.get("/api/v1/orders/" + iceberg.text("order_id"));
         assertThat(left.text("remaining_quantity")).isEqualTo("7");
         assertThat(left.text("filled_quantity")).isEqualTo("3");
         awaitBook("asks", "[[\"0.011\",\"1\"]]");
@@ -117,14 +117,14 @@ class OrderTypesOverRestTest {
     @Test
     void shouldFillOrKillEndTheDayAndRefuseAPastExpiry() {
         order(seller, "sell", "\"type\":\"limit\",\"quantity\":2,\"price\":0.0110");
-        final Answer killed =
+        final Response killed =
                 order(buyer, "buy", "\"type\":\"limit\",\"quantity\":3,\"price\":0.0110,\"time_in_force\":\"fok\"");
         assertThat(killed.status()).isEqualTo(201);
         assertThat(killed.text("status")).isEqualTo("cancelled");
         assertThat(killed.text("cancel_reason")).isEqualTo("fill_or_kill");
         assertThat(killed.text("filled_quantity")).isEqualTo("0");
 
-        final Answer day =
+        final Response day =
                 order(buyer, "buy", "\"type\":\"limit\",\"quantity\":1,\"price\":0.0090,\"time_in_force\":\"DAY\"");
         assertThat(day.text("expire_time")).endsWith("T00:00:00.000000Z");
         assertThat(order(
@@ -142,7 +142,7 @@ class OrderTypesOverRestTest {
         try (Exchange exchange = Exchange.launch(1);
                 EdgeGateway own = exchange.gateway(ctx -> {})) {
             final RestClient client = new RestClient(own.restPort());
-            final Answer expiring = client.post(
+            final Response expiring = client.post(
                     "/api/v1/orders",
                     "{\"symbol\":\"DEC/BTC\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":0.0091,"
                             + "\"time_in_force\":\"GTD\",\"expire_time\":\""
@@ -160,14 +160,14 @@ class OrderTypesOverRestTest {
     @Test
     void shouldRefuseWhatWouldTakeOrHasNothingToReduce() {
         order(seller, "sell", "\"type\":\"limit\",\"quantity\":2,\"price\":0.0110");
-        final Answer takes =
+        final Response takes =
                 order(buyer, "buy", "\"type\":\"limit\",\"quantity\":1,\"price\":0.0110,\"post_only\":true");
         assertThat(takes.status()).isEqualTo(422);
         assertThat(takes.code()).isEqualTo("POST_ONLY_WOULD_TAKE");
-        final Answer rests =
+        final Response rests =
                 order(buyer, "buy", "\"type\":\"limit\",\"quantity\":1,\"price\":0.0109,\"post_only\":true");
         assertThat(rests.json().get("post_only").asBoolean()).isTrue();
-        final Answer nothing =
+        final Response nothing =
                 order(rest.as(15008), "sell", "\"type\":\"limit\",\"quantity\":1,\"price\":0.02,\"reduce_only\":true");
         assertThat(nothing.status()).isEqualTo(422);
         assertThat(nothing.code()).isEqualTo("NO_POSITION_TO_REDUCE");
@@ -176,12 +176,12 @@ class OrderTypesOverRestTest {
     @Test
     void shouldBuyForAnAmountFeesIncluded() {
         order(seller, "sell", "\"type\":\"limit\",\"quantity\":100,\"price\":0.0100");
-        final Answer answer = order(buyer, "buy", "\"type\":\"market\",\"quote_amount\":\"0.5\"");
-        assertThat(answer.status()).isEqualTo(201);
-        assertThat(answer.text("status")).isEqualTo("filled");
+        final Response response = order(buyer, "buy", "\"type\":\"market\",\"quote_amount\":\"0.5\"");
+        assertThat(response.status()).isEqualTo(201);
+        assertThat(response.text("status")).isEqualTo("filled");
         // A quantity of 50 would cost 0.5 plus 0.001 in fees.
-        assertThat(answer.text("filled_quantity")).isEqualTo("49");
-        assertThat(answer.text("quote_amount")).isEqualTo("0.5");
+        assertThat(response.text("filled_quantity")).isEqualTo("49");
+        assertThat(response.text("quote_amount")).isEqualTo("0.5");
         assertThat(order(buyer, "buy", "\"type\":\"market\",\"quote_amount\":0.001")
                         .code())
                 .isEqualTo("INVALID_QUOTE_AMOUNT");
@@ -189,8 +189,8 @@ class OrderTypesOverRestTest {
 
     @Test
     void shouldPreventSelfTradesAsTheOrderSays() {
-        final Answer resting = order(trader, "sell", "\"type\":\"limit\",\"quantity\":3,\"price\":0.0110");
-        final Answer decrementing = order(
+        final Response resting = order(trader, "sell", "\"type\":\"limit\",\"quantity\":3,\"price\":0.0110");
+        final Response decrementing = order(
                 trader,
                 "buy",
                 "\"type\":\"limit\",\"quantity\":1,\"price\":0.0110,"
@@ -201,7 +201,7 @@ class OrderTypesOverRestTest {
         assertThat(trader.get(path).text("quantity")).isEqualTo("2");
         assertThat(trader.get(path).text("remaining_quantity")).isEqualTo("2");
 
-        final Answer winning = order(
+        final Response winning = order(
                 trader,
                 "buy",
                 "\"type\":\"limit\",\"quantity\":1,\"price\":0.0110,\"self_trade_prevention\":\"CANCEL_OLDEST\"");
@@ -214,7 +214,7 @@ class OrderTypesOverRestTest {
         final String body = "{\"symbol\":\"DEC15/BTC15\",\"side\":\"sell\",\"quantity\":2,\"price\":0.0110,"
                 + "\"stop_price\":0.0090,\"stop_limit_price\":0.0089,\"client_order_id\":\"take\","
                 + "\"stop_client_order_id\":\"stop\"}";
-        final Answer pair = trader.post("/api/v1/orders/oco", body);
+        final Response pair = trader.post("/api/v1/orders/oco", body);
         assertThat(pair.status()).isEqualTo(201);
         final JsonNode limit = pair.json().get("orders").get(0);
         final JsonNode stop = pair.json().get("orders").get(1);
@@ -237,7 +237,7 @@ class OrderTypesOverRestTest {
                         .text("status"))
                 .isEqualTo("partially_filled");
 
-        final Answer wrong = trader.post("/api/v1/orders/oco", body.replace("0.0090", "0.0120"));
+        final Response wrong = trader.post("/api/v1/orders/oco", body.replace("0.0090", "0.0120"));
         assertThat(wrong.status()).isEqualTo(400);
         assertThat(wrong.code()).isEqualTo("INVALID_OCO");
     }
@@ -245,7 +245,7 @@ class OrderTypesOverRestTest {
     @Test
     void shouldCollectOrdersInAnAuctionAndTradeThemAtOnePrice() {
         SANDBOX.exchange().operate(TestCommands.setInstrumentStatus(DEC_BTC, InstrumentStatus.AUCTION));
-        final Answer sold;
+        final Response sold;
         try {
             order(seller, "sell", "\"type\":\"limit\",\"quantity\":3,\"price\":0.0094");
             assertThat(order(buyer, "buy", "\"type\":\"market\",\"quantity\":1").code())
@@ -263,7 +263,7 @@ class OrderTypesOverRestTest {
         } finally {
             SANDBOX.exchange().operate(TestCommands.setInstrumentStatus(DEC_BTC, InstrumentStatus.OPEN));
         }
-        final Answer filled = awaitStatus(buyer, sold, "partially_filled");
+        final Response filled = awaitStatus(buyer, sold, "partially_filled");
         assertThat(filled.json().get("fills").get(0).get("auction").asBoolean()).isTrue();
         assertThat(filled.json().get("fills").get(0).get("price").asText()).isEqualTo("0.0105");
         await().until(() -> rest.get("/api/v1/market/DEC15-BTC15/auction")
@@ -282,15 +282,15 @@ class OrderTypesOverRestTest {
                 .isEqualTo("filled");
     }
 
-    private static Answer order(final RestClient client, final String side, final String fields) {
+    private static Response order(final RestClient client, final String side, final String fields) {
         return client.post("/api/v1/orders", "{\"symbol\":\"DEC15/BTC15\",\"side\":\"" + side + "\"," + fields + "}");
     }
 
-    private static Answer awaitStatus(final RestClient client, final Answer placed, final String status) {
+    private static Response awaitStatus(final RestClient client, final Response placed, final String status) {
         return awaitStatus(client, placed.text("order_id"), status);
     }
 
-    private static Answer awaitStatus(final RestClient client, final String orderId, final String status) {
+    private static Response awaitStatus(final RestClient client, final String orderId, final String status) {
         return await().until(() -> client.get("/api/v1/orders/" + orderId), order -> order.text("status")
                 .equals(status));
     }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.math.BigDecimal;
@@ -42,13 +42,13 @@ class OrdersOverRestTest {
 
     @Test
     void shouldAnswerARestingOrderWithAllItsFields() {
-        final Answer answer = rest.post(
+        final Response response = rest.post(
                 "/api/v1/orders",
                 "{\"symbol\":\"DEC16/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":10,\"price\":90.50,"
                         + "\"time_in_force\":\"GTC\",\"client_order_id\":\"mine-1\",\"post_only\":false}");
 
-        assertThat(answer.status()).isEqualTo(201);
-        final JsonNode order = answer.json();
+        assertThat(response.status()).isEqualTo(201);
+        final JsonNode order = response.json();
         assertThat(order.get("order_id").isTextual()).isTrue();
         assertThat(order.get("account").asText()).isEqualTo("16001");
         assertThat(order.get("client_order_id").asText()).isEqualTo("mine-1");
@@ -69,18 +69,18 @@ class OrdersOverRestTest {
         assertThat(order.get("sequence").asLong()).isPositive();
         assertThat(order.get("created_at").asText()).matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{6}Z");
         assertThat(read(rest, order)).isEqualTo(withoutSequence(order));
-        assertThat(answer.header("X-Request-Id")).isNotBlank();
-        assertThat(answer.header("X-Content-Type-Options")).isEqualTo("nosniff");
-        assertThat(answer.header("Access-Control-Allow-Origin")).isNull();
+        assertThat(response.header("X-Request-Id")).isNotBlank();
+        assertThat(response.header("X-Content-Type-Options")).isEqualTo("nosniff");
+        assertThat(response.header("Access-Control-Allow-Origin")).isNull();
     }
 
     @Test
     void shouldTradeBetweenTwoAccountsAndListTheFillsInTheAnswer() {
         final JsonNode sellerBefore = seller.get("/api/v1/account/balance").json();
-        final Answer resting = seller.order("sell", "2", "100");
+        final Response resting = seller.order("sell", "2", "100");
         seller.order("sell", "3", "\"101.25\"");
 
-        final Answer taking = buyer.order("buy", "\"4\"", "102");
+        final Response taking = buyer.order("buy", "\"4\"", "102");
 
         assertThat(taking.status()).isEqualTo(201);
         assertThat(taking.text("status")).isEqualTo("filled");
@@ -100,7 +100,7 @@ class OrdersOverRestTest {
         assertThat(fills.get(1).get("trade_id").asLong())
                 .isGreaterThan(fills.get(0).get("trade_id").asLong());
 
-        final Answer maker = seller.get("/api/v1/orders/" + resting.text("order_id"));
+        final Response maker = seller.get("/api/v1/orders/" + resting.text("order_id"));
         assertThat(maker.text("status")).isEqualTo("filled");
         assertThat(maker.json().get("fills").get(0).get("role").asText()).isEqualTo("maker");
         assertThat(maker.json().get("fills").get(0).get("trade_id"))
@@ -117,15 +117,15 @@ class OrdersOverRestTest {
 
     @Test
     void shouldAnswerAnAcceptedThenCancelledOrderWith201() {
-        final Answer answer = buyer.post(
+        final Response response = buyer.post(
                 "/api/v1/orders",
                 "{\"symbol\":\"dec16-usd\",\"side\":\"BUY\",\"order_type\":\"LIMIT\",\"quantity\":1,\"price\":1,"
                         + "\"time_in_force\":\"ioc\"}");
 
-        assertThat(answer.status()).isEqualTo(201);
-        assertThat(answer.text("status")).isEqualTo("cancelled");
-        assertThat(answer.text("cancel_reason")).isEqualTo("ioc_remainder");
-        assertThat(answer.text("remaining_quantity")).isEqualTo("0");
+        assertThat(response.status()).isEqualTo(201);
+        assertThat(response.text("status")).isEqualTo("cancelled");
+        assertThat(response.text("cancel_reason")).isEqualTo("ioc_remainder");
+        assertThat(response.text("remaining_quantity")).isEqualTo("0");
     }
 
     @Test
@@ -133,8 +133,8 @@ class OrdersOverRestTest {
         seller.order("sell", "1", "100");
 
         final String market = "{\"symbol\":\"DEC16USD\",\"side\":\"buy\",\"type\":\"market\",\"quantity\":1}";
-        final Answer filled = buyer.post("/api/v1/orders", market);
-        final Answer refused = buyer.post("/api/v1/orders", market);
+        final Response filled = buyer.post("/api/v1/orders", market);
+        final Response refused = buyer.post("/api/v1/orders", market);
 
         assertThat(filled.text("status")).isEqualTo("filled");
         assertThat(filled.json().get("price").isNull()).isTrue();
@@ -151,8 +151,8 @@ class OrdersOverRestTest {
                 "{\"symbol\":\"DEC16/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":51,"
                         + "\"client_order_id\":\"by name\"}");
 
-        final Answer cancelled = buyer.delete("/api/v1/orders/" + first);
-        final Answer byName = buyer.delete("/api/v1/orders?client_order_id=by%20name");
+        final Response cancelled = buyer.delete("/api/v1/orders/" + first);
+        final Response byName = buyer.delete("/api/v1/orders?client_order_id=by%20name");
 
         assertThat(cancelled.status()).isEqualTo(200);
         assertThat(cancelled.text("status")).isEqualTo("cancelled");
@@ -160,7 +160,7 @@ class OrdersOverRestTest {
         assertThat(byName.text("status")).isEqualTo("cancelled");
         assertThat(buyer.delete("/api/v1/orders/" + first).code()).isEqualTo("ORDER_CLOSED");
         assertThat(buyer.delete("/api/v1/orders/" + first).status()).isEqualTo(409);
-        final Answer notMine = seller.delete("/api/v1/orders/" + first);
+        final Response notMine = seller.delete("/api/v1/orders/" + first);
         assertThat(notMine.status()).isEqualTo(404);
         assertThat(notMine.code()).isEqualTo("UNKNOWN_ORDER");
         assertThat(seller.get("/api/v1/orders/" + first).status()).isEqualTo(404);
@@ -172,8 +172,8 @@ class OrdersOverRestTest {
     void shouldAmendPriceAndQuantity() {
         final String id = buyer.order("buy", "5", "50").text("order_id");
 
-        final Answer smaller = buyer.put("/api/v1/orders/" + id, "{\"quantity\":\"3\"}");
-        final Answer dearer = buyer.put("/api/v1/orders/" + id, "{\"price\":52.5}");
+        final Response smaller = buyer.put("/api/v1/orders/" + id, "{\"quantity\":\"3\"}");
+        final Response dearer = buyer.put("/api/v1/orders/" + id, "{\"price\":52.5}");
 
         assertThat(smaller.status()).isEqualTo(200);
         assertThat(smaller.text("quantity")).isEqualTo("3");
@@ -234,11 +234,11 @@ class OrdersOverRestTest {
                 "{\"symbol\":\"DEC16/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":40}";
         final RestClient client = buyer.with("Idempotency-Key", key);
 
-        final Answer first = client.post("/api/v1/orders", body);
+        final Response first = client.post("/api/v1/orders", body);
         buyer.delete("/api/v1/orders/" + first.text("order_id"));
-        final Answer again = client.post("/api/v1/orders", body);
-        final Answer other = client.post("/api/v1/orders", body.replace("40", "41"));
-        final Answer somebodyElse = seller.with("Idempotency-Key", key).post("/api/v1/orders", body);
+        final Response again = client.post("/api/v1/orders", body);
+        final Response other = client.post("/api/v1/orders", body.replace("40", "41"));
+        final Response somebodyElse = seller.with("Idempotency-Key", key).post("/api/v1/orders", body);
 
         assertThat(first.status()).isEqualTo(201);
         assertThat(first.header("Idempotent-Replayed")).isNull();
@@ -297,7 +297,7 @@ class OrdersOverRestTest {
                 + "\"client_order_id\":\"twice\"}";
         assertThat(buyer.post("/api/v1/orders", body).status()).isEqualTo(201);
 
-        final Answer second = buyer.post("/api/v1/orders", body);
+        final Response second = buyer.post("/api/v1/orders", body);
 
         assertThat(second.status()).isEqualTo(409);
         assertThat(second.code()).isEqualTo("DUPLICATE_CLIENT_ORDER_ID");
@@ -311,11 +311,11 @@ class OrdersOverRestTest {
     void shouldRefuseOrdersForAHaltedSymbol() {
         SANDBOX.exchange().operate(TestCommands.setInstrumentStatus(DEC_BTC, InstrumentStatus.HALTED));
         try {
-            final Answer answer = buyer.post(
+            final Response response = buyer.post(
                     "/api/v1/orders",
                     "{\"symbol\":\"DEC16-BTC16\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":0.001}");
-            assertThat(answer.status()).isEqualTo(422);
-            assertThat(answer.code()).isEqualTo("INSTRUMENT_HALTED");
+            assertThat(response.status()).isEqualTo(422);
+            assertThat(response.code()).isEqualTo("INSTRUMENT_HALTED");
         } finally {
             SANDBOX.exchange().operate(TestCommands.setInstrumentStatus(DEC_BTC, InstrumentStatus.OPEN));
         }
@@ -326,7 +326,7 @@ class OrdersOverRestTest {
         try (EdgeGateway other = SANDBOX.gateway(ctx -> ctx.limits.readWait = Duration.ofMillis(300))) {
             final RestClient elsewhere = SANDBOX.rest(other).as(16003);
             for (int i = 0; i < 20; i++) {
-                final Answer placed = buyer.order("buy", "1", "7");
+                final Response placed = buyer.order("buy", "1", "7");
                 final long sequence = placed.json().get("sequence").asLong();
                 final String path = "/api/v1/orders/" + placed.text("order_id");
 
@@ -336,7 +336,7 @@ class OrdersOverRestTest {
                                 .get("sequence")
                                 .asLong())
                         .isGreaterThanOrEqualTo(sequence);
-                final Answer there = elsewhere.get(path + "?min_sequence=" + sequence);
+                final Response there = elsewhere.get(path + "?min_sequence=" + sequence);
                 assertThat(there.status()).isIn(200, 503);
                 if (there.status() == 200) {
                     assertThat(withoutSequence(there.json())).isEqualTo(withoutSequence(placed.json()));
@@ -346,7 +346,7 @@ class OrdersOverRestTest {
                     .as("the default account")
                     .isEqualTo("16001");
             SANDBOX.awaitSeen();
-            final Answer future = elsewhere.get("/api/v1/account/balance?min_sequence=999999999");
+            final Response future = elsewhere.get("/api/v1/account/balance?min_sequence=999999999");
             assertThat(future.status()).isEqualTo(503);
             assertThat(future.code()).isEqualTo("SEQUENCE_NOT_REACHED");
             assertThat(future.header("Retry-After")).isEqualTo("1");
@@ -387,10 +387,10 @@ class OrdersOverRestTest {
         buyer.order("buy", "500000", "100");
 
         await().untilAsserted(() -> {
-            final Answer metrics = rest.get("/metrics");
+            final Response metrics = rest.get("/metrics");
             assertThat(metrics.status()).isEqualTo(200);
             assertThat(metrics.header("Content-Type")).startsWith("text/plain");
-            assertThat(metrics.response().body())
+            assertThat(metrics.http().body())
                     .contains(
                             "exchange_gateway_requests_total{component=\"gateway\",method=\"POST\",status=\"201\"}",
                             "exchange_gateway_requests_total{component=\"gateway\",method=\"POST\",status=\"422\"}",
@@ -416,7 +416,7 @@ class OrdersOverRestTest {
                 "/api/v1/market/orderbook/DEC16%2FUSD",
                 "/api/v1/market/orderbook/DEC16/USD"
             }) {
-                final Answer book = rest.get(path);
+                final Response book = rest.get(path);
                 assertThat(book.status()).as(path).isEqualTo(200);
                 assertThat(book.text("symbol")).isEqualTo("DEC16/USD");
                 assertThat(book.json().get("bids").toString()).as(path).isEqualTo("[[\"299\",\"1\"]]");
@@ -451,17 +451,17 @@ class OrdersOverRestTest {
                         .get("/api/v1/account/balance")
                         .code())
                 .isEqualTo("ORIGIN_NOT_ALLOWED");
-        final Answer echoed = rest.with("X-Request-Id", "abc-1").get("/api/v1/nothing");
+        final Response echoed = rest.with("X-Request-Id", "abc-1").get("/api/v1/nothing");
         assertThat(echoed.header("X-Request-Id")).isEqualTo("abc-1");
         assertThat(echoed.json().get("error").get("request_id").asText()).isEqualTo("abc-1");
     }
 
     private void expect(final int status, final String code, final String body) {
-        final Answer answer = buyer.post("/api/v1/orders", body);
-        assertThat(answer.code()).as(body).isEqualTo(code);
-        assertThat(answer.status()).as(body).isEqualTo(status);
-        assertThat(answer.json().get("error").get("message").asText()).isNotBlank();
-        assertThat(answer.json().get("error").get("request_id").asText()).isEqualTo(answer.header("X-Request-Id"));
+        final Response response = buyer.post("/api/v1/orders", body);
+        assertThat(response.code()).as(body).isEqualTo(code);
+        assertThat(response.status()).as(body).isEqualTo(status);
+        assertThat(response.json().get("error").get("message").asText()).isNotBlank();
+        assertThat(response.json().get("error").get("request_id").asText()).isEqualTo(response.header("X-Request-Id"));
     }
 
     private static JsonNode read(final RestClient client, final JsonNode order) {

@@ -54,7 +54,7 @@ class OrdersOverWebSocketTest {
 
             assertThat(again.get("replayed").asBoolean()).isTrue();
             assertThat(again.at("/result/order_id")).isEqualTo(first.at("/result/order_id"));
-            final RestClient.Answer overRest =
+            final RestClient.Response overRest =
                     rest.with("Idempotency-Key", "ws-once").post("/api/v1/orders", ORDER);
             assertThat(overRest.json().get("order_id")).isEqualTo(first.at("/result/order_id"));
             assertThat(ask(client, "\"type\":\"cancel_all\",\"symbol\":\"DEC17/USD\"")
@@ -117,6 +117,6 @@ class OrdersOverWebSocketTest {
 
     private static JsonNode ask(final WsClient client, final String message) {
         return client.send("{" + message + ",\"id\":5}")
-                .next(answer -> answer.path("id").asInt() == 5);
+                .next(response -> response.path("id").asInt() == 5);
     }
 }

@@ -19,7 +19,7 @@ abstract class PeopleAddressCases extends PeopleExchange {
         final String book = "/api/v1/people/addresses";
         assertThat(hal.here().put(book, "{\"on\":true}").status()).isEqualTo(200);
         final Instant before = Instant.now();
-        final RestClient.Answer added =
+        final RestClient.Response added =
                 hal.here().post(book, "{\"label\":\"<i>cold</i>\",\"asset\":\" dec \",\"address\":\"DEC0a\"}");
         assertThat(added.text("message")).contains("DEC0a", "in 2 hours");
         assertThat(hal.here()
@@ -38,7 +38,7 @@ abstract class PeopleAddressCases extends PeopleExchange {
         assertThat(stop(off).status()).isEqualTo(200);
         await().until(() -> hal.here().get("/api/v1/account/info").status() == 401);
         assertThat(stop(off).code()).isEqualTo("LINK_EXPIRED");
-        final RestClient.Answer again = logIn("hal@example.com", PASSWORD);
+        final RestClient.Response again = logIn("hal@example.com", PASSWORD);
         final Person back =
                 new Person(again.text("account"), again.header("Set-Cookie").replaceAll(";.*", ""));
         await().until(() -> back.here().get(book).status() == 200);

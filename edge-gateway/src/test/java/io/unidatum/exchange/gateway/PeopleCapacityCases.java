@@ -34,7 +34,7 @@ abstract class PeopleCapacityCases extends PeopleExchange {
             final String resting = rest.order("buy", "1", "1").text("order_id");
             leaveNoRoom(Resource.ORDERS);
 
-            final RestClient.Answer refused = rest.order("buy", "1", "1");
+            final RestClient.Response refused = rest.order("buy", "1", "1");
             assertThat(refused.status()).isEqualTo(422);
             assertThat(refused.code()).isEqualTo("ORDER_CAPACITY");
             assertRefusedOverWebSocket(allPorts.webSocketPort());
@@ -83,7 +83,7 @@ abstract class PeopleCapacityCases extends PeopleExchange {
     }
 
     private static void assertRefusedOverSpotApi(final int port) {
-        final RestClient.Answer refused = new SpotApiClient(port, exchange.createApiKey(ACCOUNT, true, true))
+        final RestClient.Response refused = new SpotApiClient(port, exchange.createApiKey(ACCOUNT, true, true))
                 .send("POST", "order", "symbol=DECUSD&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=1");
         assertThat(SpotApiClient.code(refused)).isEqualTo(-2010);
         assertThat(refused.text("msg")).contains(NO_ROOM);

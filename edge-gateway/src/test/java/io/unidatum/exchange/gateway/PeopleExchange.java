@@ -144,7 +144,7 @@ abstract class PeopleExchange {
 
     /** A logged-in user and their session cookie. */
     record Person(String account, String cookie) {
-        static Person of(final RestClient.Answer logIn) {
+        static Person of(final RestClient.Response logIn) {
             return new Person(logIn.text("account"), logIn.header("Set-Cookie").replaceAll(";.*", ""));
         }
 
@@ -177,7 +177,7 @@ abstract class PeopleExchange {
         }
 
         Program program(final String wish) {
-            final RestClient.Answer key = here().post("/api/v1/people/keys", wish);
+            final RestClient.Response key = here().post("/api/v1/people/keys", wish);
             return new Program(key.text("api_key"), HexFormat.of().parseHex(key.text("secret")));
         }
     }
@@ -191,11 +191,11 @@ abstract class PeopleExchange {
 
     /** A client that signs its requests with a user's API key. */
     record Program(String key, byte[] secret) {
-        RestClient.Answer ask() {
+        RestClient.Response ask() {
             return send("GET", "/api/v1/account/info", "");
         }
 
-        RestClient.Answer send(final String method, final String path, final String body) {
+        RestClient.Response send(final String method, final String path, final String body) {
             final String timestamp = Long.toString(System.currentTimeMillis());
             final byte[] text = String.join("\n", timestamp, method, path, body).getBytes(StandardCharsets.US_ASCII);
             return new RestClient(PORT)
@@ -207,9 +207,11 @@ abstract class PeopleExchange {
     }
 
     static Person signUp(final String email) {
-        final RestClient.Answer answer = choosePassword(email, PASSWORD);
-        assertThat(answer.header("Set-Cookie")).containsIgnoringCase("HttpOnly").contains("SameSite=Strict");
-        final Person person = Person.of(answer);
+        final RestClient.Response response = choosePassword(email, PASSWORD);
+        assertThat(response.header("Set-Cookie"))
+                .containsIgnoringCase("HttpOnly")
+                .contains("SameSite=Strict");
+        final Person person = Person.of(response);
         for (final EdgeGateway each : new EdgeGateway[] {gateway, other}) {
             await().until(() ->
                     person.at(each.restPort()).get("/api/v1/account/info").status() == 200);
@@ -224,7 +226,7 @@ abstract class PeopleExchange {
     }
 
     /** Follows the undo link in an e-mail. */
-    static RestClient.Answer stop(final String message) {
+    static RestClient.Response stop(final String message) {
         final String token = message.replaceAll("(?s).*#stop=([\\w-]+).*", "$1");
         return new RestClient(PORT).post("/api/v1/people/stop", "{\"token\":\"" + token + "\"}");
     }
@@ -236,7 +238,7 @@ abstract class PeopleExchange {
         }
     }
 
-    static RestClient.Answer choosePassword(final String email, final String password) {
+    static RestClient.Response choosePassword(final String email, final String password) {
         final RestClient client = new RestClient(PORT);
         final String message =
                 client.post("/api/v1/people", "{\"email\":\"" + email + "\"}").text("message");
@@ -244,7 +246,7 @@ abstract class PeopleExchange {
         return client.put("/api/v1/people/password", "{\"token\":\"" + token + "\",\"password\":\"" + password + "\"}");
     }
 
-    static RestClient.Answer logIn(final String email, final String password) {
+    static RestClient.Response logIn(final String email, final String password) {
         return new RestClient(PORT)
                 .post("/api/v1/people/session", "{\"email\":\"" + email + "\",\"password\":\"" + password + "\"}");
     }

@@ -92,8 +92,8 @@ abstract class PeopleFirmCases extends PeopleExchange {
     }
 
     private static Person switched(final Person person, final String account) {
-        final RestClient.Answer answer = person.here().put(SESSION, "{\"account\":\"" + account + "\"}");
-        final Person moved = new Person(account, answer.header("Set-Cookie").replaceAll(";.*", ""));
+        final RestClient.Response response = person.here().put(SESSION, "{\"account\":\"" + account + "\"}");
+        final Person moved = new Person(account, response.header("Set-Cookie").replaceAll(";.*", ""));
         await().until(() -> moved.here().get("/api/v1/account/info").status() == 200);
         return moved;
     }

@@ -12,7 +12,7 @@ abstract class PeopleKeyCases extends PeopleExchange {
     @Test
     void shouldMakeAndEndKeysForPrograms() {
         final Person eve = signUp("eve@example.com");
-        final RestClient.Answer wrong =
+        final RestClient.Response wrong =
                 eve.here().post("/api/v1/people/keys", "{\"label\":\"bot\",\"addresses\":\"example.com\"}");
         assertThat(wrong.code()).isEqualTo("INVALID_ADDRESSES");
         final Program bot =
@@ -55,7 +55,7 @@ abstract class PeopleKeyCases extends PeopleExchange {
     @Test
     void shouldTellOfANewKeyAndEndKeysWithThePassword() {
         final Person lea = signUp("lea@example.com");
-        final RestClient.Answer key = lea.here().post("/api/v1/people/keys", "{\"label\":\"x\",\"withdraw\":true}");
+        final RestClient.Response key = lea.here().post("/api/v1/people/keys", "{\"label\":\"x\",\"withdraw\":true}");
         assertThat(key.text("message")).contains("An API key", "It can withdraw");
         final Program stolen = new Program(key.text("api_key"), HexFormat.of().parseHex(key.text("secret")));
         await().until(() -> stolen.ask().status() == 200);

@@ -27,9 +27,9 @@ abstract class PeopleSessionCases extends PeopleExchange {
         assertThat(elsewhere.order("buy", "1", "80").status()).isEqualTo(201);
         final WsClient socket = WsClient.connect(other.webSocketPort());
         final String connection = socket.next("welcome").path("connection_id").asText();
-        final RestClient.Answer greeting =
+        final RestClient.Response greeting =
                 ben.here().post("/api/v1/people/session/signature", "{\"connection_id\":\"" + connection + "\"}");
-        socket.send("{\"type\":\"auth\"," + greeting.response().body().substring(1));
+        socket.send("{\"type\":\"auth\"," + greeting.http().body().substring(1));
         assertThat(socket.next("authenticated").path("account").asText()).isEqualTo(ben.account());
 
         assertThat(ben.here().delete("/api/v1/people/session").status()).isEqualTo(200);
@@ -63,8 +63,8 @@ abstract class PeopleSessionCases extends PeopleExchange {
     @Test
     void shouldRefuseWrongPasswordsAndTellNothingOfWhoExists() {
         signUp("bea@example.com");
-        final RestClient.Answer wrong = logIn("bea@example.com", "not this password");
-        final RestClient.Answer unknown = logIn("nobody@example.com", "not this password");
+        final RestClient.Response wrong = logIn("bea@example.com", "not this password");
+        final RestClient.Response unknown = logIn("nobody@example.com", "not this password");
         assertThat(wrong.status()).isEqualTo(401);
         assertThat(unknown.text("error").replaceAll("[0-9a-f]{16}", ""))
                 .isEqualTo(wrong.text("error").replaceAll("[0-9a-f]{16}", ""));
@@ -77,8 +77,8 @@ abstract class PeopleSessionCases extends PeopleExchange {
 
     @Test
     void shouldLetAnOwnerInWhomOthersLockOut() {
-        final RestClient.Answer known = choosePassword("jan@example.com", PASSWORD);
-        final String device = known.response().headers().allValues("Set-Cookie").stream()
+        final RestClient.Response known = choosePassword("jan@example.com", PASSWORD);
+        final String device = known.http().headers().allValues("Set-Cookie").stream()
                 .filter(cookie -> cookie.startsWith("exchange-trusted-device="))
                 .findFirst()
                 .orElseThrow()

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 abstract class PeopleSupportCases extends PeopleExchange {
     @Test
     void shouldTellMonitoringHowTheServiceIs() {
-        assertThat(new RestClient(accounts.port()).get("/metrics").response().body())
+        assertThat(new RestClient(accounts.port()).get("/metrics").http().body())
                 .contains("process_uptime_seconds{component=\"accounts\"");
     }
 

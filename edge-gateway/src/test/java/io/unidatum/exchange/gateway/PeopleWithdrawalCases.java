@@ -50,10 +50,10 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
         final RestClient there = person.at(other.restPort()).with(KEY, "rent");
         assertThat(withdraw(here, 3, "").code()).isEqualTo("CODE_NEEDED");
 
-        final CompletableFuture<RestClient.Answer> concurrent =
+        final CompletableFuture<RestClient.Response> concurrent =
                 CompletableFuture.supplyAsync(() -> outcome(there, code));
-        final RestClient.Answer first = outcome(here, code);
-        final RestClient.Answer later = outcome(there, code);
+        final RestClient.Response first = outcome(here, code);
+        final RestClient.Response later = outcome(there, code);
 
         assertThat(List.of(first, concurrent.join(), later)).allSatisfy(response -> {
             assertThat(response.status()).isEqualTo(201);
@@ -68,7 +68,7 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
     void shouldNotPayAgainOnceTheClusterHasForgottenTheRequest() throws SQLException {
         final Person person = funded("late@example.com");
         final String code = person.enrol().nextCode();
-        final RestClient.Answer first = withdraw(person.here().with(KEY, "early"), 3, code);
+        final RestClient.Response first = withdraw(person.here().with(KEY, "early"), 3, code);
         books.awaitWritten(first.json().get("sequence").asLong());
         // Instead of waiting for the request to expire, give it an id that the cluster does not remember.
         final RequestId id = RequestId.of(Caller.ofTestAccount(Long.parseLong(person.account())), "late");
@@ -97,7 +97,7 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
                         .code())
                 .isEqualTo("CODE_NEEDED");
 
-        final RestClient.Answer forStream =
+        final RestClient.Response forStream =
                 person.here().post(PEOPLE + "/session/signature", "{\"connection_id\":\"" + "0".repeat(32) + "\"}");
         final RestClient asKey = person.here()
                 .with("X-API-Key", forStream.text("api_key"))
@@ -232,16 +232,16 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
         return switched;
     }
 
-    private static RestClient.Answer renewCodes(final Person person, final String code) {
+    private static RestClient.Response renewCodes(final Person person, final String code) {
         return person.here().post(PEOPLE + "/recovery-codes", "{\"code\":\"" + code + "\"}");
     }
 
     /** Withdraws 3 DEC, and resends after a 503 as the manual says. */
-    private static RestClient.Answer outcome(final RestClient client, final String code) {
+    private static RestClient.Response outcome(final RestClient client, final String code) {
         return await().until(() -> withdraw(client, 3, code), response -> response.status() != 503);
     }
 
-    private static RestClient.Answer withdraw(final RestClient client, final int amount, final String code) {
+    private static RestClient.Response withdraw(final RestClient client, final int amount, final String code) {
         return client.post(WITHDRAWALS, body(amount, code));
     }
 

@@ -41,7 +41,7 @@ class PreviewOverRestTest {
             final String body = "{\"symbol\":\"ETH18/USD\"," + order + "}";
             final RestClient trader = trader(18012);
             final String held = held(trader);
-            final RestClient.Answer trial = trader.post("/api/v1/orders/test", body);
+            final RestClient.Response trial = trader.post("/api/v1/orders/test", body);
             assertThat(trial.status()).as(trial.json().toString()).isEqualTo(200);
             assertThat(API.differences("POST", "/api/v1/orders/test", trial.status(), trial.json()))
                     .isEmpty();
@@ -66,8 +66,8 @@ class PreviewOverRestTest {
                 "\"side\":\"sell\",\"type\":\"limit\",\"quantity\":1,\"price\":100,\"reduce_only\":true",
                 "\"side\":\"sell\",\"type\":\"limit\",\"quantity\":1,\"price\":100,\"reduce\":true")) {
             final String body = "{\"symbol\":\"ETH18/USD\"," + order + "}";
-            final RestClient.Answer trial = trader(18006).post("/api/v1/orders/test", body);
-            final RestClient.Answer placed = trader(18006).post("/api/v1/orders", body);
+            final RestClient.Response trial = trader(18006).post("/api/v1/orders/test", body);
+            final RestClient.Response placed = trader(18006).post("/api/v1/orders", body);
             assertThat(placed.status()).as(order).isGreaterThanOrEqualTo(400);
             assertThat(trial.status()).as(order + trial.json()).isEqualTo(placed.status());
             assertThat(trial.code()).as(order).isEqualTo(placed.code());

@@ -29,7 +29,7 @@ final class PrivateQuestions {
     private final Truth truth;
     private final Random random;
     private final long before;
-    private int answers;
+    private int responses;
     private boolean isComplete;
 
     PrivateQuestions(
@@ -49,8 +49,8 @@ final class PrivateQuestions {
     /** Sends queries until the given number have succeeded. */
     void ask(final int count) {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
-        final int wanted = answers + count;
-        while (answers < wanted) {
+        final int wanted = responses + count;
+        while (responses < wanted) {
             assertThat(System.nanoTime()).as("the gateway only ever says 503").isLessThan(deadlineNs);
             final Placed order = trading.any(random);
             isComplete |= !rest.get("/health").json().at("/components/gateway").has("problem");
@@ -66,21 +66,21 @@ final class PrivateQuestions {
     }
 
     private void balance(final long account) {
-        final JsonNode answer = answer(rest.as(account).get("/api/v1/account/balance"));
-        if (answer != null) {
-            claim(answer, now -> balances(now, account, answer.path("balances")));
+        final JsonNode response = answer(rest.as(account).get("/api/v1/account/balance"));
+        if (response != null) {
+            claim(response, now -> balances(now, account, response.path("balances")));
         }
     }
 
     private void order(final Placed order) {
         final long known = trading.acknowledged();
-        final JsonNode answer =
+        final JsonNode response =
                 answer(rest.as(order.account()).get("/api/v1/orders/" + order.orderId() + "?min_sequence=" + known));
-        if (answer != null) {
+        if (response != null) {
             // The response reflects some sequence at or after the known one, and the order is unchanged since its own
             // last event.
             final boolean isStrict = isComplete;
-            truth.claim(Math.max(known, answer.path("sequence").asLong()), now -> order(now, answer, isStrict));
+            truth.claim(Math.max(known, response.path("sequence").asLong()), now -> order(now, response, isStrict));
         }
     }
 
@@ -118,15 +118,15 @@ final class PrivateQuestions {
     }
 
     private void page(final long account, final OrderFilter filter, final String query) {
-        final JsonNode answer = answer(rest.as(account).get("/api/v1/orders?" + query));
-        if (answer == null) {
+        final JsonNode response = answer(rest.as(account).get("/api/v1/orders?" + query));
+        if (response == null) {
             return;
         }
         final boolean isStrict = isComplete;
-        claim(answer, now -> {
-            final JsonNode orders = answer.path("orders");
+        claim(response, now -> {
+            final JsonNode orders = response.path("orders");
             orders.forEach(order -> order(now, order, isStrict));
-            if (answer.has("warning")) {
+            if (response.has("warning")) {
                 return;
             }
             final List<Long> all = now.orders(filter);
@@ -136,16 +136,16 @@ final class PrivateQuestions {
                             .limit(filter.limit())
                             .map(String::valueOf)
                             .toList());
-            assertThat(answer.has("next_before")).isEqualTo(all.size() > filter.limit());
+            assertThat(response.has("next_before")).isEqualTo(all.size() > filter.limit());
         });
     }
 
     /** Cancels an order only if it is already closed, to check the error code. */
     private void cancel(final Placed order) {
         if (order.isClosed()) {
-            final RestClient.Answer answer = rest.as(order.account()).delete("/api/v1/orders/" + order.orderId());
-            if (answer(answer) != null) {
-                assertThat(answer.code()).isEqualTo("ORDER_CLOSED");
+            final RestClient.Response response = rest.as(order.account()).delete("/api/v1/orders/" + order.orderId());
+            if (answer(response) != null) {
+                assertThat(response.code()).isEqualTo("ORDER_CLOSED");
             }
         }
     }
@@ -153,38 +153,38 @@ final class PrivateQuestions {
     private void snapshot(final long account) {
         try (WsClient socket = WsClient.connect(webSocketPort)) {
             socket.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"" + account + "\"}");
-            final JsonNode answer = socket.next(message -> !Set.of("welcome", "symbols", "heartbeat")
+            final JsonNode response = socket.next(message -> !Set.of("welcome", "symbols", "heartbeat")
                     .contains(message.path("type").asText()));
-            if ("error".equals(answer.path("type").asText())) {
-                assertThat(answer.path("code").asText()).isEqualTo("STARTING");
+            if ("error".equals(response.path("type").asText())) {
+                assertThat(response.path("code").asText()).isEqualTo("STARTING");
                 return;
             }
-            answers++;
+            responses++;
             final boolean isStrict = isComplete;
-            claim(answer, now -> {
-                balances(now, account, answer.path("balances"));
-                assertThat(answer.path("orders"))
+            claim(response, now -> {
+                balances(now, account, response.path("balances"));
+                assertThat(response.path("orders"))
                         .hasSize(now.account(account).openOrders().size());
-                answer.path("orders").forEach(order -> order(now, order, isStrict));
+                response.path("orders").forEach(order -> order(now, order, isStrict));
             });
         }
     }
 
     /** Returns the body. For a 503, checks the error code and the Retry-After header, and returns null. */
-    private JsonNode answer(final RestClient.Answer answer) {
-        if (answer.status() == 503) {
-            assertThat(answer.code()).isIn("STARTING", "HISTORY_UNAVAILABLE", "SEQUENCE_NOT_REACHED", "NO_LEADER");
-            assertThat(answer.header("Retry-After")).isNotNull();
+    private JsonNode answer(final RestClient.Response response) {
+        if (response.status() == 503) {
+            assertThat(response.code()).isIn("STARTING", "HISTORY_UNAVAILABLE", "SEQUENCE_NOT_REACHED", "NO_LEADER");
+            assertThat(response.header("Retry-After")).isNotNull();
             return null;
         }
-        assertThat(answer.status()).as(answer.json().toString()).isIn(200, 409);
-        answers++;
-        return answer.json();
+        assertThat(response.status()).as(response.json().toString()).isIn(200, 409);
+        responses++;
+        return response.json();
     }
 
-    private void claim(final JsonNode answer, final java.util.function.Consumer<Truth> claim) {
-        final long sequence = answer.path("sequence").asLong();
-        assertThat(sequence).as("older than the gateway itself: %s", answer).isGreaterThanOrEqualTo(before);
+    private void claim(final JsonNode response, final java.util.function.Consumer<Truth> claim) {
+        final long sequence = response.path("sequence").asLong();
+        assertThat(sequence).as("older than the gateway itself: %s", response).isGreaterThanOrEqualTo(before);
         truth.claim(sequence, now -> {
             assertThat(now.sequence()).as("a moment between two commands").isEqualTo(sequence);
             claim.accept(now);

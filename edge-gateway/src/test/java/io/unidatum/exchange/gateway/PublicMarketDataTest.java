@@ -318,10 +318,10 @@ class PublicMarketDataTest {
                 final Map.Entry<Integer, String> order = placed.get(random.nextInt(placed.size()));
                 final RestClient owner = rest.as(order.getKey());
                 final String path = "/api/v1/orders/" + order.getValue();
-                final RestClient.Answer answer = kind == 0
+                final RestClient.Response response = kind == 0
                         ? owner.delete(path)
                         : owner.put(path, kind == 1 ? "{\"price\":" + price + "}" : "{\"quantity\":" + quantity + "}");
-                assertThat(answer.status()).isLessThan(500);
+                assertThat(response.status()).isLessThan(500);
             } else {
                 final int account = 27008 + random.nextInt(3);
                 final String terms = (kind < 6 ? ",\"display_quantity\":0.1" : "") + ",\"self_trade_prevention\":\""
@@ -333,15 +333,15 @@ class PublicMarketDataTest {
         }
     }
 
-    private static RestClient.Answer place(
+    private static RestClient.Response place(
             final int account, final String side, final String quantity, final int price, final String terms) {
-        final RestClient.Answer answer = rest.as(account)
+        final RestClient.Response response = rest.as(account)
                 .post(
                         "/api/v1/orders",
                         "{\"symbol\":\"ETH27/USD\",\"type\":\"limit\",\"side\":\"%s\",\"quantity\":%s,\"price\":%d%s}"
                                 .formatted(side, quantity, price, terms));
-        assertThat(answer.status()).as("%s", answer.json()).isEqualTo(201);
-        return answer;
+        assertThat(response.status()).as("%s", response.json()).isEqualTo(201);
+        return response;
     }
 
     private static void cancelAll() {

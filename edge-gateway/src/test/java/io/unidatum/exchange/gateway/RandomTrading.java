@@ -109,15 +109,15 @@ final class RandomTrading implements AutoCloseable {
         }
         // A client may use an id again once its order is closed.
         final String clientOrderId = "c" + random.nextInt(100);
-        final RestClient.Answer answer = trader.post(
+        final RestClient.Response response = trader.post(
                 "/api/v1/orders",
                 "{\"symbol\":\"" + rest.symbol() + "\",\"side\":\"" + (random.nextBoolean() ? "buy" : "sell")
                         + "\",\"type\":\"limit\",\"quantity\":" + (1 + random.nextInt(9)) + ",\"price\":"
                         + (95 + random.nextInt(10)) + ",\"time_in_force\":\"" + (kind < 4 ? "IOC" : "GTC")
                         + "\",\"client_order_id\":\"" + clientOrderId + "\"}");
-        took(answer);
-        if (answer.status() == 201) {
-            final JsonNode order = answer.json();
+        took(response);
+        if (response.status() == 201) {
+            final JsonNode order = response.json();
             final String status = order.path("status").asText();
             synchronized (this) {
                 orders.add(new Placed(
@@ -129,10 +129,10 @@ final class RandomTrading implements AutoCloseable {
         }
     }
 
-    private synchronized void took(final RestClient.Answer answer) {
-        if (answer.status() == 500) {
-            throw new AssertionError(answer.json().toString());
+    private synchronized void took(final RestClient.Response response) {
+        if (response.status() == 500) {
+            throw new AssertionError(response.json().toString());
         }
-        acknowledged = Math.max(acknowledged, answer.json().path("sequence").asLong());
+        acknowledged = Math.max(acknowledged, response.json().path("sequence").asLong());
     }
 }

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class RateLimitTest {
             ctx.nanoClock = nowNs::get;
         })) {
             final RestClient rest = SANDBOX.rest(gateway);
-            final Answer refused = exceed(rest.as(29006), 3);
+            final Response refused = exceed(rest.as(29006), 3);
 
             assertThat(refused.status()).isEqualTo(429);
             assertThat(refused.code()).isEqualTo("RATE_LIMITED");
@@ -52,7 +52,7 @@ class RateLimitTest {
                             .get("message")
                             .asText())
                     .contains("your account");
-            final Answer other = rest.as(29007).post("/api/v1/orders", ORDER);
+            final Response other = rest.as(29007).post("/api/v1/orders", ORDER);
             assertThat(other.status()).isEqualTo(201);
         }
     }
@@ -65,12 +65,12 @@ class RateLimitTest {
         })) {
             final RestClient rest = SANDBOX.rest(gateway);
 
-            final Answer amendment =
+            final Response amendment =
                     rest.put("/api/v3/order/amend/keepPriority?symbol=DEC29USD&orderId=999999999&newQty=1", null);
             assertThat(amendment.header("X-MBX-ORDER-COUNT-1S")).isEqualTo("1");
             // Each repetition of a rejected order is executed as a new attempt.
             for (int i = 0; i < 3; i++) {
-                final Answer refused = rest.post(
+                final Response refused = rest.post(
                         "/api/v3/order?"
                                 + SpotApiClient.limit("DEC29USD", "BUY", "1", "1.00001", "&newClientOrderId=tried"),
                         null);
@@ -113,7 +113,7 @@ class RateLimitTest {
     }
 
     /** Uses up a limit and returns the response to one more order. */
-    private static Answer exceed(final RestClient client, final int limit) {
+    private static Response exceed(final RestClient client, final int limit) {
         for (int i = 0; i < limit; i++) {
             assertThat(client.post("/api/v1/orders", ORDER).status()).isEqualTo(201);
         }

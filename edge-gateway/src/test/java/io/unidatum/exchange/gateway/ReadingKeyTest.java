@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import io.unidatum.exchange.gateway.core.auth.ApiSecrets;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
@@ -42,7 +42,7 @@ class ReadingKeyTest {
         final EdgeGateway gateway = SANDBOX.sharedGateway();
         final RestClient rest = SANDBOX.rest();
         for (final String[] change : CHANGES) {
-            final Answer refused = rest.signed(key, change[0], change[1], change[2], null);
+            final Response refused = rest.signed(key, change[0], change[1], change[2], null);
             assertThat(refused.status()).as(change[0] + " " + change[1]).isEqualTo(403);
             assertThat(refused.code()).isEqualTo("NOT_PERMITTED");
             assertThat(refused.json().at("/error/message").asText())
@@ -57,7 +57,7 @@ class ReadingKeyTest {
         }
 
         final SpotApiClient other = new SpotApiClient(gateway.restPort(), key);
-        for (final Answer refused : new Answer[] {
+        for (final Response refused : new Response[] {
             other.send("POST", "order", SpotApiClient.limit("DEC19USD", "BUY", "1", "1", "")),
             other.send("DELETE", "openOrders", "symbol=DEC19USD")
         }) {

@@ -107,7 +107,7 @@ class ReadsAfterRestartTest {
     void shouldSayWhenAnOrderHasMoreFillsThanAListGives() {
         final RestClient maker = trader(1005);
         final String id = place(maker, "sell", "3", "80", "");
-        RestClient.Answer last = null;
+        RestClient.Response last = null;
         for (int i = 0; i < 4; i++) {
             last = trader(1006).post("/api/v1/orders/batch", buys("DEC/USD", 52, "0.01", "80"));
         }
@@ -141,18 +141,18 @@ class ReadsAfterRestartTest {
         exchange.cluster().takeSnapshot();
         try (EdgeGateway after = books.gateway()) {
             final RestClient late = new RestClient(after.restPort()).as(1007);
-            for (final RestClient.Answer answer : List.of(
+            for (final RestClient.Response response : List.of(
                     late.delete("/api/v1/orders/" + id),
                     late.delete("/api/v1/orders?client_order_id=gone"),
                     late.put("/api/v1/orders/" + id, "{\"price\":2}"))) {
-                assertThat(answer.status()).as(answer.json().toString()).isEqualTo(409);
-                assertThat(answer.code()).isEqualTo("ORDER_CLOSED");
+                assertThat(response.status()).as(response.json().toString()).isEqualTo(409);
+                assertThat(response.code()).isEqualTo("ORDER_CLOSED");
             }
-            for (final RestClient.Answer answer : List.of(
+            for (final RestClient.Response response : List.of(
                     late.delete("/api/v1/orders/99999999"),
                     late.delete("/api/v1/orders?client_order_id=never"),
                     new RestClient(after.restPort()).as(1008).delete("/api/v1/orders/" + id))) {
-                assertThat(answer.status()).as(answer.json().toString()).isEqualTo(404);
+                assertThat(response.status()).as(response.json().toString()).isEqualTo(404);
             }
         }
     }
@@ -169,13 +169,13 @@ class ReadsAfterRestartTest {
         exchange.cluster().takeSnapshot();
         try (EdgeGateway after = books.gateway(Duration.ofMillis(300))) {
             final RestClient late = new RestClient(after.restPort()).as(1009);
-            for (final RestClient.Answer answer : List.of(
+            for (final RestClient.Response response : List.of(
                     late.get("/api/v1/orders/" + id),
                     late.get("/api/v1/orders?client_order_id=lost"),
                     late.delete("/api/v1/orders/" + id))) {
-                assertThat(answer.status()).as(answer.json().toString()).isEqualTo(503);
-                assertThat(answer.code()).isEqualTo("HISTORY_UNAVAILABLE");
-                assertThat(answer.header("Retry-After")).isNotNull();
+                assertThat(response.status()).as(response.json().toString()).isEqualTo(503);
+                assertThat(response.code()).isEqualTo("HISTORY_UNAVAILABLE");
+                assertThat(response.header("Retry-After")).isNotNull();
             }
             assertThat(late.get("/api/v1/orders").text("warning")).contains("closed orders may be missing");
             assertThat(late.get("/api/v1/orders?status=open").json().has("warning"))
@@ -209,12 +209,12 @@ class ReadsAfterRestartTest {
             final String quantity,
             final String price,
             final String moreFields) {
-        final RestClient.Answer answer = trader.post(
+        final RestClient.Response response = trader.post(
                 "/api/v1/orders",
                 "{\"symbol\":\"DEC/USD\",\"side\":\"" + side + "\",\"type\":\"limit\",\"quantity\":" + quantity
                         + ",\"price\":" + price + moreFields + "}");
-        assertThat(answer.status()).as(answer.json().toString()).isEqualTo(201);
-        return answer.text("order_id");
+        assertThat(response.status()).as(response.json().toString()).isEqualTo(201);
+        return response.text("order_id");
     }
 
     /** Builds a batch request of identical buy orders. */
@@ -229,9 +229,9 @@ class ReadsAfterRestartTest {
     }
 
     private static JsonNode order(final RestClient reader, final String id) {
-        final RestClient.Answer answer = reader.get("/api/v1/orders/" + id);
-        assertThat(answer.status()).as(answer.json().toString()).isEqualTo(200);
-        return answer.json();
+        final RestClient.Response response = reader.get("/api/v1/orders/" + id);
+        assertThat(response.status()).as(response.json().toString()).isEqualTo(200);
+        return response.json();
     }
 
     private static void awaitSequence(final RestClient reader, final RestClient writer) {

@@ -130,7 +130,9 @@ class ReleasedClientTest {
         }
     }
 
-    private static void assertStatus(final int status, final RestClient.Answer answer) {
-        assertThat(answer.status()).as(answer.response() + " " + answer.json()).isEqualTo(status);
+    private static void assertStatus(final int status, final RestClient.Response response) {
+        assertThat(response.status())
+                .as(response.http() + " " + response.json())
+                .isEqualTo(status);
     }
 }

@@ -31,11 +31,11 @@ class ResponseRulesTest {
 
     @Test
     void shouldLetPagesOfNamedOriginsCallAndNoOthers() {
-        final RestClient.Answer named = client.with("Origin", PAGE).get("/api/v1/account/balance");
+        final RestClient.Response named = client.with("Origin", PAGE).get("/api/v1/account/balance");
         assertThat(named.status()).isEqualTo(200);
         assertThat(named.header("Access-Control-Allow-Origin")).isEqualTo(PAGE);
         assertThat(named.header("Access-Control-Expose-Headers")).contains("RateLimit-Remaining");
-        final RestClient.Answer other =
+        final RestClient.Response other =
                 client.with("Origin", "https://example.org").get("/api/v1/account/balance");
         assertThat(other.code()).isEqualTo("ORIGIN_NOT_ALLOWED");
     }
@@ -52,7 +52,7 @@ class ResponseRulesTest {
 
     @Test
     void shouldSayWhatIsLeftOfTheLimits() {
-        final RestClient.Answer before = client.get("/api/v1/account/limits");
+        final RestClient.Response before = client.get("/api/v1/account/limits");
         assertThat(new ApiDescription().differences("GET", "/api/v1/account/limits", before.status(), before.json()))
                 .isEmpty();
         final JsonNode own = before.json().at("/orders_per_second/1");
@@ -60,7 +60,7 @@ class ResponseRulesTest {
         assertThat(own.path("limit").asInt()).isEqualTo(5);
         assertThat(before.header("RateLimit-Limit")).isEqualTo("5");
 
-        final RestClient.Answer placed = client.order("buy", "1", "1");
+        final RestClient.Response placed = client.order("buy", "1", "1");
         assertThat(Integer.parseInt(placed.header("RateLimit-Remaining"))).isEqualTo(4);
         client.delete("/api/v1/orders?all=true");
         assertThat(SANDBOX.rest(gateway).get("/api/v1/market/symbols").header("RateLimit-Limit"))

@@ -45,7 +45,7 @@ final class RestClient {
     }
 
     /** A response with its parsed body. */
-    record Answer(int status, JsonNode json, HttpResponse<String> response) {
+    record Response(int status, JsonNode json, HttpResponse<String> http) {
         String code() {
             return json.path("error").path("code").asText();
         }
@@ -55,7 +55,7 @@ final class RestClient {
         }
 
         String header(final String name) {
-            return response.headers().firstValue(name).orElse(null);
+            return http.headers().firstValue(name).orElse(null);
         }
     }
 
@@ -91,37 +91,37 @@ final class RestClient {
     /** Waits until the gateway takes orders and knows the order book of every market. */
     void awaitReady() {
         await("a ready gateway").untilAsserted(() -> {
-            final Answer health = get("/health");
+            final Response health = get("/health");
             assertThat(health.status()).as("%s", health.json()).isEqualTo(200);
             assertThat(get("/api/v1/market/best-prices").json().path("best_prices"))
                     .hasSameSizeAs(get("/api/v1/market/symbols").json().get("symbols"));
         });
     }
 
-    Answer get(final String path) {
+    Response get(final String path) {
         return send("GET", path, null);
     }
 
-    Answer post(final String path, final String body) {
+    Response post(final String path, final String body) {
         return send("POST", path, body);
     }
 
-    Answer put(final String path, final String body) {
+    Response put(final String path, final String body) {
         return send("PUT", path, body);
     }
 
-    Answer delete(final String path) {
+    Response delete(final String path) {
         return send("DELETE", path, null);
     }
 
-    Answer order(final String side, final String quantity, final String price) {
+    Response order(final String side, final String quantity, final String price) {
         return post(
                 "/api/v1/orders",
                 "{\"symbol\":\"" + symbol + "\",\"side\":\"" + side + "\",\"type\":\"limit\",\"quantity\":" + quantity
                         + ",\"price\":" + price + "}");
     }
 
-    Answer signed(
+    Response signed(
             final long apiKeyId,
             final String method,
             final String path,
@@ -131,7 +131,7 @@ final class RestClient {
         return signed(apiKeyId, timestamp, method, path, body, idempotencyKey);
     }
 
-    Answer signed(
+    Response signed(
             final long apiKeyId,
             final String timestamp,
             final String method,
@@ -167,7 +167,7 @@ final class RestClient {
         return new ApiSecrets(Exchange.MASTER_SECRET).secretOf(apiKeyId, generation);
     }
 
-    Answer send(final String method, final String path, final String body) {
+    Response send(final String method, final String path, final String body) {
         final HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .timeout(Duration.ofSeconds(30))
                 .method(
@@ -178,7 +178,7 @@ final class RestClient {
         }
         try {
             final HttpResponse<String> response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            return new Answer(response.statusCode(), json(response.body()), response);
+            return new Response(response.statusCode(), json(response.body()), response);
         } catch (final IOException ex) {
             throw new AssertionError(method + " " + path + " failed", ex);
         } catch (final InterruptedException ex) {

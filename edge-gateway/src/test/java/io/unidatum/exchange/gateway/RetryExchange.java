@@ -113,10 +113,10 @@ final class RetryExchange implements AutoCloseable {
         exchange.operate(commands.toArray(TestCommands.Command[]::new));
     }
 
-    private RestClient.Answer create(final long account, final String path, final String fields) {
-        final RestClient.Answer answer = rest(account).post(path, JsonRetryClient.object(fields));
-        assertThat(answer.status()).as("%s", answer.json()).isEqualTo(201);
-        return answer;
+    private RestClient.Response create(final long account, final String path, final String fields) {
+        final RestClient.Response response = rest(account).post(path, JsonRetryClient.object(fields));
+        assertThat(response.status()).as("%s", response.json()).isEqualTo(201);
+        return response;
     }
 
     RetryClient connect(final Protocol protocol, final EdgeGateway gateway, final Trader trader) throws IOException {
@@ -140,9 +140,9 @@ final class RetryExchange implements AutoCloseable {
     /** Returns the account state that a write affects, after the gateway has caught up with the cluster. */
     String state(final Trader trader, final Write write) {
         catchUp(first);
-        final RestClient.Answer answer = rest(trader.account()).get(write.path);
-        assertThat(answer.status()).as("%s", answer.json()).isEqualTo(200);
-        return STATE.stream().map(answer.json()::findValuesAsText).toList().toString();
+        final RestClient.Response response = rest(trader.account()).get(write.path);
+        assertThat(response.status()).as("%s", response.json()).isEqualTo(200);
+        return STATE.stream().map(response.json()::findValuesAsText).toList().toString();
     }
 
     void holdDisk(final boolean isHeld) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.marketdata.MarketDataPublisher;
 import io.unidatum.exchange.node.FreePorts;
@@ -25,7 +25,7 @@ class SideBySideTest {
     @Test
     void shouldGoOnAtTheOtherGatewayAsIfItWereTheSame() {
         final RestClient there = SANDBOX.rest().as(34005);
-        final Answer first;
+        final Response first;
         final String order;
         try (EdgeGateway lost = SANDBOX.gateway(ctx -> {})) {
             final RestClient here = SANDBOX.rest(lost).as(34005);
@@ -36,7 +36,7 @@ class SideBySideTest {
                             .text("status"))
                     .isEqualTo("new");
         }
-        final Answer again = there.with("Idempotency-Key", "side-by-side").post("/api/v1/orders", ORDER);
+        final Response again = there.with("Idempotency-Key", "side-by-side").post("/api/v1/orders", ORDER);
 
         assertThat(again.text("order_id")).isEqualTo(first.text("order_id"));
         assertThat(again.text("sequence")).isEqualTo(first.text("sequence"));

@@ -31,7 +31,7 @@ class SmallestOrderTest {
 
     private static final String ORDERS = "/api/v1/orders";
     private static final int DEC_BTC = 204;
-    private static final long LEAST = 1_000;
+    private static final long MIN_NOTIONAL = 1_000;
 
     private static EdgeGateway gateway;
     private static RestClient trader;
@@ -123,17 +123,17 @@ class SmallestOrderTest {
         try (BinaryTrader maker =
                 new BinaryTrader(new BinaryClientContext().testAccount(20010), gateway.binaryPort())) {
             maker.loggedOn();
-            assertTooSmall(maker.call(order(DEC_BTC, LEAST - 100, 1, "")));
-            assertTooSmall(maker.call(quote(LEAST - 100)));
-            assertThat(maker.call(quote(LEAST)).reason()).isEqualTo(RejectReason.NONE);
+            assertTooSmall(maker.call(order(DEC_BTC, MIN_NOTIONAL - 100, 1, "")));
+            assertTooSmall(maker.call(quote(MIN_NOTIONAL - 100)));
+            assertThat(maker.call(quote(MIN_NOTIONAL)).reason()).isEqualTo(RejectReason.NONE);
 
-            final Result placed = maker.call(order(DEC_BTC, LEAST / 2, 3, "mm"));
+            final Result placed = maker.call(order(DEC_BTC, MIN_NOTIONAL / 2, 3, "mm"));
             assertThat(placed.reason()).isEqualTo(RejectReason.NONE);
             assertThat(trader.get(ORDERS + "/" + placed.orderId()).status()).isEqualTo(200);
             final List<CompletableFuture<Result>> batch = maker.submitBatch(
-                    order(DEC_BTC, LEAST - 100, 1, ""),
+                    order(DEC_BTC, MIN_NOTIONAL - 100, 1, ""),
                     amendment(placed.orderId(), "", 1),
-                    order(DEC_BTC, LEAST, 1, ""),
+                    order(DEC_BTC, MIN_NOTIONAL, 1, ""),
                     amendment(0, "mm", 1),
                     amendment(0, "mm", 2),
                     cancel(placed.orderId()));
@@ -151,9 +151,9 @@ class SmallestOrderTest {
     }
 
     private static void assertRefused(final String order) {
-        final RestClient.Answer answer = trader.post(ORDERS, order);
-        assertThat(answer.status()).as(order).isEqualTo(400);
-        assertThat(answer.code()).as(order).isEqualTo("ORDER_TOO_SMALL");
+        final RestClient.Response response = trader.post(ORDERS, order);
+        assertThat(response.status()).as(order).isEqualTo(400);
+        assertThat(response.code()).as(order).isEqualTo("ORDER_TOO_SMALL");
     }
 
     static void assertTooSmall(final Result result) {
@@ -199,7 +199,7 @@ class SmallestOrderTest {
                 .clear();
         quote.quotesCount(2)
                 .next()
-                .price(2 * LEAST)
+                .price(2 * MIN_NOTIONAL)
                 .quantity(ONE)
                 .side(Side.SELL)
                 .next()

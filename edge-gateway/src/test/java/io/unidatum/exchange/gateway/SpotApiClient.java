@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway;
 
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import io.unidatum.exchange.gateway.core.auth.ApiSecrets;
 import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
@@ -30,25 +30,25 @@ final class SpotApiClient {
     }
 
     /** Sends a signed request with all parameters in the query. */
-    Answer send(final String method, final String path, final String parameters) {
+    Response send(final String method, final String path, final String parameters) {
         return sendAt(System.currentTimeMillis(), method, path, parameters);
     }
 
-    Answer sendAt(final long timeMs, final String method, final String path, final String parameters) {
+    Response sendAt(final long timeMs, final String method, final String path, final String parameters) {
         return signed(timeMs, method, "/api/v3/" + path, parameters);
     }
 
-    Answer signed(final String method, final String path, final String parameters) {
+    Response signed(final String method, final String path, final String parameters) {
         return signed(System.currentTimeMillis(), method, path, parameters);
     }
 
-    private Answer signed(final long timeMs, final String method, final String path, final String parameters) {
+    private Response signed(final long timeMs, final String method, final String path, final String parameters) {
         final String text = (parameters.isEmpty() ? "" : parameters + "&") + "timestamp=" + timeMs;
         return rest.send(method, path + "?" + text + "&signature=" + sign(text), null);
     }
 
     /** Sends a signed request with parameters in both the query and the body. The signature can follow either. */
-    Answer post(final String path, final String query, final String body, final boolean isSignedInBody) {
+    Response post(final String path, final String query, final String body, final boolean isSignedInBody) {
         final String form = body + "&timestamp=" + System.currentTimeMillis();
         final String signature = "signature=" + sign(query + form);
         return isSignedInBody
@@ -70,7 +70,7 @@ final class SpotApiClient {
                         secret(apiKeyId).getBytes(StandardCharsets.US_ASCII), text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    static int code(final Answer answer) {
-        return answer.json().path("code").asInt();
+    static int code(final Response response) {
+        return response.json().path("code").asInt();
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,7 +74,7 @@ class SpotApiOverRestTest {
 
     @Test
     void shouldPlaceFindAndCancelAnOrder() {
-        final Answer placed = trader.send("POST", "order", limit("BUY", "2", "90.5", "&newClientOrderId=mine"));
+        final Response placed = trader.send("POST", "order", limit("BUY", "2", "90.5", "&newClientOrderId=mine"));
 
         assertThat(placed.status()).isEqualTo(200);
         assertThat(placed.text("symbol")).isEqualTo("DEC31USD");
@@ -94,10 +94,10 @@ class SpotApiOverRestTest {
         assertThat(code(trader.send("GET", "order", "symbol=BTC31USD&orderId=" + id)))
                 .isEqualTo(-2013);
 
-        final Answer cancelled = trader.send("DELETE", "order", "symbol=DEC31USD&origClientOrderId=mine");
+        final Response cancelled = trader.send("DELETE", "order", "symbol=DEC31USD&origClientOrderId=mine");
         assertThat(cancelled.text("status")).isEqualTo("CANCELED");
         assertThat(cancelled.text("origClientOrderId")).isEqualTo("mine");
-        final Answer again = trader.send("DELETE", "order", "symbol=DEC31USD&orderId=" + id);
+        final Response again = trader.send("DELETE", "order", "symbol=DEC31USD&orderId=" + id);
         assertThat(code(again)).isEqualTo(-2011);
         assertThat(again.text("msg")).isEqualTo("Unknown order sent.");
     }
@@ -111,7 +111,7 @@ class SpotApiOverRestTest {
         assertThat(trader.post("order/test", "newClientOrderId=a%20b%2Bc", order, true)
                         .status())
                 .isEqualTo(200);
-        final Answer placed = trader.post("order", "newClientOrderId=a%20b%2Bc", order, false);
+        final Response placed = trader.post("order", "newClientOrderId=a%20b%2Bc", order, false);
         assertThat(placed.text("clientOrderId")).isEqualTo("a b+c");
     }
 
@@ -151,7 +151,7 @@ class SpotApiOverRestTest {
         assertThat(trader.send("GET", "myTrades", "symbol=DEC31USD&endTime=9223372036854775807")
                         .status())
                 .isEqualTo(200);
-        final Answer poor = trader.send("POST", "order", limit("BUY", "900000", "90", ""));
+        final Response poor = trader.send("POST", "order", limit("BUY", "900000", "90", ""));
         assertThat(code(poor)).isEqualTo(-2010);
         assertThat(poor.text("msg")).isEqualTo("Account has insufficient balance for requested action.");
         assertThat(open.get("/api/v3/nothing").status()).isEqualTo(404);
@@ -161,7 +161,7 @@ class SpotApiOverRestTest {
 
     @Test
     void shouldTakeComputedNumbersAndWordsInAnyCaseAsMeant() {
-        final Answer placed = trader.send(
+        final Response placed = trader.send(
                 "POST",
                 "order",
                 "symbol=dec31usd&side=buy&type=limit&timeInForce=gtc"
@@ -174,7 +174,7 @@ class SpotApiOverRestTest {
     @Test
     void shouldTellFillsTradesAndCandles() {
         other.send("POST", "order", limit("SELL", "3", "101", ""));
-        final Answer bought = trader.send("POST", "order", "symbol=DEC31USD&side=BUY&type=MARKET&quantity=2");
+        final Response bought = trader.send("POST", "order", "symbol=DEC31USD&side=BUY&type=MARKET&quantity=2");
 
         assertThat(bought.text("status")).isEqualTo("FILLED");
         assertThat(bought.text("cummulativeQuoteQty")).isEqualTo("202.00000000");
@@ -227,7 +227,7 @@ class SpotApiOverRestTest {
         assertThat(replaced.get("cancelResponse").get("status").asText()).isEqualTo("CANCELED");
         final long second = replaced.get("newOrderResponse").get("orderId").asLong();
 
-        final Answer failed = trader.send(
+        final Response failed = trader.send(
                 "POST",
                 "order/cancelReplace",
                 limit("BUY", "2", "72", "&cancelReplaceMode=STOP_ON_FAILURE&cancelOrderId=" + first));
@@ -235,7 +235,7 @@ class SpotApiOverRestTest {
         assertThat(failed.json().get("data").get("newOrderResult").asText()).isEqualTo("NOT_ATTEMPTED");
         assertThat(trader.send("GET", "openOrders", "symbol=DEC31USD").json()).hasSize(1);
 
-        final Answer smaller =
+        final Response smaller =
                 trader.send("PUT", "order/amend/keepPriority", "symbol=DEC31USD&newQty=1&orderId=" + second);
         assertThat(smaller.json().get("amendedOrder").get("qty").asText()).isEqualTo("1.00000000");
         assertThat(code(trader.send("PUT", "order/amend/keepPriority", "symbol=DEC31USD&newQty=3&orderId=" + second)))
@@ -278,7 +278,7 @@ class SpotApiOverRestTest {
         tradeAt("101");
         final String stop = "symbol=DEC31USD&side=SELL&type=STOP_LOSS&quantity=1&stopPrice=";
 
-        final Answer late = trader.send("POST", "order", stop + "120");
+        final Response late = trader.send("POST", "order", stop + "120");
         assertThat(code(late)).isEqualTo(-2010);
         assertThat(late.text("msg")).isEqualTo("Order would trigger immediately.");
         assertThat(code(trader.send("POST", "order/test", stop + "101"))).isEqualTo(-2010);
@@ -309,7 +309,7 @@ class SpotApiOverRestTest {
         other.send("POST", "order", limit("BUY", "5", "100", ""));
         final String sale = "symbol=DEC31USD&side=SELL&type=MARKET&quoteOrderQty=251&newClientOrderId=cash";
 
-        final Answer sold = trader.send("POST", "order", sale);
+        final Response sold = trader.send("POST", "order", sale);
         assertThat(sold.text("cummulativeQuoteQty")).isEqualTo("251.00000000");
         assertThat(sold.text("executedQty")).isEqualTo("2.50000000");
         assertThat(idOf(trader.send("POST", "order", sale))).isEqualTo(idOf(sold));
@@ -352,7 +352,7 @@ class SpotApiOverRestTest {
 
     @Test
     void shouldTellFeesAndLimitsWhereClientsLookForThem() {
-        final Answer fees = trader.signed("GET", "/sapi/v1/asset/tradeFee", "symbol=DEC31USD");
+        final Response fees = trader.signed("GET", "/sapi/v1/asset/tradeFee", "symbol=DEC31USD");
         assertThat(fees.json().get(0).get("takerCommission"))
                 .isEqualTo(trader.send("GET", "account/commission", "symbol=DEC31USD")
                         .json()
@@ -361,10 +361,10 @@ class SpotApiOverRestTest {
         assertThat(code(open.get("/sapi/v1/capital/config/getall"))).isEqualTo(-1020);
         assertThat(trader.send("GET", "rateLimit/order", "").json().get(0).has("count"))
                 .isTrue();
-        final Answer binary = open.with("Accept", "application/sbe").get("/api/v3/time");
+        final Response binary = open.with("Accept", "application/sbe").get("/api/v3/time");
         assertThat(binary.status()).isEqualTo(406);
         assertThat(code(binary)).isEqualTo(-1155);
-        final Answer killed = trader.send(
+        final Response killed = trader.send(
                 "POST",
                 "order",
                 "symbol=DEC31USD&side=BUY&type=LIMIT&timeInForce=FOK&quantity=1&price=70&newOrderRespType=RESULT");
@@ -420,13 +420,13 @@ class SpotApiOverRestTest {
                 .isEqualTo("FILLED");
     }
 
-    private static long idOf(final Answer answer) {
-        return answer.json().path("orderId").asLong();
+    private static long idOf(final Response response) {
+        return response.json().path("orderId").asLong();
     }
 
     @Test
     void shouldPlaceAndCancelAPair() {
-        final Answer placed = trader.send(
+        final Response placed = trader.send(
                 "POST",
                 "orderList/oco",
                 "symbol=DEC31USD&side=SELL&quantity=1&aboveType=LIMIT_MAKER&abovePrice=150"
@@ -444,7 +444,7 @@ class SpotApiOverRestTest {
                         .get("orderListId")
                         .asLong())
                 .isEqualTo(list);
-        final Answer cancelled =
+        final Response cancelled =
                 trader.send("DELETE", "orderList", "symbol=DEC31USD&listClientOrderId=both&orderListId=" + list);
         assertThat(cancelled.text("listOrderStatus")).isEqualTo("ALL_DONE");
         assertThat(trader.send("GET", "openOrders", "symbol=DEC31USD").json()).isEmpty();

@@ -4,7 +4,7 @@ import static io.unidatum.exchange.gateway.SpotApiClient.code;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,8 +44,8 @@ class SpotApiRetryTest {
     void shouldAnswerWithTheSameOrderWhileItIsOpen() {
         final String order = limit("BUY", "1", "50", "&newClientOrderId=open");
 
-        final Answer first = trader.send("POST", "order", order);
-        final Answer again = trader.send("POST", "order", order);
+        final Response first = trader.send("POST", "order", order);
+        final Response again = trader.send("POST", "order", order);
 
         assertThat(first.status()).isEqualTo(200);
         assertThat(id(again)).isEqualTo(id(first));
@@ -60,8 +60,8 @@ class SpotApiRetryTest {
         other.send("POST", "order", limit("SELL", "5", "52", ""));
         final String order = "symbol=DEC22USD&side=BUY&type=MARKET&quantity=1&newClientOrderId=filled";
 
-        final Answer first = trader.send("POST", "order", order);
-        final Answer again = trader.sendAt(System.currentTimeMillis() + AHEAD_MS, "POST", "order", order);
+        final Response first = trader.send("POST", "order", order);
+        final Response again = trader.sendAt(System.currentTimeMillis() + AHEAD_MS, "POST", "order", order);
 
         assertThat(first.text("status")).isEqualTo("FILLED");
         assertThat(id(again)).isEqualTo(id(first));
@@ -72,7 +72,7 @@ class SpotApiRetryTest {
                         .get("executedQty")
                         .asText())
                 .isEqualTo("1.00000000");
-        final Answer another =
+        final Response another =
                 trader.send("POST", "order", "symbol=DEC22USD&side=BUY&type=MARKET&quantity=2&newClientOrderId=filled");
         assertThat(id(another)).isGreaterThan(id(first));
     }
@@ -81,16 +81,16 @@ class SpotApiRetryTest {
     void shouldPlaceAgainWhatWasCancelledBeforeItTraded() {
         final String order = limit("BUY", "1", "53", "&newClientOrderId=again");
         final long signedMs = System.currentTimeMillis();
-        final Answer first = trader.sendAt(signedMs, "POST", "order", order);
+        final Response first = trader.sendAt(signedMs, "POST", "order", order);
         final long answeredMs = System.currentTimeMillis();
         trader.send("DELETE", "order", "symbol=DEC22USD&orderId=" + id(first));
 
         // Replay the identical request, as an eavesdropper could.
-        final Answer replayed = trader.sendAt(signedMs, "POST", "order", order);
+        final Response replayed = trader.sendAt(signedMs, "POST", "order", order);
         assertThat(replayed.text("msg")).isEqualTo("Duplicate order sent.");
         final long laterMs = timestampAfter(answeredMs);
-        final Answer second = trader.sendAt(laterMs, "POST", "order", order);
-        final Answer again = trader.sendAt(laterMs + 1, "POST", "order", order);
+        final Response second = trader.sendAt(laterMs, "POST", "order", order);
+        final Response again = trader.sendAt(laterMs + 1, "POST", "order", order);
 
         assertThat(second.status()).as(second.json().toString()).isEqualTo(200);
         assertThat(id(second)).isGreaterThan(id(first));
@@ -109,8 +109,8 @@ class SpotApiRetryTest {
 
         assertThat(code(trader.sendAt(signedMs, "POST", "order", order))).isEqualTo(-2010);
         final long laterMs = timestampAfter(answeredMs);
-        final Answer placed = trader.sendAt(laterMs, "POST", "order", order);
-        final Answer again = trader.sendAt(laterMs + 1, "POST", "order", order);
+        final Response placed = trader.sendAt(laterMs, "POST", "order", order);
+        final Response again = trader.sendAt(laterMs + 1, "POST", "order", order);
 
         assertThat(placed.status()).as(placed.json().toString()).isEqualTo(200);
         assertThat(id(again)).isEqualTo(id(placed));
@@ -126,7 +126,7 @@ class SpotApiRetryTest {
         final long answeredMs = System.currentTimeMillis();
         trader.send("DELETE", "openOrders", "symbol=DEC22USD");
 
-        final Answer placed = trader.sendAt(timestampAfter(answeredMs), "POST", "order/oco", list);
+        final Response placed = trader.sendAt(timestampAfter(answeredMs), "POST", "order/oco", list);
 
         assertThat(placed.text("listOrderStatus")).isEqualTo("EXECUTING");
         assertThat(trader.send("GET", "openOrders", "symbol=DEC22USD").json()).hasSize(2);
@@ -135,10 +135,10 @@ class SpotApiRetryTest {
     @Test
     void shouldRecogniseAListByTheIdOfAnyOfItsOrders() {
         final String list = "symbol=DEC22USD&side=SELL&quantity=1&price=55&stopPrice=10&stopClientOrderId=only";
-        final Answer first = trader.send("POST", "order/oco", list);
+        final Response first = trader.send("POST", "order/oco", list);
         other.send("POST", "order", limit("BUY", "1", "55", ""));
 
-        final Answer again = trader.sendAt(System.currentTimeMillis() + AHEAD_MS, "POST", "order/oco", list);
+        final Response again = trader.sendAt(System.currentTimeMillis() + AHEAD_MS, "POST", "order/oco", list);
 
         assertThat(again.text("orderListId")).isEqualTo(first.text("orderListId"));
         assertThat(again.text("listOrderStatus")).isEqualTo("ALL_DONE");
@@ -148,7 +148,7 @@ class SpotApiRetryTest {
     void shouldRecogniseASaleByAmountThatEmptiedTheBook() {
         other.send("POST", "order", limit("BUY", "1", "52", ""));
         final String sale = "symbol=DEC22USD&side=SELL&type=MARKET&quoteOrderQty=52&newClientOrderId=all";
-        final Answer first = trader.send("POST", "order", sale);
+        final Response first = trader.send("POST", "order", sale);
 
         assertThat(first.text("status")).isEqualTo("FILLED");
         assertThat(id(trader.send("POST", "order", sale))).isEqualTo(id(first));
@@ -161,12 +161,13 @@ class SpotApiRetryTest {
         trader.send("POST", "orderList/oto", list);
         trader.send("DELETE", "openOrders", "symbol=DEC22USD");
         other.send("POST", "order", limit("SELL", "2", "52", ""));
-        final Answer second = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "orderList/oto", list);
+        final Response second =
+                trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "orderList/oto", list);
         final String stop = "/api/v1/orders/" + second.json().at("/orders/1/orderId");
         assertThat(SANDBOX.rest().as(22007).put(stop, "{\"stop_price\":11}").status())
                 .isEqualTo(200);
 
-        final Answer again = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "orderList/oto", list);
+        final Response again = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "orderList/oto", list);
 
         assertThat(again.text("orderListId")).isEqualTo(second.text("orderListId"));
     }
@@ -177,14 +178,14 @@ class SpotApiRetryTest {
         trader.send("POST", "order", order);
         trader.send("DELETE", "openOrders", "symbol=DEC22USD");
         other.send("POST", "order", limit("SELL", "1", "52", ""));
-        final Answer second = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "order", order);
+        final Response second = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "order", order);
         assertThat(SANDBOX.rest()
                         .as(22007)
                         .put("/api/v1/orders/" + id(second), "{\"price\":52}")
                         .text("status"))
                 .isEqualTo("filled");
 
-        final Answer again = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "order", order);
+        final Response again = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "order", order);
 
         assertThat(id(again)).isEqualTo(id(second));
         assertThat(again.text("status")).isEqualTo("FILLED");
@@ -196,17 +197,17 @@ class SpotApiRetryTest {
         trader.send("POST", "order", order);
         trader.send("DELETE", "openOrders", "symbol=DEC22USD");
         other.send("POST", "order", limit("SELL", "1", "52", ""));
-        final Answer different = trader.send("POST", "order", limit("BUY", "1", "52", "&newClientOrderId=shared"));
+        final Response different = trader.send("POST", "order", limit("BUY", "1", "52", "&newClientOrderId=shared"));
         assertThat(different.text("status")).isEqualTo("FILLED");
 
-        final Answer placed = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "order", order);
+        final Response placed = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "order", order);
 
         assertThat(id(placed)).isGreaterThan(id(different));
         assertThat(trader.send("GET", "openOrders", "symbol=DEC22USD").json()).hasSize(1);
     }
 
-    private static long id(final Answer answer) {
-        return answer.json().path("orderId").asLong();
+    private static long id(final Response response) {
+        return response.json().path("orderId").asLong();
     }
 
     private static String limit(final String side, final String quantity, final String price, final String more) {

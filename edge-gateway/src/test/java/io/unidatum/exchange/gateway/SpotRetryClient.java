@@ -41,8 +41,8 @@ record SpotRetryClient(SpotApiClient rest, WsClient socket, long apiKey) impleme
         final String query = "symbol=DECUSD&recvWindow=" + (20_000 + REQUESTS.incrementAndGet()) + call.parameters();
         if (socket == null) {
             return RetryClient.inBackground(() -> {
-                final RestClient.Answer answer = rest.sendAt(timeMs, call.verb(), call.path(), query);
-                return response(answer.status(), answer.json());
+                final RestClient.Response response = rest.sendAt(timeMs, call.verb(), call.path(), query);
+                return response(response.status(), response.json());
             });
         }
         socket.send(signedMessage(call.method(), query + "&timestamp=" + timeMs + "&apiKey=" + apiKey));

@@ -33,7 +33,7 @@ final class TranscriptConsole implements Transcript.Peer, AutoCloseable {
     private final Runnable awaitReaders;
     private final List<JsonNode> unread = new ArrayList<>();
     private WsClient socket;
-    private RestClient.Answer response;
+    private RestClient.Response response;
     private String cookie = "";
     private String token = "";
 
@@ -64,7 +64,7 @@ final class TranscriptConsole implements Transcript.Peer, AutoCloseable {
         if (response == null) {
             return nextMessage(shown);
         }
-        final URI uri = response.response().uri();
+        final URI uri = response.http().uri();
         if (uri.getPath().startsWith("/api/v1/market/")) {
             awaitMarketData(uri.getRawPath() + "?" + Objects.toString(uri.getRawQuery(), ""), shown);
         }
@@ -131,7 +131,7 @@ final class TranscriptConsole implements Transcript.Peer, AutoCloseable {
     }
 
     private String body() {
-        return response.response().body().strip().replace(receiverUrl, RECEIVER);
+        return response.http().body().strip().replace(receiverUrl, RECEIVER);
     }
 
     /** Market data comes through the publisher, so it can lag behind the response to an order. */

@@ -352,7 +352,9 @@ class WebSocketTest {
                     "\"price\":1"
                 }) {
                     client.send("{" + message + ",\"id\":" + id + "}");
-                    assertThat(client.next(answer -> answer.has("id")).get("id").toString())
+                    assertThat(client.next(response -> response.has("id"))
+                                    .get("id")
+                                    .toString())
                             .as(message)
                             .isEqualTo(id);
                 }
@@ -436,13 +438,13 @@ class WebSocketTest {
     }
 
     private static JsonNode order(final long account, final String side, final String quantity, final String price) {
-        final RestClient.Answer answer = rest.as(account)
+        final RestClient.Response response = rest.as(account)
                 .post(
                         "/api/v1/orders",
                         "{\"symbol\":\"ETH33/USD\",\"side\":\"" + side + "\",\"type\":\"limit\",\"quantity\":"
                                 + quantity + ",\"price\":" + price + "}");
-        assertThat(answer.status()).as(answer.json().toString()).isEqualTo(201);
-        return answer.json();
+        assertThat(response.status()).as(response.json().toString()).isEqualTo(201);
+        return response.json();
     }
 
     private static void awaitBook(final String side, final String price) {

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.protocol.CommandEncoder;
@@ -208,7 +208,7 @@ class WebhooksTest {
         assertThat(amounts(6)).containsExactly("1", "2", "3", "3", "4", "5");
         assertThat(receiver.messages.get(3).id())
                 .isEqualTo(receiver.messages.get(2).id());
-        final Answer late = rest.with("Authorization", "Bearer " + SECRET)
+        final Response late = rest.with("Authorization", "Bearer " + SECRET)
                 .post(
                         "/webhook-sender/report",
                         "{\"webhook_id\":%s,\"lease\":%d,\"delivered\":\"evt_999999\",\"position\":999999}"
@@ -387,7 +387,7 @@ class WebhooksTest {
                             .code())
                     .isEqualTo("INVALID_WEBHOOK_URL");
             await().until(() -> sender.health().toMap().toString().contains("for development only"));
-            assertThat(new RestClient(statusPort).get("/metrics").response().body())
+            assertThat(new RestClient(statusPort).get("/metrics").http().body())
                     .containsPattern("exchange_webhooks_up\\{.*} 0");
         }
     }
@@ -423,9 +423,9 @@ class WebhooksTest {
     }
 
     private JsonNode register(final String moreFields) {
-        final Answer answer = customer.post(PATH, body(receiver, moreFields));
-        assertThat(answer.status()).as(answer.json().toString()).isEqualTo(201);
-        return answer.json();
+        final Response response = customer.post(PATH, body(receiver, moreFields));
+        assertThat(response.status()).as(response.json().toString()).isEqualTo(201);
+        return response.json();
     }
 
     private static String body(final WebhookReceiver to, final String moreFields) {
@@ -447,19 +447,19 @@ class WebhooksTest {
     }
 
     private long transfer(final long from, final long to, final int amount) {
-        final Answer answer = customer.post(
+        final Response response = customer.post(
                 "/api/v1/account/transfers",
                 "{\"from_account\":\"%d\",\"to_account\":\"%d\",\"asset\":\"DEC56\",\"amount\":%d}"
                         .formatted(from, to, amount));
-        assertThat(answer.code()).isEmpty();
-        return answer.json().path("transfer_id").asLong();
+        assertThat(response.code()).isEmpty();
+        return response.json().path("transfer_id").asLong();
     }
 
     private long withdraw() {
-        final Answer answer = customer.post(
+        final Response response = customer.post(
                 "/api/v1/account/withdrawals", "{\"asset\":\"DEC56\",\"amount\":1,\"address\":\"" + ADDRESS + "\"}");
-        assertThat(answer.code()).isEmpty();
-        return answer.json().path("withdrawal_id").asLong();
+        assertThat(response.code()).isEmpty();
+        return response.json().path("withdrawal_id").asLong();
     }
 
     private TestCommands.Command end(final long withdrawalId, final WithdrawalState state) {

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.gateway.RestClient.Answer;
+import io.unidatum.exchange.gateway.RestClient.Response;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -35,7 +35,7 @@ class WholeRequestTest {
         final String second = place("DEC21/USD", "11", "second");
         final String third = place("DEC21/USD", "12", "third");
 
-        final Answer byId = trader.delete(ORDERS + "?symbol=DEC21-USD&order_id=" + first);
+        final Response byId = trader.delete(ORDERS + "?symbol=DEC21-USD&order_id=" + first);
         assertThat(byId.status()).isEqualTo(200);
         assertThat(byId.text("order_id")).isEqualTo(first);
         assertThat(byId.text("status")).isEqualTo("cancelled");
@@ -76,8 +76,8 @@ class WholeRequestTest {
             "all=true&=x",
             "all="
         }) {
-            final Answer answer = trader.delete(ORDERS + "?" + query);
-            assertThat(answer.status()).as(query).isIn(400, 404);
+            final Response response = trader.delete(ORDERS + "?" + query);
+            assertThat(response.status()).as(query).isIn(400, 404);
             assertThat(open()).as(query).containsExactly(id);
         }
         // A script sends this path if its order id variable is empty.
@@ -126,7 +126,7 @@ class WholeRequestTest {
         refused("DELETE", "/api/v1/quotes/DEC21-USD", null);
         assertThat(trader.get("/api/v1/account/info").text("status")).isEqualTo("active");
 
-        final Answer empty = trader.get(ORDERS + "?client_order_id=");
+        final Response empty = trader.get(ORDERS + "?client_order_id=");
         assertThat(empty.code()).isEqualTo("INVALID_PARAMETER");
         assertThat(empty.json().at("/error/message").asText()).contains("client_order_id is empty");
     }
@@ -174,31 +174,31 @@ class WholeRequestTest {
 
     @Test
     void shouldTellTheTime() {
-        final Answer answer = trader.get("/api/v1/time");
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(Instant.parse(answer.text("time")).toEpochMilli())
-                .isEqualTo(answer.json().get("timestamp").longValue());
+        final Response response = trader.get("/api/v1/time");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(Instant.parse(response.text("time")).toEpochMilli())
+                .isEqualTo(response.json().get("timestamp").longValue());
     }
 
-    private static String message(final Answer answer) {
-        assertThat(answer.status()).isBetween(400, 499);
-        return answer.json().at("/error/message").asText();
+    private static String message(final Response response) {
+        assertThat(response.status()).isBetween(400, 499);
+        return response.json().at("/error/message").asText();
     }
 
     private static void refused(final String method, final String path, final String body) {
-        final Answer answer = trader.send(method, path + "?start_time=1", body);
-        assertThat(answer.code()).as(path).isEqualTo("UNKNOWN_PARAMETER");
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.json().at("/error/message").asText()).contains("\"start_time\"");
+        final Response response = trader.send(method, path + "?start_time=1", body);
+        assertThat(response.code()).as(path).isEqualTo("UNKNOWN_PARAMETER");
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.json().at("/error/message").asText()).contains("\"start_time\"");
     }
 
     private static String place(final String symbol, final String price, final String clientOrderId) {
-        final Answer answer = trader.post(
+        final Response response = trader.post(
                 ORDERS,
                 "{\"symbol\":\"" + symbol + "\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":" + price
                         + ",\"client_order_id\":\"" + clientOrderId + "\"}");
-        assertThat(answer.status()).isEqualTo(201);
-        return answer.text("order_id");
+        assertThat(response.status()).isEqualTo(201);
+        return response.text("order_id");
     }
 
     private static List<String> open() {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SettlementCrashTest {
     private static final int ACCOUNTS = 16;
 
-    private static final long MOST_PAID = 30;
+    private static final long MAX_PAID = 30;
 
     private SettlementHarness harness;
     private long paid;
@@ -183,7 +183,7 @@ class SettlementCrashTest {
     private void payFromOutside() {
         final String address = harness.address(WalletLayout.FIRST_CLEARING);
         // Pay one at a time, because payments that are found together are recorded in a single step.
-        if (address != null && paid < MOST_PAID && isFound(paid)) {
+        if (address != null && paid < MAX_PAID && isFound(paid)) {
             harness.payFromOutside(address, ++paid);
             outside += paid;
         }

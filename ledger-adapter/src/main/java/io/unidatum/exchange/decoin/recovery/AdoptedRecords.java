@@ -45,13 +45,13 @@ record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddress
             WHERE EXISTS (SELECT FROM deposits WHERE deposit_id = decode(?, 'hex')) ON CONFLICT DO NOTHING""";
 
     /** Stores the transfers found on chain in {@code settlement_adoptions}, replacing those of any earlier preview. */
-    void list(final List<FoundTransfer> found) throws SQLException {
+    void store(final List<FoundTransfer> found) throws SQLException {
         Sql.change(connection, "DELETE FROM settlement_adoptions WHERE adopted_at IS NULL AND NOT taken_off");
-        Sql.batch(connection, ADD, found, this::listed);
+        Sql.batch(connection, ADD, found, this::parameters);
     }
 
     /** Returns the parameters for {@link #ADD}. */
-    private Object[] listed(final FoundTransfer one) {
+    private Object[] parameters(final FoundTransfer one) {
         final ChainTransfer transfer = one.transfer();
         final boolean isNew = one.signed() != null;
         return new Object[] {

@@ -72,7 +72,7 @@ public final class Adoption implements Recovery {
             return "transfer " + foreign.get().id() + " was signed with the key of "
                     + foreign.get().sender() + ", but not by the exchange: treat the custody seed as stolen";
         }
-        records.list(found);
+        records.store(found);
         if (!shouldAdopt) {
             return found.size() + " transfers on chain are not in the records: 'exchange settlement adopt' adopts them";
         }

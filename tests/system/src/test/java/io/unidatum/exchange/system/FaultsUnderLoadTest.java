@@ -31,11 +31,11 @@ class FaultsUnderLoadTest {
     private static final int FIRST_LEADER_KILL_ACCOUNT = 1041;
     private static final int ACCOUNTS = 10;
     private static final int REQUESTS_PER_SECOND = 100;
-    private static final int LEAST_ORDERS = 1_000;
+    private static final int MIN_ORDERS = 1_000;
     private static final int FIRST_FUNDS_ACCOUNT = 1061;
     private static final int FUNDS_ACCOUNTS = 20;
     private static final long FUNDS_PAUSE_MS = 500;
-    private static final int LEAST_FUNDS = 10;
+    private static final int MIN_FUNDS = 10;
     private static final long SEED = 42;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration SHORTLY = Duration.ofSeconds(1);
@@ -84,9 +84,9 @@ class FaultsUnderLoadTest {
             assertThat(session.judge().violations()).isEmpty();
             assertThat(session.load().acknowledgements().total())
                     .as(session.load().counts().toString())
-                    .isGreaterThan(LEAST_ORDERS);
-            assertThat(funds.deposits()).as(funds.summary()).hasSizeGreaterThan(LEAST_FUNDS);
-            assertThat(funds.withdrawals()).as(funds.summary()).hasSizeGreaterThan(LEAST_FUNDS);
+                    .isGreaterThan(MIN_ORDERS);
+            assertThat(funds.deposits()).as(funds.summary()).hasSizeGreaterThan(MIN_FUNDS);
+            assertThat(funds.withdrawals()).as(funds.summary()).hasSizeGreaterThan(MIN_FUNDS);
             assertThat(new Database(exchange).number("SELECT count(*) FROM state_hashes"))
                     .isPositive();
         }

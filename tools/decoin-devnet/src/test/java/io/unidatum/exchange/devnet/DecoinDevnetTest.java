@@ -44,11 +44,11 @@ class DecoinDevnetTest {
     void shouldMoveFundsFromPendingToConfirmed() throws Exception {
         fund(ALICE, 1_000);
         node.faults().mining(false);
-        final var answer = client.post(ALICE.transfer(BOB.address(), 100, 0));
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.json().path("success").booleanValue()).isTrue();
-        assertThat(answer.json().path("data").path("status").asText()).isEqualTo("pending");
-        final String id = answer.json().path("data").path("transaction_id").asText();
+        final var response = client.post(ALICE.transfer(BOB.address(), 100, 0));
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.json().path("success").booleanValue()).isTrue();
+        assertThat(response.json().path("data").path("status").asText()).isEqualTo("pending");
+        final String id = response.json().path("data").path("transaction_id").asText();
 
         assertThat(client.get("/transaction/" + id).json().path("block_height").isNull())
                 .isTrue();
@@ -96,9 +96,9 @@ class DecoinDevnetTest {
 
     @Test
     void shouldDescribeABodyThatIsMalformed() throws Exception {
-        final var answer = client.post("/transaction", "{}".getBytes(UTF_8));
-        assertThat(answer.status()).isEqualTo(422);
-        assertThat(answer.json().path("detail").get(0).path("loc").get(1).asText())
+        final var response = client.post("/transaction", "{}".getBytes(UTF_8));
+        assertThat(response.status()).isEqualTo(422);
+        assertThat(response.json().path("detail").get(0).path("loc").get(1).asText())
                 .isEqualTo("sender");
     }
 
@@ -290,7 +290,7 @@ class DecoinDevnetTest {
         client = new NodeClient(node.url());
     }
 
-    private NodeClient.Answer switches(final String parameters) throws Exception {
+    private NodeClient.Response switches(final String parameters) throws Exception {
         return client.post("/devnet/faults?" + parameters, new byte[0]);
     }
 
@@ -299,9 +299,9 @@ class DecoinDevnetTest {
     }
 
     private String postedId(final ObjectNode body) throws Exception {
-        final var answer = client.post(body);
-        assertThat(answer.status()).isEqualTo(200);
-        return answer.json().path("data").path("transaction_id").asText();
+        final var response = client.post(body);
+        assertThat(response.status()).isEqualTo(200);
+        return response.json().path("data").path("transaction_id").asText();
     }
 
     private void awaitConfirmed(final String id) {

@@ -21,15 +21,15 @@ final class NodeClient {
         this.url = url;
     }
 
-    Answer get(final String path) throws IOException, InterruptedException {
+    Response get(final String path) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(URI.create(url + path)).GET());
     }
 
-    Answer post(final JsonNode body) throws IOException, InterruptedException {
+    Response post(final JsonNode body) throws IOException, InterruptedException {
         return post("/transaction", body.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8));
     }
 
-    Answer post(final String path, final byte[] body) throws IOException, InterruptedException {
+    Response post(final String path, final byte[] body) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(URI.create(url + path))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body)));
@@ -44,10 +44,10 @@ final class NodeClient {
         return get("/transaction/" + id).json().path("status").asText();
     }
 
-    private Answer send(final HttpRequest.Builder request) throws IOException, InterruptedException {
+    private Response send(final HttpRequest.Builder request) throws IOException, InterruptedException {
         final var response = http.send(request.timeout(Duration.ofSeconds(30)).build(), BodyHandlers.ofString());
-        return new Answer(response.statusCode(), MAPPER.readTree(response.body()));
+        return new Response(response.statusCode(), MAPPER.readTree(response.body()));
     }
 
-    record Answer(int status, JsonNode json) {}
+    record Response(int status, JsonNode json) {}
 }

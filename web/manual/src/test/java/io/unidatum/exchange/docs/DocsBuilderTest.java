@@ -99,7 +99,8 @@ class DocsBuilderTest {
 
     @Test
     void shouldListEveryPageByReaderForPeopleAndForPrograms() {
-        assertThat(text("index.md")).containsSubsequence("## Traders", "## Developers", "(reference.md)", "## Operators");
+        assertThat(text("index.md"))
+                .containsSubsequence("## Traders", "## Developers", "(reference.md)", "## Operators");
         files.keySet().stream()
                 .filter(name -> name.endsWith(".md") && !name.equals("index.md"))
                 .forEach(name -> assertThat(text("llms.txt")).contains("](/docs/" + name + ")"));

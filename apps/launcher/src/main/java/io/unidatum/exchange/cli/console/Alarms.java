@@ -40,7 +40,7 @@ final class Alarms {
 
     Report evaluate(final StatusSample status) {
         if (prometheus != null) {
-            final Health.Answer response = Health.get(prometheus + "/api/v1/alerts");
+            final Health.Response response = Health.get(prometheus + "/api/v1/alerts");
             if (response.ok()) {
                 return new Report(fromPrometheus(response.body()), "Prometheus");
             }

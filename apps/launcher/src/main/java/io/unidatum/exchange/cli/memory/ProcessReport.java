@@ -22,7 +22,7 @@ public record ProcessReport(String name, String endpoint, NodeHealth health, Hea
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     public static ProcessReport fetch(final String name, final String endpoint) {
-        final Health.Answer response = Health.of(endpoint);
+        final Health.Response response = Health.of(endpoint);
         return new ProcessReport(
                 name, endpoint, response.node(), response.summary().heap());
     }

@@ -23,7 +23,7 @@ public final class Health {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
     private static final BoundedHttpClient HTTP = client();
-    private static final Answer NO_RESPONSE = new Answer(0, MissingNode.getInstance());
+    private static final Response NO_RESPONSE = new Response(0, MissingNode.getInstance());
 
     private Health() {}
 
@@ -33,7 +33,7 @@ public final class Health {
      * @param code the HTTP status, or 0 if there was no valid response.
      * @param body the JSON body, or a missing node if there was none.
      */
-    public record Answer(int code, JsonNode body) {
+    public record Response(int code, JsonNode body) {
         /** Returns whether the status is 200 OK. */
         public boolean ok() {
             return code == HttpURLConnection.HTTP_OK;
@@ -71,12 +71,12 @@ public final class Health {
     }
 
     /** Fetches {@code /health} from a host:port, without retrying. */
-    public static Answer of(final String endpoint) {
+    public static Response of(final String endpoint) {
         return get("http://" + endpoint + "/health");
     }
 
     /** As {@link #of}, but without blocking. The result never completes exceptionally. */
-    public static CompletableFuture<Answer> ofAsync(final String endpoint) {
+    public static CompletableFuture<Response> ofAsync(final String endpoint) {
         try {
             return HTTP.sendAsync(Requests.to("http://" + endpoint + "/health").build())
                     .thenApply(Health::parse)
@@ -87,7 +87,7 @@ public final class Health {
     }
 
     /** Fetches JSON from a URL, without retrying. */
-    public static Answer get(final String url) {
+    public static Response get(final String url) {
         try {
             return parse(HTTP.send(Requests.to(url).build()));
         } catch (final IOException ex) {
@@ -106,9 +106,9 @@ public final class Health {
         }
     }
 
-    private static Answer parse(final HttpResponse<String> response) {
+    private static Response parse(final HttpResponse<String> response) {
         try {
-            return new Answer(response.statusCode(), MAPPER.readTree(response.body()));
+            return new Response(response.statusCode(), MAPPER.readTree(response.body()));
         } catch (final IOException ex) {
             return NO_RESPONSE;
         }

@@ -77,7 +77,7 @@ public final class HealthCommand extends DataCommand implements UsesRunningSetti
                     case ProcessNames.ACCOUNTS -> host + ":" + accounts.get().port;
                     default -> throw new UserError(process + " must be gateway, node, market-data, ledger or accounts");
                 };
-        final Health.Answer response = Health.of(endpoint);
+        final Health.Response response = Health.of(endpoint);
         if (response.code() == 0) {
             throw new UserError("http://" + endpoint + "/health does not answer");
         }

@@ -77,7 +77,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
         if (!living.containsKey(PidFile.LAUNCHER)) {
             out.println("The launcher has died; 'run' or 'down' stops what it left:");
         }
-        final Health.Answer health =
+        final Health.Response health =
                 Health.get("http://" + network.connectHost() + ":" + tls.healthPort(gateway) + "/health");
         out.printf(LINE, "PROCESS", "PID", "STATUS", "");
         final List<String> problems = new ArrayList<>();
@@ -133,10 +133,10 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
 
     /** Prints the status line of a process and returns its health. */
     private HealthSummary describe(
-            final PrintWriter out, final String name, final String pid, final Health.Answer health) {
+            final PrintWriter out, final String name, final String pid, final Health.Response health) {
         if (name.startsWith("node-")) {
             final MemberEndpoints member = cluster.members().get(Integer.parseInt(name.substring("node-".length())));
-            final Health.Answer node = Health.of(member.status());
+            final Health.Response node = Health.of(member.status());
             out.printf(LINE, name, pid, status(node), StatusLines.ofNode(node));
             return node.summary();
         }
@@ -151,7 +151,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
     }
 
     /** Returns a component's health. Exchange processes are queried directly; the first gateway reports the others. */
-    private HealthSummary component(final String name, final Health.Answer health) {
+    private HealthSummary component(final String name, final Health.Response health) {
         final int dash = name.lastIndexOf('-');
         final boolean isCopy = dash > 0 && name.substring(dash + 1).matches("[0-9]+");
         final int copy = isCopy ? Integer.parseInt(name.substring(dash + 1)) : 0;
@@ -177,7 +177,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
     }
 
     /** Summarises one component of a gateway's health. */
-    private static HealthSummary reportedBy(final Health.Answer health, final String component) {
+    private static HealthSummary reportedBy(final Health.Response health, final String component) {
         final HeapHealth heap =
                 component.equals(ProcessNames.GATEWAY) ? health.summary().heap() : null;
         return health.components()
@@ -186,7 +186,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
                 .orElse(HealthSummary.NONE);
     }
 
-    private static String status(final Health.Answer response) {
+    private static String status(final Health.Response response) {
         final String status = response.summary().status();
         return status.isEmpty() ? "DOWN" : status;
     }

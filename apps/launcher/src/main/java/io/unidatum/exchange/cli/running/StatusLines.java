@@ -19,7 +19,7 @@ final class StatusLines {
 
     private final List<Line> lines = new ArrayList<>();
 
-    private record Line(String name, String endpoint, Health.Answer response) {
+    private record Line(String name, String endpoint, Health.Response response) {
         boolean isNode() {
             return name.startsWith("node-");
         }
@@ -44,7 +44,7 @@ final class StatusLines {
     boolean print(final PrintWriter out) {
         out.printf(LINE, "PROCESS", "ADDRESS", "STATUS", "");
         for (final Line line : lines) {
-            final Health.Answer response = line.response();
+            final Health.Response response = line.response();
             final String status = response.summary().status();
             out.printf(
                     LINE,
@@ -67,7 +67,7 @@ final class StatusLines {
     }
 
     /** Summarises a node's health, including the build and encoding version that a rolling upgrade depends on. */
-    static String ofNode(final Health.Answer response) {
+    static String ofNode(final Health.Response response) {
         if (response.code() == 0) {
             return "does not answer";
         }

@@ -113,7 +113,7 @@ class AlarmsTest {
                 TimeUnit.SECONDS.toNanos(seconds),
                 List.of(new StatusSample.Facts(
                         new MonitoredProcess("node-0", MonitoredProcess.Kind.NODE, "127.0.0.1:1"),
-                        new Health.Answer(code, JsonNodeFactory.instance.objectNode()),
+                        new Health.Response(code, JsonNodeFactory.instance.objectNode()),
                         new MetricsPage(metrics))));
     }
 }

@@ -25,7 +25,7 @@ record Overload(
         BulkSender gateway,
         Results results) {
     private static final long EXCESS = 100;
-    private static final Duration LONGEST_VALIDITY = Duration.ofSeconds(29);
+    private static final Duration MAX_VALIDITY = Duration.ofSeconds(29);
 
     /**
      * Exceeds each limit in turn. The exchange checks a new order against the limits on orders, positions and balances,
@@ -103,7 +103,7 @@ record Overload(
         final Map<RejectReason, Long> outcomes = gateway.flood(
                 limits.requests() + EXCESS,
                 (command, i) -> population.bid(command, i).price(1),
-                LONGEST_VALIDITY);
+                MAX_VALIDITY);
         results.check(
                 "the limit on requests holds",
                 outcomes.getOrDefault(RejectReason.OVERLOADED, 0L) >= EXCESS

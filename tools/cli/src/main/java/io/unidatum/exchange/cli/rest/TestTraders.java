@@ -85,7 +85,9 @@ public final class TestTraders {
             final RestResponse response = future.join();
             if (response.isOk()) {
                 cancelled++;
-            } else if (response.status() < RestResponse.TOO_MANY && response.status() != 404 && response.status() != 409) {
+            } else if (response.status() < RestResponse.TOO_MANY
+                    && response.status() != 404
+                    && response.status() != 409) {
                 throw new UserError("an order left resting cannot be cancelled: " + response.error());
             }
         }

@@ -181,15 +181,15 @@ final class StartSequence {
     private void awaitHealthy() throws InterruptedException {
         final long healthyByNs = System.nanoTime() + HEALTHY_TIMEOUT_NS;
         while (true) {
-            final Health.Answer answer = Health.of(exchange.gatewayStatus(0));
-            if (answer.summary().status().equals("healthy")) {
+            final Health.Response response = Health.of(exchange.gatewayStatus(0));
+            if (response.summary().status().equals("healthy")) {
                 return;
             }
-            if (answer.ok() && System.nanoTime() > healthyByNs) {
-                console.line("Warning: the exchange runs, but " + unhealthy(answer));
+            if (response.ok() && System.nanoTime() > healthyByNs) {
+                console.line("Warning: the exchange runs, but " + unhealthy(response));
                 return;
             }
-            pause("the exchange has not become healthy in time: " + unhealthy(answer));
+            pause("the exchange has not become healthy in time: " + unhealthy(response));
         }
     }
 
@@ -205,7 +205,7 @@ final class StartSequence {
         CapacityWarnings.of(ProcessReport.ofNodes(exchange.members()), readers).forEach(console::line);
     }
 
-    private static String unhealthy(final Health.Answer health) {
+    private static String unhealthy(final Health.Response health) {
         final List<String> names = new ArrayList<>();
         health.components().ifPresent(components -> {
             for (final String name : GatewayHealth.Components.NAMES) {

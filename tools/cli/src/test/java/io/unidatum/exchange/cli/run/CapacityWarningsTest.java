@@ -49,7 +49,7 @@ class CapacityWarningsTest {
     }
 
     private static ProcessReport report(final String name, final JsonNode body) {
-        final Health.Answer response = new Health.Answer(body.isMissingNode() ? 0 : 200, body);
+        final Health.Response response = new Health.Response(body.isMissingNode() ? 0 : 200, body);
         return new ProcessReport(
                 name, "host:1", response.node(), response.summary().heap());
     }

@@ -27,7 +27,7 @@ class SettingsTest {
     @TempDir
     private Path folder;
 
-    private record Answer(int exit, String out, String err) {}
+    private record Result(int exit, String out, String err) {}
 
     @Test
     void shouldPreferTheCommandLineToTheEnvironmentAndThatToTheFile() throws Exception {
@@ -63,7 +63,7 @@ class SettingsTest {
     @Test
     void shouldNameTheSettingItsOriginAndWhatIsAllowed() throws Exception {
         assertThat(execute(Map.of("REST_PORT", "abc"), "run"))
-                .isEqualTo(new Answer(
+                .isEqualTo(new Result(
                         2, "", "exchange: REST_PORT=abc in the environment must be a port from 1 to 65535\n"));
         assertThat(execute(Map.of(), "gateway", "--ws-port", "65536").err())
                 .isEqualTo("exchange: WS_PORT=65536 on the command line must be a port from 1 to 65535\n");
@@ -99,7 +99,7 @@ class SettingsTest {
 
     @Test
     void shouldRefuseSecretsOnTheCommandLineWithoutPrintingThem() {
-        final Answer answer = execute(Map.of(), "gateway", "--postgres-password=geheim");
+        final Result answer = execute(Map.of(), "gateway", "--postgres-password=geheim");
 
         assertThat(answer.exit()).isEqualTo(2);
         assertThat(answer.err())
@@ -117,7 +117,7 @@ class SettingsTest {
         environment.put("REDIS_PASSWORD", "geheim-2");
         environment.put("API_MASTER_SECRET", "geheim-3-of-sufficient-length");
 
-        final Answer config = execute(environment, "config");
+        final Result config = execute(environment, "config");
 
         assertThat(config.out()).contains("POSTGRES_PASSWORD").doesNotContain("geheim");
         for (final String command : List.of("run", "gateway", "ledger", "shell-db", "shell-redis")) {
@@ -143,7 +143,7 @@ class SettingsTest {
     @Test
     void shouldSayWhichFileIsMissingOrMalformed() throws Exception {
         assertThat(execute(Map.of("EXCHANGE_ENV_FILE", "/nowhere/settings"), "config"))
-                .isEqualTo(new Answer(2, "", "EXCHANGE_ENV_FILE=/nowhere/settings: there is no such file"));
+                .isEqualTo(new Result(2, "", "EXCHANGE_ENV_FILE=/nowhere/settings: there is no such file"));
         final Path file = Files.writeString(folder.resolve("settings"), "this is no setting\n");
         assertThatThrownBy(() -> SettingSource.load(Map.of("EXCHANGE_ENV_FILE", file.toString())))
                 .isInstanceOf(UserError.class)
@@ -183,7 +183,7 @@ class SettingsTest {
 
     @Test
     void shouldLetADefaultFollowTheSettingThatItDependsOn() {
-        final Answer config = execute(Map.of("CLUSTER_HEARTBEAT_TIMEOUT_MS", "5000"), "config");
+        final Result config = execute(Map.of("CLUSTER_HEARTBEAT_TIMEOUT_MS", "5000"), "config");
 
         assertThat(config.out()).containsPattern("CLUSTER_STARTUP_CANVASS_MS +10000 +default");
         assertThat(config.err()).isEmpty();
@@ -232,7 +232,7 @@ class SettingsTest {
         final Map<String, String> environment =
                 Map.of("DATA_DIR", folder.toString(), "CLUSTER_HEARTBEAT_TIMEOUT_MS", "5000", "MAIL_SERVER", "nowhere");
 
-        final Answer answer = execute(environment, "run");
+        final Result answer = execute(environment, "run");
 
         assertThat(answer.exit()).isEqualTo(1);
         assertThat(answer.err()).startsWith("exchange: MAIL_SERVER must be smtp://");
@@ -297,12 +297,12 @@ class SettingsTest {
                 .hasContent(table.example());
     }
 
-    private static Answer execute(final Map<String, String> environment, final String... args) {
+    private static Result execute(final Map<String, String> environment, final String... args) {
         final SettingSource source;
         try {
             source = SettingSource.load(environment);
         } catch (final UserError ex) {
-            return new Answer(2, "", ex.getMessage());
+            return new Result(2, "", ex.getMessage());
         }
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
@@ -310,6 +310,6 @@ class SettingsTest {
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true));
         final int exit = commandLine.execute(args);
-        return new Answer(exit, out.toString(), err.toString());
+        return new Result(exit, out.toString(), err.toString());
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the judge accepts correct runs, however their requests overlap. */
 class CorrectRunTest {
     private static final long MAX_STEPS = 10_000_000;
-    private static final Duration AT_MOST = Duration.ofSeconds(30);
+    private static final Duration MAX_DURATION = Duration.ofSeconds(30);
 
     @Test
     void shouldFindNothingWrong() {
@@ -33,7 +33,7 @@ class CorrectRunTest {
     private static void check(final RandomRun run) {
         final Witness witness = Witness.verify(run.operations(), run.journal());
         assertThat(witness.violations()).isEmpty();
-        assertThat(AccountSearch.run(run.operations(), run.journal(), witness.effects(), MAX_STEPS, AT_MOST))
+        assertThat(AccountSearch.run(run.operations(), run.journal(), witness.effects(), MAX_STEPS, MAX_DURATION))
                 .allMatch(result -> result.finding().isLinearizable());
     }
 }

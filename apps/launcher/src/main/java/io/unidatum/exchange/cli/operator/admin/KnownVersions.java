@@ -37,9 +37,9 @@ final class KnownVersions {
     }
 
     /** Fetches a node's health, retrying until the timeout because a busy node may be slow to respond. */
-    private static Health.Answer fetchHealth(final MemberEndpoints member) {
+    private static Health.Response fetchHealth(final MemberEndpoints member) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        Health.Answer health = Health.of(member.status());
+        Health.Response health = Health.of(member.status());
         while (health.code() == 0 && System.nanoTime() - deadlineNs < 0) {
             LockSupport.parkNanos(PARK_NS);
             health = Health.of(member.status());

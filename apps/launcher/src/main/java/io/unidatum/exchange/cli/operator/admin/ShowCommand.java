@@ -131,7 +131,7 @@ final class ShowCommand extends ListingCommand {
     private void members(final PrintWriter out) {
         final Table table = new Table(out, "MEMBER -7, ADDRESS -22, ROLE -9, TERM 6, SEQUENCE 12, CHAIN HASH");
         for (final MemberEndpoints member : cluster.members()) {
-            final Health.Answer response = Health.of(member.status());
+            final Health.Response response = Health.of(member.status());
             final NodeHealth node = response.node();
             table.row(
                     member.memberId(),

@@ -27,7 +27,7 @@ final class SnapshotPauses {
         before = new long[members.size()];
         for (int i = 0; i < before.length; i++) {
             // Wait for any snapshot in progress, so that it is not mistaken for the one about to be requested.
-            final Health.Answer health = await(i, answer -> !isWriting(answer));
+            final Health.Response health = await(i, response -> !isWriting(response));
             if (health.node().disk().lacksSnapshotRoom()) {
                 throw new UserError("no snapshot can be taken: the disk of node "
                         + members.get(i).memberId() + " has no room for it. Make room there first");
@@ -49,7 +49,7 @@ final class SnapshotPauses {
     void print(final PrintWriter out) {
         boolean isMissing = false;
         for (int i = 0; i < before.length; i++) {
-            final Health.Answer health = awaitSnapshot(i);
+            final Health.Response health = awaitSnapshot(i);
             out.println("  node " + members.get(i).memberId() + ": " + text(health, before[i]));
             out.flush();
             isMissing |= health.code() != 0 && count(health) <= before[i];
@@ -63,7 +63,7 @@ final class SnapshotPauses {
     List<NodeHealth> completed() {
         final List<NodeHealth> nodes = new ArrayList<>();
         for (int i = 0; i < before.length; i++) {
-            final Health.Answer health = awaitSnapshot(i);
+            final Health.Response health = awaitSnapshot(i);
             if (count(health) > Math.max(0, before[i])) {
                 nodes.add(health.node());
             }
@@ -71,16 +71,16 @@ final class SnapshotPauses {
         return nodes;
     }
 
-    private Health.Answer awaitSnapshot(final int index) {
+    private Health.Response awaitSnapshot(final int index) {
         return await(index, health -> count(health) > before[index]);
     }
 
     /** Returns a node's health once it meets the condition, or its last response after a timeout. */
-    private Health.Answer await(final int index, final Predicate<Health.Answer> condition) {
+    private Health.Response await(final int index, final Predicate<Health.Response> condition) {
         final long beginNs = System.nanoTime();
         long respondedNs = beginNs;
         while (true) {
-            final Health.Answer health = Health.of(members.get(index).status());
+            final Health.Response health = Health.of(members.get(index).status());
             final long nowNs = System.nanoTime();
             respondedNs = health.code() == 0 ? respondedNs : nowNs;
             final boolean isLate = health.code() == 0
@@ -93,11 +93,11 @@ final class SnapshotPauses {
         }
     }
 
-    private static boolean isWriting(final Health.Answer health) {
+    private static boolean isWriting(final Health.Response health) {
         return health.node().snapshot().snapshotInProgress();
     }
 
-    private static String text(final Health.Answer health, final long before) {
+    private static String text(final Health.Response health, final long before) {
         if (health.code() == 0) {
             return "does not answer";
         }
@@ -106,7 +106,7 @@ final class SnapshotPauses {
                 : "no snapshot yet: check its log";
     }
 
-    private static long count(final Health.Answer health) {
+    private static long count(final Health.Response health) {
         return Objects.requireNonNullElse(health.node().snapshot().snapshots(), -1L);
     }
 }

@@ -26,7 +26,7 @@ public record StatusSample(long timeNs, List<Facts> facts) {
      * @param health its health, with status code 0 if it did not respond.
      * @param metrics its metrics, which are empty if it did not respond.
      */
-    public record Facts(MonitoredProcess watched, Health.Answer health, MetricsPage metrics) {
+    public record Facts(MonitoredProcess watched, Health.Response health, MetricsPage metrics) {
         /** Returns the last journal sequence that the process has seen, or NaN if it reports none. */
         public double sequence() {
             return metrics.sum("exchange_" + watched.kind().prefix() + "_sequence");

@@ -28,7 +28,7 @@ record SettlementVerdict(int code, List<String> lines) {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
 
-    static SettlementVerdict of(final TradeProof proof, final Function<String, Health.Answer> node) {
+    static SettlementVerdict of(final TradeProof proof, final Function<String, Health.Response> node) {
         final List<String> lines = new ArrayList<>();
         if (proof.batchId() == null) {
             lines.add("not settled yet: no batch covers the trade");
@@ -61,7 +61,7 @@ record SettlementVerdict(int code, List<String> lines) {
     private static int check(
             final TradeProof proof,
             final TradeProof.ProvenTransfer transfer,
-            final Health.Answer response,
+            final Health.Response response,
             final List<String> lines) {
         final String id = transfer.transactionId();
         if (response.code() == NOT_FOUND && "prepared".equals(transfer.state())) {

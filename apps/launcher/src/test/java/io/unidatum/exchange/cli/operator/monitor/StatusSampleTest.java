@@ -54,7 +54,7 @@ class StatusSampleTest {
     private static StatusSample.Facts facts(final String name, final MonitoredProcess.Kind kind, final String metrics) {
         return new StatusSample.Facts(
                 new MonitoredProcess(name, kind, ""),
-                new Health.Answer(0, JsonNodeFactory.instance.objectNode()),
+                new Health.Response(0, JsonNodeFactory.instance.objectNode()),
                 new MetricsPage(metrics));
     }
 }

@@ -57,7 +57,7 @@ class SettlementVerdictTest {
                 .isEqualTo(1);
         assertThat(SettlementVerdict.of(
                                 proof("7", ROOT, LEAF, 1L, PATH),
-                                path -> new Health.Answer(404, JsonNodeFactory.instance.objectNode()))
+                                path -> new Health.Response(404, JsonNodeFactory.instance.objectNode()))
                         .code())
                 .isEqualTo(1);
     }
@@ -66,7 +66,7 @@ class SettlementVerdictTest {
     void shouldSayWhenTheNodeDoesNotAnswer() {
         assertThat(SettlementVerdict.of(
                                 proof("7", ROOT, LEAF, 1L, PATH),
-                                path -> new Health.Answer(0, JsonNodeFactory.instance.objectNode()))
+                                path -> new Health.Response(0, JsonNodeFactory.instance.objectNode()))
                         .code())
                 .isEqualTo(SettlementVerdict.UNREACHABLE);
     }
@@ -96,7 +96,7 @@ class SettlementVerdictTest {
                 .put("status", status)
                 .put("block_height", 9);
         transaction.putObject("metadata").put("batch", 4).put("root", rootOnChain);
-        return SettlementVerdict.of(proof, path -> new Health.Answer(200, transaction))
+        return SettlementVerdict.of(proof, path -> new Health.Response(200, transaction))
                 .code();
     }
 }
