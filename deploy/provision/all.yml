@@ -3,7 +3,7 @@
 - import_playbook: hosts.yml
 
 - name: Look at the hosts
-  hosts: members:senders
+  hosts: members:vaults:gates:senders
   max_fail_percentage: 0
   tasks:
     - import_tasks: tasks/survey.yml
@@ -13,13 +13,21 @@
   tasks:
     - import_tasks: tasks/secrets.yml
 
+- name: Prepare the machines of the vault and the gate
+  hosts: vaults:gates
+  max_fail_percentage: 0
+  tasks:
+    - import_tasks: tasks/own-host.yml
+
 - name: Set up firewall, PostgreSQL and Redis, and start the nodes that are down
   hosts: members
   max_fail_percentage: 0
   tasks:
     - import_tasks: tasks/system.yml
     - import_tasks: tasks/postgres.yml
+      when: not degraded
     - import_tasks: tasks/redis.yml
+      when: not degraded
     - when: not serves
       block:
         - import_tasks: tasks/package.yml
@@ -37,6 +45,20 @@
       register: given
       changed_when: given.stdout != ''
 
+- name: Start the vault
+  hosts: vaults
+  max_fail_percentage: 0
+  tasks:
+    - import_tasks: tasks/settings.yml
+    - import_tasks: tasks/processes.yml
+
+- name: Start the gate to the DeCoin node
+  hosts: gates:localhost
+  max_fail_percentage: 0
+  tasks:
+    - import_tasks: tasks/gate.yml
+      when: address in gate_hosts
+
 - name: Plan the renewal
   hosts: members
   max_fail_percentage: 0
@@ -50,18 +72,27 @@
         key: "{{ 'started' if not serves else 'ailing' if gateway.status != 200
           else 'leader' if standing.json.role | default('') == 'LEADER' else 'followers' }}"
       changed_when: false
+    # An added adapter would migrate the tables while an adapter of the previous build is still writing to them.
+    - when: serves and 'ledger' in processes
+      block:
+        - name: Ask whether a ledger adapter is running
+          command: systemctl is-active exchange@ledger
+          register: adapter
+          changed_when: false
+          failed_when: false
+        - name: Renew running adapters before adding others
+          group_by: {key: "{{ 'running_ledgers' if adapter.rc == 0 else 'added_ledgers' }}"}
+          changed_when: false
 
-- name: Renew the ledger first, since new gateways need the tables that it migrates
-  hosts: ailing:followers:leader
+- name: Renew the ledger adapters first, since new gateways need the tables that they migrate
+  hosts: running_ledgers:added_ledgers
   serial: 1
   max_fail_percentage: 0
   tasks:
-    - when: "'ledger' in processes"
-      block:
-        - import_tasks: tasks/package.yml
-        - import_tasks: tasks/settings.yml
-        - import_tasks: tasks/processes.yml
-          vars: {renewed: [ledger]}
+    - import_tasks: tasks/package.yml
+    - import_tasks: tasks/settings.yml
+    - import_tasks: tasks/processes.yml
+      vars: {renewed: [ledger]}
 
 - name: Start the other processes of hosts that were down
   hosts: started
@@ -74,16 +105,21 @@
   serial: 1
   max_fail_percentage: 0
   tasks:
-    - import_tasks: tasks/package.yml
-    - import_tasks: tasks/settings.yml
-    - name: Wait until the other nodes can carry on alone
-      uri: {url: "http://{{ item }}:{{ node_ports[nodes.index(item)] }}/health", use_proxy: false}
-      loop: "{{ nodes | reject('eq', address) }}"
-      register: other
-      until: other.status == 200
-      retries: "{{ tries }}"
-      delay: 3
-    - import_tasks: tasks/node.yml
+    - when: "'ledger' not in processes"
+      block:
+        - import_tasks: tasks/package.yml
+        - import_tasks: tasks/settings.yml
+    # Restarting one of two nodes would stop trading. The restart stays due until the third host is back.
+    - when: not degraded
+      block:
+        - name: Wait until the other nodes can carry on alone
+          uri: {url: "http://{{ item }}:{{ node_ports[nodes.index(item)] }}/health", use_proxy: false}
+          loop: "{{ nodes | reject('eq', address) }}"
+          register: other
+          until: other.status == 200
+          retries: "{{ tries }}"
+          delay: 3
+        - import_tasks: tasks/node.yml
     - import_tasks: tasks/processes.yml
 
 - name: Open the exchange to the world
@@ -113,7 +149,9 @@
     - name: Wait until the exchange is healthy
       command: "{{ folder }}/exchange status"
       register: status
-      until: "'The exchange is healthy' in status.stdout"
+      # A lost host keeps it from being healthy; each remaining process has been checked above.
+      until: "'The exchange is healthy' in status.stdout or degraded and ' leader, ' in status.stdout"
+      failed_when: status.rc != 0 and not (degraded and ' leader, ' in status.stdout)
       retries: "{{ tries | int // 3 }}"
       delay: 9
       changed_when: false
@@ -126,3 +164,12 @@
           Customers: https://{{ public_name }}
           Operators: {{ folder }}/exchange admin --help
           Keep a copy of {{ secrets }} offline: ledger/custody.seed in it is the exchange's DEC.
+          {% if vault_host %}
+          Also keep /var/lib/exchange/secrets/vault.seed of {{ vault_host }} offline: there is no other copy.
+          {% endif %}
+          {% if lost_hosts %}
+          WARNING: left out as lost: {{ lost_hosts | join(', ') }}.
+          {% endif %}
+          {% if degraded %}
+          Changes to the nodes, PostgreSQL and Redis take effect once all three hosts are back.
+          {% endif %}

@@ -9,6 +9,11 @@ public_name: exchange.example.com
 # With an address here, you accept Let's Encrypt's terms, and it issues and renews the name's certificate.
 #acme_email: operators@example.com
 
+# Bitcoin and EVM chains, as in docs/operators/networks.md. The vault's machine supplies their keys.
+#vault_host: 10.77.0.4
+#networks:
+#  - {name: ethereum, chain_id: 1, nodes: ["http://10.77.0.12:8545"], assets: [{asset: ETH, asset_id: 4, minimum: "0.001"}]}
+
 # Settings of docs/configuration.md, for all processes.
 settings:
   # Before you add this to an existing exchange, read "Migrating a file" there.

@@ -18,15 +18,28 @@
           holds: "{{ public_name | default('') | string is match('^[A-Za-z0-9][A-Za-z0-9.-]*$') }}"
         - rule: settings must have DECOIN_NODE_URL, the address of your DeCoin node or none
           holds: "{{ settings is mapping and 'DECOIN_NODE_URL' in settings }}"
-        - rule: placement must list hosts of nodes for market-data and accounts, and one for ledger
-          holds: "{{ placement.keys() | sort == ['accounts', 'ledger', 'market-data'] and placement.ledger | length == 1
+        - rule: placement must list hosts of nodes for ledger, market-data and accounts
+          holds: "{{ placement.keys() | sort == ['accounts', 'ledger', 'market-data'] and placement.ledger | length > 0
             and placement['market-data'] | length > 0
             and placement.values() | flatten | difference(nodes | default([])) == [] }}"
+        - rule: networks must be a list, and have an entry if vault_host is set
+          holds: "{{ networks | reject('mapping') | list == [] and (networks != [] or not vault_host) }}"
+        - rule: vault_host must be the IPv4 address of a machine that does nothing else
+          holds: "{{ vault_hosts | select('match', ipv4) | difference(machines + webhook_senders) == vault_hosts }}"
+        - rule: decoin_gate_host must be the IPv4 address of the operator's machine or the DeCoin node's
+          holds: "{{ decoin_gate_host | default('') | string is match(ipv4)
+            and decoin_gate_host not in machines[:3] + vault_hosts + webhook_senders }}"
+    - name: Check the lost hosts
+      assert:
+        that: lost_hosts | difference(remote_hosts) == [] and lost_hosts | intersect(nodes) | length < 2
+        fail_msg: "{{ folder }}/exchange.yml: lost_hosts must list machines of this exchange, and at most one of nodes"
+        quiet: true
     - name: Name the hosts
       add_host:
         name: "{{ item }}"
-        groups: "{{ 'members' if item in nodes else 'senders' }}"
+        groups: "{{ 'members' if item in nodes else 'vaults' if item == vault_host
+          else 'senders' if item in webhook_senders else 'gates' }}"
         ansible_user: "{{ ssh_user }}"
         ansible_become: "{{ ssh_user != 'root' }}"
-      loop: "{{ nodes + webhook_senders }}"
+      loop: "{{ remote_hosts | reject('in', lost_hosts) }}"
       changed_when: false

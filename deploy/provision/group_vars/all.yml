@@ -2,15 +2,22 @@
 ssh_user: root
 settings: {}
 process_settings: {}
-# Each host has a node, a gateway and a load balancer; the other processes run here.
+# Each host has a node, a gateway and a load balancer; the other processes run here, twice each.
 placement:
-  ledger: ["{{ nodes[1] }}"]
-  accounts: ["{{ nodes[1] }}"]
+  ledger: ["{{ nodes[1] }}", "{{ nodes[2] }}"]
+  accounts: ["{{ nodes[0] }}", "{{ nodes[1] }}"]
   market-data: ["{{ nodes[0] }}", "{{ nodes[2] }}"]
-# More addresses for the firewall: of machines that may use SSH and administer, and of the vault or a second site.
+# Machines that are out of reach. A run leaves them out instead of stopping.
+lost_hosts: []
+# The ledger adapters send DEC through a single gate. On the DeCoin node's machine it adds no point of failure.
+decoin_gate_host: "{{ operator }}"
+# Bitcoin and EVM chains, as in NETWORKS_FILE, and a separate machine for the vault, which supplies their keys.
+networks: []
+vault_host: ""
+# More addresses for the firewall: of machines that may use SSH and administer, and of others such as a second site.
 other_operators: []
 other_hosts: []
-# Machines of their own that send webhooks. With one, gateways offer them.
+# Machines of their own that send webhooks. With one, gateways offer them; with two, either may be lost.
 webhook_senders: []
 postgres_settings: {}
 connections_per_address: 1000
@@ -29,10 +36,21 @@ deploy: "{{ playbook_dir | dirname }}"
 secrets: "{{ folder }}/secrets"
 tries: "{{ patience_s | int // 3 }}"
 servers: "{{ nodes[:2] }}"
+redis_servers: "{{ nodes[:2] }}"
+vault_hosts: "{{ [vault_host] if vault_host else [] }}"
+# Empty without DeCoin, or if the operator runs a gate separately.
+gate_hosts: "{{ [] if settings.DECOIN_NODE_URL | default('none') | lower == 'none'
+  or 'DECOIN_GATE_URL' in settings | combine(process_settings.ledger | default({})) else [decoin_gate_host] }}"
+remote_hosts: "{{ nodes + vault_hosts + gate_hosts | reject('eq', operator) | list + webhook_senders }}"
+degraded: "{{ nodes | intersect(lost_hosts) != [] }}"
 address: "{{ operator if inventory_hostname == 'localhost' else inventory_hostname }}"
-processes: "{{ ['backups'] if inventory_hostname == 'localhost'
-  else ['node'] + placement | dict2items | selectattr('value', 'contains', address) | map(attribute='key') | list + ['gateway'] }}"
-status_ports: {gateway: 9041, market-data: 9051, ledger: 9061, backups: 9071, accounts: 9081, webhooks: 9111}
+hosts_by_process: "{{ {'node': nodes} | combine(placement,
+  {'gateway': nodes, 'vault': vault_hosts, 'decoin-gate': gate_hosts, 'backups': [operator]}) }}"
+processes: "{{ hosts_by_process | dict2items | selectattr('value', 'contains', address) | map(attribute='key') | list }}"
+# The file may contain the passwords of blockchain nodes.
+reads_networks: "{{ networks != [] and address in placement.ledger + vault_hosts + [operator] }}"
+status_ports:
+  {gateway: 9041, market-data: 9051, ledger: 9061, backups: 9071, accounts: 9081, vault: 9091, webhooks: 9111, decoin-gate: 11082}
 node_ports: [9006, 9016, 9026]
 node_health: "http://{{ address }}:{{ node_ports[nodes.index(address)] }}/health"
 # The load balancers have the public ports; gateways listen on these instead.

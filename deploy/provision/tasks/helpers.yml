@@ -1,3 +1,12 @@
-- name: Install the helpers
-  copy: {src: "{{ item }}", dest: /usr/local/sbin/, mode: "755"}
-  loop: "{{ ['exchange-when-changed', 'exchange-preflight'] + (['exchange-postgres'] if address in servers else []) }}"
+- name: Install the installer of files
+  copy: {src: exchange-install-files, dest: /usr/local/sbin/, mode: "755"}
+
+- name: Install the other helpers
+  command:
+    cmd: exchange-install-files
+    stdin: |
+      {% for name in ['exchange-when-changed', 'exchange-preflight'] + (['exchange-postgres'] if address in servers else []) %}
+      root:root 755 :{{ lookup('file', name, rstrip=false) | b64encode }} /usr/local/sbin/{{ name }}
+      {% endfor %}
+  register: helpers
+  changed_when: helpers.stdout != ''

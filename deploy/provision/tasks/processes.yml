@@ -1,11 +1,12 @@
 - name: Stop the processes that have moved, start the others, and restart those that are outdated
   shell: |
     set -e
-    {% for process in placement | reject('in', processes) %}
+    {% for process in (placement | list + ['decoin-gate'] * gate_hosts | length) | reject('in', processes) %}
     if systemctl --quiet is-enabled exchange@{{ process }}; then systemctl disable --now exchange@{{ process }} 2>&1; fi
     {% endfor %}
     {% for process in renewed | default(processes) | reject('eq', 'node') %}
-    exchange-when-changed --restart exchange@{{ process }} {{ inputs }} /etc/exchange/{{ process }}.env
+    exchange-when-changed --restart exchange@{{ process }} {{ inputs }} /etc/exchange/{{ process }}.env \
+        {{ '/etc/exchange/networks.json' if reads_networks and process in ['ledger', 'vault'] else '' }}
     {% endfor %}
   register: restarted
   changed_when: restarted.stdout != ''

@@ -1,6 +1,6 @@
 - name: Configure Redis and its Sentinel
   template: {src: "{{ item }}.conf.j2", dest: "/etc/redis/exchange-{{ item }}.conf", group: redis, mode: "640"}
-  loop: "{{ ['sentinel'] + (['redis'] if address in servers else []) }}"
+  loop: "{{ ['sentinel'] + (['redis'] if address in redis_servers else []) }}"
   diff: false
 
 # They write what they learn into their own files, old passwords too, so a change starts from ours again.
@@ -8,11 +8,11 @@
   shell: |
     set -e
     id -nG redis | grep -qw ssl-cert || usermod --append --groups ssl-cert redis
-    master={{ servers[0] }}
+    master={{ redis_servers[0] }}
     for sentinel in {{ nodes | join(' ') }}; do
         known=$(timeout 3 redis-cli --tls --cacert /etc/ssl/certs/exchange-ca.pem -h $sentinel -p 26379 \
             sentinel get-master-addr-by-name exchange 2>/dev/null | head -n 1)
-        case $known in {{ servers | join(' | ') }}) master=$known; break ;; esac
+        case $known in {{ redis_servers | join(' | ') }}) master=$known; break ;; esac
     done
     cd /etc/redis
     tls="/etc/ssl/private/exchange.pem /etc/ssl/certs/exchange-ca.pem"

@@ -21,7 +21,9 @@
 
 - name: Make what is missing
   command: "{{ playbook_dir }}/files/make-secrets {{ secrets }} {{ public_name }} {{ nodes | join(' ') }}"
-  environment: {WEBHOOKS_GATEWAY_URL: "{{ 'https://' ~ public_name if webhook_senders else '' }}"}
+  environment:
+    WEBHOOKS_GATEWAY_URL: "{{ 'https://' ~ public_name if webhook_senders else '' }}"
+    VAULT_HOST: "{{ vault_host }}"
   register: made
   changed_when: made.stdout != ''
 

@@ -29,9 +29,12 @@
         SSH reaches {{ address }} from {{ client }}, which the firewall would lock out: add that address to
         other_operators
 
+- import_tasks: degraded.yml
+  when: degraded and address in nodes
+
 - name: Ask whether the node serves
   uri: {url: "{{ node_health }}", use_proxy: false}
-  when: owner.stdout != ''
+  when: address in nodes and owner.stdout != ''
   register: node
   # An election is no reason to take a node for down.
   until: node.status == 200
@@ -41,7 +44,7 @@
 
 - name: Ask whether the gateway serves
   uri: {url: "http://{{ address }}:{{ status_ports.gateway }}/health", use_proxy: false}
-  when: owner.stdout != ''
+  when: address in nodes and owner.stdout != ''
   register: gateway
   failed_when: false
 

@@ -6,8 +6,8 @@
 
 - name: Install the servers
   apt:
-    name: "{{ ['nftables', 'ssl-cert', 'haproxy', 'redis-sentinel']
-      + (['postgresql', 'redis-server'] if address in servers else []) + (['chrony'] if time_service.rc != 0 else []) }}"
+    name: "{{ ['nftables', 'ssl-cert', 'haproxy', 'redis-sentinel'] + (['redis-server'] if address in redis_servers else [])
+      + (['postgresql'] if address in servers else []) + (['chrony'] if time_service.rc != 0 else []) }}"
     install_recommends: false
     cache_valid_time: 86400
     lock_timeout: 300
@@ -31,10 +31,4 @@
       group: ssl-cert
       mode: "640"
 
-- name: Write the firewall's rules
-  template: {src: nftables.conf.j2, dest: /etc/nftables.conf, mode: "755", validate: nft --check --file %s}
-
-- name: Put them into effect
-  command: exchange-when-changed --reload nftables /etc/nftables.conf
-  register: firewall
-  changed_when: firewall.stdout != ''
+- import_tasks: firewall.yml

@@ -1,0 +1,18 @@
+# Prepares a machine that runs only the vault or the gate.
+- name: Update the package lists, and install the vault's firewall
+  apt: {name: "{{ ['nftables'] if address == vault_host else [] }}", cache_valid_time: 86400, lock_timeout: 300}
+
+- import_tasks: helpers.yml
+- import_tasks: package.yml
+
+- name: Mark the host as this exchange's
+  copy:
+    content: "{{ lookup('file', secrets ~ '/exchange.id') }} {{ nodes | join(',') }}\n"
+    dest: /var/lib/exchange.id
+    mode: "644"
+
+# The gate shares its machine with the DeCoin node, whose firewall is not ours to replace.
+- when: address == vault_host
+  block:
+    - import_tasks: firewall.yml
+    - import_tasks: vault-keys.yml
