@@ -3,7 +3,7 @@
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 # shellcheck disable=SC2034 # they use it
-package=$(ls "$here"/target/exchange_*_all.deb)
+package=$(echo "$here"/target/exchange_*_all.deb)
 
 step() { printf '%4d s  %s\n' "$SECONDS" "$*"; }
 
@@ -16,8 +16,8 @@ copy_system() {
 # What is done when it has ended.
 clean() { rm -rf "$folder"; }
 
-# Runs this script again, as "$0 inside FOLDER", in a mount, network and process namespace: all of it ends with the script.
-# Exits with 77 where that cannot be had.
+# Runs this script again, as "$0 inside FOLDER ARGUMENT...", in a mount, network and process namespace: all of it ends
+# with the script. Exits with 77 where that cannot be had.
 run_inside() {
     folder=$(mktemp -d)
     trap clean EXIT
@@ -25,7 +25,7 @@ run_inside() {
         echo "No file system can be laid over this one (that takes root): nothing was tried"
         exit 77
     fi
-    unshare --mount --mount-proc --net --pid --fork --kill-child "$0" inside "$folder"
+    unshare --mount --mount-proc --net --pid --fork --kill-child "$0" inside "$folder" "$@"
 }
 
 # order URL KEY SIDE CURL_OPTION...: buys or sells 4 DEC for 100 USD each. KEY is what 'exchange admin api-key' printed.

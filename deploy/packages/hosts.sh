@@ -15,9 +15,10 @@ run_with_hosts() {
         rm -rf "$folder"
         [ ! -d "$groups" ] || find "$groups" -depth -type d -exec rmdir {} +
     }
-    run_inside
+    run_inside "$@"
 }
 
+# The first process of each running host.
 declare -A first=()
 fail() {
     local host
@@ -41,21 +42,47 @@ wait_for() {
 
 # start HOST ADDRESS: switches a new host on.
 start() {
-    local host=$1 unshare
+    echo "$2" >"$folder/$1.address"
+    power_on "$1"
+    # Degraded is good enough: a unit of this machine's may not suit a namespace.
+    on "$1" systemctl is-system-running --wait >>"$folder/log" 2>&1 || true
+    [ ! -e "$package" ] || cp "$package" "$folder/$1/home/exchange_new_all.deb"
+}
+address_of() { cat "$folder/$1.address"; }
+# power_on HOST: boots a host from its disk, without waiting for its services.
+power_on() {
+    local host=$1 address unshare
+    address=$(address_of "$host")
     mkdir -p "$groups/$host"
     (
         echo "$BASHPID" >"$groups/$host/cgroup.procs"
         exec unshare --mount --net --pid --uts --ipc --cgroup --fork --kill-child "$here/boot-host" "$folder/$host"
     ) >"$folder/$host.boot" 2>&1 &
     unshare=$!
-    until first[$host]=$(pgrep --parent "$unshare"); do sleep 0.1; done
-    ip link add "$host" type veth peer name eth0 netns "${first[$host]}"
+    disown
+    wait_for 60 "$host does not start" pgrep --parent "$unshare"
+    first[$host]=$(pgrep --parent "$unshare" | tee "$folder/$host.pid")
+    ip link add "$host" type veth peer name eth0 address "$(printf '02:00:00:00:00:%02x' "${address##*.}")" netns "${first[$host]}"
     ip link set "$host" master lan up
-    nsenter --target "${first[$host]}" --net sh -c "ip address add $2/24 dev eth0; ip link set eth0 up"
+    nsenter --target "${first[$host]}" --net sh -c "ip address add $address/24 dev eth0; ip link set eth0 up"
     wait_for 60 "$host does not start" on "$host" test -S /run/systemd/private
-    # Degraded is good enough: a unit of this machine's may not suit a namespace.
-    on "$host" systemctl is-system-running --wait >>"$folder/log" 2>&1 || true
-    on "$host" sh -c 'cat >~/exchange_new_all.deb' <"$package"
+}
+# power_off HOST: the link goes first, so that no peer is told of a closed connection. Unlike a real power loss, this
+# keeps writes that were not flushed.
+power_off() {
+    ip link delete "$1"
+    kill -KILL "${first[$1]}"
+    unset "first[$1]"
+    rm "$folder/$1.pid"
+    wait_for 60 "$1 does not stop" grep --quiet 'populated 0' "$groups/$1/cgroup.events"
+    find "$groups/$1" -depth -type d -exec rmdir {} +
+}
+# Finds the hosts that an earlier script has started in this folder.
+find_hosts() {
+    local file
+    for file in "$folder"/*.pid; do
+        [ ! -e "$file" ] || first[$(basename "$file" .pid)]=$(cat "$file")
+    done
 }
 # on HOST COMMAND...: as root there.
 on() {
@@ -78,14 +105,15 @@ run() {
     cat "$folder/output" >>"$folder/log"
 }
 
-# Starts the network, and a DeCoin node at 10.77.0.9.
+# Starts the network. This script, and with it every customer, has the address 10.77.0.9.
 start_network() {
-    local exchange=$here/../../tools/cli/target/exchange/bin/exchange
     ip link set lo up
-    ip link add lan type bridge
+    # A bridge would otherwise take the address of one of its ports, and change it when that host is lost.
+    ip link add lan address 02:00:00:00:00:09 type bridge
     ip address add 10.77.0.9/24 dev lan
     ip link set lan up
-    # Customers come from this address, too.
+}
+start_decoin() {
     DATA_DIR=$folder/decoin BIND_HOST=10.77.0.9 DECOIN_DEVNET_RAISED_STAKE=true \
-        "$exchange" decoin-devnet >"$folder/decoin.log" 2>&1 &
+        "$here/../../tools/cli/target/exchange/bin/exchange" decoin-devnet >"$folder/decoin.log" 2>&1 &
 }
