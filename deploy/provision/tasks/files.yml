@@ -6,10 +6,18 @@
       {% if (secrets ~ '/gateway/api-master-old.secret') is not file %}
       rm --force --verbose /var/lib/exchange/secrets/api-master-old.secret
       {% endif %}
-      {% if address in nodes and processes | intersect(['ledger', 'accounts']) == [] %}
-      rm --force --verbose /var/lib/exchange/secrets/postgres.password
-      {% endif %}
+      {% for name in moved_secrets %}
+      rm --force --verbose /var/lib/exchange/secrets/{{ secret_names[name] | default(name) | quote }}
+      {% endfor %}
     stdin: "{{ lookup('template', 'files.j2') }}"
+  vars:
+    # Every file in a process's folder, including the secrets that an operator adds.
+    pattern: '{{ secrets }}/\1/*'
+    own_secrets: "{{ [secrets ~ '/ca.pem']
+      + query('fileglob', *(processes | map('replace', 'decoin-gate', 'gate') | map('regex_replace', '^(.+)$', pattern))) }}"
+    # A process that moves must not leave its secrets behind.
+    moved_secrets: "{{ query('fileglob', *(placement | map('regex_replace', '^(.+)$', pattern))) | map('basename')
+      | difference(own_secrets | map('basename')) if address in nodes else [] }}"
   no_log: true
   register: written
   changed_when: written.stdout != ''
