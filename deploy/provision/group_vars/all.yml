@@ -20,6 +20,10 @@ other_hosts: []
 # Machines of their own that send webhooks. With one, gateways offer them; with two, either may be lost.
 webhook_senders: []
 postgres_settings: {}
+# Three servers under Patroni (automatic), or two without it (manual). An existing pair migrates only if you ask.
+postgres_failover: "{{ 'manual' if 'patroni' not in postgres_roles and postgres_roles | reject('eq', 'empty') else 'automatic' }}"
+# Overrides of templates/patroni-cluster.yml.j2.
+patroni_settings: {}
 connections_per_address: 1000
 balancer_max_connections: 80000
 acme_email: ""
@@ -35,7 +39,6 @@ package: "{{ (query('fileglob', folder ~ '/exchange_*_all.deb')
 deploy: "{{ playbook_dir | dirname }}"
 secrets: "{{ folder }}/secrets"
 tries: "{{ patience_s | int // 3 }}"
-servers: "{{ nodes[:2] }}"
 redis_servers: "{{ nodes[:2] }}"
 vault_hosts: "{{ [vault_host] if vault_host else [] }}"
 # Empty without DeCoin, or if the operator runs a gate separately.
@@ -57,6 +60,30 @@ node_health: "http://{{ address }}:{{ node_ports[nodes.index(address)] }}/health
 gateway_ports: {"8000": 9041, "8765": 9042, "8100": 9043, "8200": 9044, "8201": 9045, "8202": 9046}
 acme_port: 8402
 self_signed: "{{ lookup('pipe', 'openssl x509 -noout -subject_hash -issuer_hash -in ' ~ secrets ~ '/tls.pem') | split | unique | length == 1 }}"
+
+# PostgreSQL, from the facts of tasks/postgres-survey.yml.
+postgres_roles: "{{ groups.members | map('extract', hostvars, ['postgres', 'role']) }}"
+uses_patroni: "{{ postgres_failover == 'automatic' }}"
+database_hosts: "{{ nodes if uses_patroni else nodes[:2] }}"
+# The server whose data the others copy, as long as Patroni does not decide that.
+postgres_origin: "{{ groups.members[postgres_roles.index('primary')] if 'primary' in postgres_roles else nodes[0] }}"
+postgres_configuration: /etc/postgresql/{{ postgres.version }}/main
+postgres_wal_keep_size: "{{ postgres_settings.wal_keep_size | default('16GB') }}"
+patroni_cluster: "{{ lookup('template', 'patroni-cluster.yml.j2') | from_yaml | combine(patroni_settings, recursive=true) }}"
+patronictl: patronictl -c /etc/patroni/config.yml
+
+# The second site, from settings and the facts of tasks/second-site-survey.yml.
+second_site_entries: "{{ (groups.members + groups.vaults | default([])) | map('extract', hostvars, 'second_site_found')
+  | flatten | unique }}"
+second_site_settings: "{{ second_site_entries | items2dict }}"
+second_site_file: "{{ folder }}/second-site-firewall.yml"
+second_site_saved: "{{ (lookup('file', second_site_file) | from_yaml or {}) if second_site_file is file else {} }}"
+endpoint_host: '([\w.-]+):\d+'
+second_site_nodes: "{{ (second_site_settings | combine(settings)).STANDBYS | default('', true) | regex_findall(endpoint_host) }}"
+second_site_hosts: "{{ (second_site_settings | combine(settings) | dict2items
+  | selectattr('key', 'in', ['WITNESS', 'STANDBYS', 'VAULT_STANDBY']) | map(attribute='value') | select | join(',')
+  | regex_findall(endpoint_host) + second_site_saved.hosts | default([])) | unique | sort }}"
+second_site_operators: "{{ second_site_saved.operators | default([]) }}"
 
 # Keys of exchange.yml that nothing reads, which are probably misspelt.
 key_pattern: '(?m)^([\w-]+) *:'

@@ -5,7 +5,7 @@
   command:
     cmd: exchange-install-files
     stdin: |
-      {% for name in ['exchange-when-changed', 'exchange-preflight'] + (['exchange-postgres'] if address in servers else []) %}
+      {% for name in ['exchange-when-changed', 'exchange-preflight'] %}
       root:root 755 :{{ lookup('file', name, rstrip=false) | b64encode }} /usr/local/sbin/{{ name }}
       {% endfor %}
   register: helpers

@@ -1,75 +1,30 @@
-# The primary is whichever server is one now: a failover has no other trace.
-- when: address in servers
-  vars:
-    primaries: "{{ servers | zip(servers | map('extract', hostvars, ['postgres', 'stdout']))
-      | selectattr('1', 'eq', 'primary') | map('first') }}"
-    standbys: "{{ servers | map('extract', hostvars, ['postgres', 'stdout']) | select('eq', 'standby') }}"
-    primary: "{{ (primaries + servers) | first }}"
-    configuration: "/etc/postgresql/{{ postgres_version.stdout }}/main"
+# Expects the facts of postgres-survey.yml and second-site-survey.yml.
+- when: address in database_hosts
   block:
-    - name: Ask what PostgreSQL is here
-      command: exchange-postgres role
-      register: postgres
-      changed_when: false
+    - name: Install PostgreSQL
+      apt:
+        name: "{{ ['postgresql'] + (['python3-etcd', 'patroni', 'etcd-server', 'etcd-client', 'curl'] if uses_patroni else []) }}"
+        install_recommends: false
+        cache_valid_time: 86400
+        lock_timeout: 300
+        # None starts before it is configured.
+        policy_rc_d: 101
+      when: postgres.role != 'patroni'
 
-    - name: Ask for its version
-      command: exchange-postgres version
-      register: postgres_version
-      changed_when: false
+    - import_tasks: postgres-state.yml
+      when: postgres.version == ''
 
-    - name: Refuse two primaries
-      assert:
-        that: primaries | length < 2
-        fail_msg: Both servers are primaries. On the one that was replaced, run 'exchange-postgres discard'
-        quiet: true
-
-    - name: Refuse a standby without a primary
-      assert:
-        that: primaries != [] or standbys == []
-        fail_msg: PostgreSQL has no primary. If it is lost for good, run 'exchange-postgres promote' on the standby
-        quiet: true
-
+    # Patroni keeps including conf.d, and leaves pg_hba.conf alone.
     - name: Configure PostgreSQL
-      template: {src: postgresql.conf.j2, dest: "{{ configuration }}/conf.d/exchange.conf", mode: "644"}
+      template:
+        src: postgresql.conf.j2
+        dest: "{{ postgres_configuration }}/conf.d/exchange.conf"
+        mode: "644"
+        validate: /usr/lib/postgresql/{{ postgres.version }}/bin/postgres -C port -D {{ postgres_configuration }} --config-file=%s
 
     - name: Let the exchange's machines in
       blockinfile:
-        path: "{{ configuration }}/pg_hba.conf"
-        block: |
-          {% for machine in nodes + [operator] + other_operators + other_hosts %}
-          hostssl all all {{ machine if '/' in machine else machine ~ '/32' }} scram-sha-256
-          {% endfor %}
-          {% for machine in servers %}
-          hostssl replication standby {{ machine }}/32 cert
-          {% endfor %}
+        path: "{{ postgres_configuration }}/pg_hba.conf"
+        block: "{{ lookup('template', 'pg_hba.conf.j2') }}"
 
-    - name: Put that into effect
-      shell: |
-        set -e
-        exchange-when-changed --restart postgresql@{{ postgres_version.stdout }}-main {{ configuration }}/conf.d
-        exchange-when-changed --reload postgresql@{{ postgres_version.stdout }}-main {{ configuration }}/pg_hba.conf \
-            /etc/ssl/private/exchange.pem /etc/ssl/certs/exchange-ca.pem
-      throttle: 1
-      register: started
-      changed_when: started.stdout != ''
-
-    - name: Create roles and database
-      command:
-        cmd: exchange-postgres lead
-        stdin: |-
-          {{ lookup('file', secrets ~ '/postgres/postgres-owner.password') }}
-          {{ lookup('file', secrets ~ '/postgres/postgres-gateway.password') }}
-      no_log: true
-      when: address == primary
-      register: led
-      changed_when: led.stdout != ''
-
-    - name: Copy the primary to a new standby
-      command: exchange-postgres follow {{ primary }}
-      when: address != primary and postgres.stdout == 'empty'
-
-    - name: Make commits wait for the standby
-      command: exchange-postgres await-standby {{ patience_s }}
-      when: address == primary
-      register: awaited
-      changed_when: awaited.stdout != ''
+    - include_tasks: "{{ 'patroni.yml' if uses_patroni else 'postgres-pair.yml' }}"

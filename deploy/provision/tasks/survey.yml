@@ -51,3 +51,9 @@
 - name: Remember it
   set_fact:
     serves: "{{ node.status | default(0) == 200 }}"
+
+- import_tasks: postgres-survey.yml
+  when: address in nodes
+
+- import_tasks: second-site-survey.yml
+  when: address in nodes + vault_hosts

@@ -1,0 +1,29 @@
+- name: Hand PostgreSQL over to Patroni
+  shell: |
+    set -e
+    data={{ postgres.data | quote }}
+    {% if postgres.role == 'primary' %}
+    # This shortens the shutdown, during which nobody can commit.
+    runuser -u postgres -- psql --no-psqlrc --command CHECKPOINT
+    {% endif %}
+    systemctl disable --now postgresql@{{ postgres.version }}-main
+    {% if postgres.role == 'empty' and not is_origin %}
+    [ ! -e "$data" ] || mv "$data" "$data.before-$(date +%Y%m%d-%H%M%S)"
+    install --directory --owner=postgres --group=postgres --mode=700 "$data"
+    {% else %}
+    # It would override the synchronous standbys that Patroni chooses.
+    sed -i '/^synchronous_standby_names/d' "$data/postgresql.auto.conf"
+    {% endif %}
+    rm -f /usr/local/sbin/exchange-postgres
+    # The server is about to start with these settings, so it needs no further restart.
+    exchange-when-changed --run postgres-settings {{ postgres_configuration }}/conf.d -- true
+    echo 'disabled # Patroni starts this server.' >{{ postgres_configuration }}/start.conf
+    systemctl daemon-reload
+  when: postgres.role != 'patroni'
+
+- name: Start Patroni, or have it read what has changed
+  command: >-
+    exchange-when-changed --reload patroni /etc/patroni {{ postgres_configuration }}/pg_hba.conf
+    /etc/ssl/private/exchange.pem /etc/ssl/certs/exchange-ca.pem
+  register: started
+  changed_when: started.stdout != ''
