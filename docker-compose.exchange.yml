@@ -114,7 +114,7 @@ x-gateway-settings: &gateway-settings
   MARKET_DATA_FEED: ${INNER_NETWORK:-172.30.80}.30:9050
   MARKET_DATA_STATUS: ${INNER_NETWORK:-172.30.80}.30:9051
   LEDGER_STATUS: ${INNER_NETWORK:-172.30.80}.40:9061,${INNER_NETWORK:-172.30.80}.41:9061
-  ACCOUNTS_STATUS: ${INNER_NETWORK:-172.30.80}.42:9081
+  ACCOUNTS_STATUS: ${INNER_NETWORK:-172.30.80}.42:9081,${INNER_NETWORK:-172.30.80}.44:9081
   MAX_ORDERS_PER_SECOND:
   MAX_ORDERS_PER_SECOND_PER_ACCOUNT:
   CORS_ORIGINS:
@@ -147,8 +147,8 @@ x-ledger: &ledger
   depends_on:
     setup: {condition: service_completed_successfully}
     postgres: {condition: service_healthy}
-    # Its commits wait for the standby, also the last ones when everything stops.
-    postgres-standby: {condition: service_healthy}
+    # Stops before the standby, so that its last commits are replicated. It starts even if the standby is broken.
+    postgres-standby: {condition: service_started}
     decoin-gate: {condition: service_started}
   shm_size: ${ADAPTER_SHM_SIZE:-512m}
   deploy: &adapter-deploy
@@ -179,6 +179,28 @@ x-ledger-settings: &ledger-settings
   CHECK_URL:
   VAULT_URL:
   VAULT_SECRET:
+
+x-accounts: &accounts
+  <<: *process
+  command: accounts
+  depends_on:
+    setup: {condition: service_completed_successfully}
+    postgres: {condition: service_healthy}
+  shm_size: ${ADAPTER_SHM_SIZE:-512m}
+  deploy: *adapter-deploy
+  healthcheck: *healthcheck
+  volumes: ["accounts-secrets:/data/secrets:ro"]
+
+x-accounts-settings: &accounts-settings
+  <<: [*settings, *stores]
+  HEALTH_PORT: 9081
+  SIGN_UP: ${SIGN_UP:-true}
+  MAIL_SERVER: ${MAIL_SERVER:-show}
+  MAIL_SENDER:
+  PUBLIC_URL: ${PUBLIC_URL:-http://localhost:8000}
+  SESSION_HOURS:
+  ADDRESS_WAIT_MINUTES: ${ADDRESS_WAIT_MINUTES:-1}
+  CHECK_URL:
 
 x-observability: &observability
   profiles: [observability]
@@ -327,33 +349,26 @@ services:
       FIX_PORT: 0
     networks: {inner: {ipv4_address: "${INNER_NETWORK:-172.30.80}.22"}}
 
-  # People who sign up and log in: the one process that may open their accounts.
+  # Sign-up and log-in. Both instances serve requests.
   accounts:
-    <<: *process
+    <<: *accounts
     build: *image
-    command: accounts
-    depends_on:
-      setup: {condition: service_completed_successfully}
-      postgres: {condition: service_healthy}
     environment:
-      <<: [*settings, *stores]
-      HEALTH_PORT: 9081
+      <<: *accounts-settings
       OWN_HOST: ${INNER_NETWORK:-172.30.80}.42
-      SIGN_UP: ${SIGN_UP:-true}
-      MAIL_SERVER: ${MAIL_SERVER:-show}
-      MAIL_SENDER:
-      PUBLIC_URL: ${PUBLIC_URL:-http://localhost:8000}
-      SESSION_HOURS:
-      ADDRESS_WAIT_MINUTES: ${ADDRESS_WAIT_MINUTES:-1}
-      CHECK_URL:
-    shm_size: ${ADAPTER_SHM_SIZE:-512m}
-    deploy: *adapter-deploy
-    healthcheck: *healthcheck
     networks:
       # To the mail server.
       public: {}
       inner: {ipv4_address: "${INNER_NETWORK:-172.30.80}.42"}
-    volumes: ["accounts-secrets:/data/secrets:ro"]
+
+  accounts-2:
+    <<: *accounts
+    environment:
+      <<: *accounts-settings
+      OWN_HOST: ${INNER_NETWORK:-172.30.80}.44
+    networks:
+      public: {}
+      inner: {ipv4_address: "${INNER_NETWORK:-172.30.80}.44"}
 
   # The operators' page, for this machine alone: 'make -f Makefile.exchange desk' starts it and prints a link.
   desk:
@@ -561,12 +576,15 @@ services:
     logging: *logging
     depends_on:
       secrets: {condition: service_completed_successfully}
+    entrypoint: [bash, /scripts/primary.sh]
     command: &postgres-command
       - postgres
       - -cshared_buffers=${POSTGRES_SHARED_BUFFERS:-128MB}
       - -cmax_wal_size=${POSTGRES_MAX_WAL_SIZE:-1GB}
       - -cmax_slot_wal_keep_size=${POSTGRES_MAX_SLOT_WAL:-4GB}
       - -chot_standby_feedback=on
+      # The connection to a hung standby can hold up checkpoints and shutdown.
+      - -cwal_sender_timeout=15s
     environment: &postgres-settings
       POSTGRES_DB: ${POSTGRES_DB:-exchange}
       POSTGRES_USER: ${POSTGRES_USER:-exchange}
@@ -574,6 +592,8 @@ services:
       POSTGRES_INITDB_ARGS: --data-checksums
       PGDATA: ${POSTGRES_DATA:-/var/lib/postgresql/data}
       PRIMARY: ${INNER_NETWORK:-172.30.80}.50
+      # A new volume takes the mode of its mount point, and the server's user can write to this one in any image.
+      STANDBY_STATE_FILE: /var/tmp/standby-state
     shm_size: ${POSTGRES_SHM_SIZE:-256m}
     deploy:
       resources:
@@ -589,19 +609,22 @@ services:
     volumes:
       - postgres:${POSTGRES_DATA:-/var/lib/postgresql/data}
       - postgres-secrets:/secrets:ro
+      - postgres-state:/var/tmp
+      - ./deploy/postgres:/scripts:ro
       - ./deploy/postgres/replication.sh:/docker-entrypoint-initdb.d/replication.sh:ro
 
-  # Has every commit of the primary before that is answered. docs/operators/operations.md: what to do when one of them is lost.
+  # Commits wait for it as long as it responds: see docs/operators/containers.md#when-postgresql-fails.
   postgres-standby:
     <<: *postgres
     depends_on:
       postgres: {condition: service_healthy}
-    entrypoint: [bash, /standby.sh]
+    entrypoint: [bash, /scripts/standby.sh]
     networks: {inner: {ipv4_address: "${INNER_NETWORK:-172.30.80}.51"}}
     volumes:
       - postgres-standby:${POSTGRES_DATA:-/var/lib/postgresql/data}
       - postgres-secrets:/secrets:ro
-      - ./deploy/postgres/standby.sh:/standby.sh:ro
+      - postgres-state:/var/tmp:ro
+      - ./deploy/postgres:/scripts:ro
 
   redis: &redis
     image: ${REDIS_IMAGE:-redis:7.0-bookworm}
@@ -832,6 +855,7 @@ volumes:
   node-2: {}
   postgres: {}
   postgres-standby: {}
+  postgres-state: {}
   sentinel-0: {}
   sentinel-1: {}
   sentinel-2: {}

@@ -37,6 +37,7 @@ x-postgres: &postgres
     - -cjit=off
     - -cmax_slot_wal_keep_size=${POSTGRES_MAX_SLOT_WAL:-16GB}
     - -chot_standby_feedback=on
+    - -cwal_sender_timeout=15s
     - -clog_connections=on
     - -clog_disconnections=on
     - -clog_statement=ddl
@@ -57,7 +58,7 @@ services:
   api-gateway: *process
   api-gateway-2: *process
   websocket-feed: *process
-  accounts:
+  accounts: &accounts
     environment:
       <<: *production
       SIGN_UP: ${SIGN_UP:-false}
@@ -66,6 +67,7 @@ services:
     deploy:
       resources:
         limits: {memory: "${GATEWAY_MEMORY:-4g}"}
+  accounts-2: *accounts
   desk: *process
   md-publisher: *process
   decoin-gate: *process

@@ -1,11 +1,7 @@
 #!/bin/bash
 # Makes a new primary out of a copy of the standby's data, which are in /standby, where the primary's were. Neither server
-# may run: 'make -f Makefile.exchange failover-db' sees to that.
+# may run, and check-standby.sh must have passed: 'make -f Makefile.exchange failover-db' ensures both.
 set -eu
-if [ ! -s /standby/PG_VERSION ]; then
-    echo "The standby has no whole copy of the primary" >&2
-    exit 1
-fi
 # Until PG_VERSION is back, which comes last, no server starts here, and none makes a new database.
 copy=$PGDATA/copy
 mkdir -p "$copy"
@@ -13,7 +9,7 @@ rm -f "$PGDATA/PG_VERSION"
 find "$PGDATA" -mindepth 1 ! -path "$copy" -delete
 cp --archive /standby/. "$copy"
 # The standby may have been about to copy the primary anew.
-rm -rf "$copy/postmaster.pid" "$copy/copy"
+rm -rf "$copy/postmaster.pid" "$copy/copy" "$copy/watched"
 
 sql() {
     psql --username="$POSTGRES_USER" --dbname=postgres --set=ON_ERROR_STOP=1 --quiet --output=/dev/null --command="$1"
@@ -27,6 +23,8 @@ sql "ALTER SYSTEM RESET primary_slot_name"
 sql "ALTER SYSTEM SET synchronous_standby_names = 'standby'"
 pg_ctl stop --pgdata="$copy" --timeout=3600
 
+# Otherwise a power cut could leave PG_VERSION beside files that were never written.
+sync --file-system "$copy"
 mv "$copy"/[[:lower:]]* "$PGDATA"
 mv "$copy/PG_VERSION" "$PGDATA"
 rmdir "$copy"
