@@ -7,10 +7,19 @@
     validate: sh -c 'key=$(openssl pkey -in "$0" -pubout) && [ "$key" = "$(openssl x509 -in "$0" -noout -pubkey)" ]' %s
   diff: false
 
-- name: Start the load balancer, or have it read what has changed
-  command: >-
-    exchange-when-changed --reload haproxy /etc/haproxy/haproxy.cfg /etc/haproxy/public.pem
-    -- haproxy -c -q -f /etc/haproxy/haproxy.cfg
+# Certbot may run these tasks alone, on hosts that an earlier version has provisioned, so they bring the helper along.
+- name: Start the load balancer, or apply what has changed without ending a session
+  shell:
+    cmd: |
+      set -e
+      exchange-when-changed --reload haproxy /etc/haproxy/haproxy.cfg -- haproxy -c -q -f /etc/haproxy/haproxy.cfg </dev/null
+      exchange-when-changed --run haproxy-certificate /etc/haproxy/public.pem \
+          -- sh -c "$(cat)" load-certificate /run/haproxy-master.sock /etc/haproxy/public.pem
+    stdin: "{{ lookup('file', deploy ~ '/balancer/load-certificate.sh') }}"
   throttle: 1
   register: reloaded
   changed_when: reloaded.stdout != ''
+  # The master socket is briefly unavailable after a reload.
+  until: reloaded.rc == 0
+  retries: 3
+  delay: 2

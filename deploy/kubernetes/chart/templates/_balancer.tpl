@@ -5,7 +5,11 @@
 {{- range $i, $gateway := include "exchange.addresses" (list $ "gateway" "") | splitList "," }}
   server gateway-{{ $i }} {{ $gateway }}{{ regexFind ":\\d+\".*" $line | replace "\"" "" }} resolvers cluster init-addr none
 {{- end }}
-{{- else if not (hasPrefix "  server " $line) }}
+{{- else if regexMatch "api-gateway[ )]" $line }}
+{{- range $i, $gateway := include "exchange.addresses" (list $ "gateway" "") | splitList "," }}
+{{ replace "api-gateway" (printf "gateway-%d" $i) $line }}
+{{- end }}
+{{- else if not (regexMatch "api-gateway-2|websocket-feed" $line) }}
 {{ $line }}
 {{- end }}
 {{- end }}

@@ -1,0 +1,1 @@
+../../../balancer/load-certificate.sh
