@@ -11,4 +11,12 @@
 - labels: {job: decoin-gate}
   targets: ["decoin-gate:11082"]
 - labels: {job: accounts}
-  targets: ["accounts:9081"]
+  targets: ["accounts:9081", "accounts-2:9081"]
+- labels: {job: balancer}
+  targets: ["load-balancer:8405"]
+- labels: {job: host}
+  targets: ["node-exporter:9100"]
+- labels: {job: prometheus}
+  targets: ["127.0.0.1:9090"]
+- labels: {job: alertmanager}
+  targets: ["alertmanager:9093"]

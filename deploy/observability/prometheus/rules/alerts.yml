@@ -1,5 +1,6 @@
 # The alerts of docs/operators/runbook.md, under its names; a test compares the two.
 # severity: page wakes somebody, ticket can wait for the morning.
+# Every rule keeps the label 'exchange', which tells apart exchanges that share a Prometheus.
 groups:
   - name: nodes
     rules:
@@ -12,7 +13,9 @@ groups:
           summary: 'Node {{ $labels.instance }} is not part of the cluster'
           runbook: docs/operators/runbook.md#nodes
       - alert: NoLeader
-        expr: (max(exchange_node_role{state="LEADER"}) or vector(0)) == 0
+        expr: >-
+          (max by (exchange) (exchange_node_role{state="LEADER"})
+          or 0 * group by (exchange) (up{job="node"}) or on () vector(0)) == 0
         for: 5s
         labels: {severity: page}
         annotations:
@@ -21,9 +24,9 @@ groups:
       - alert: ElectionWithoutFault
         # every node up and running for 10 min
         expr: >-
-          max(increase(exchange_node_elections_total[5m])) > 0
-          and on() min(min_over_time(up{job="node"}[10m])) == 1
-          and on() min(process_uptime_seconds{component="node"}) > 600
+          max by (exchange) (increase(exchange_node_elections_total[5m])) > 0
+          and on (exchange) min by (exchange) (min_over_time(up{job="node"}[10m])) == 1
+          and on (exchange) min by (exchange) (process_uptime_seconds{component="node"}) > 600
         labels: {severity: ticket}
         annotations:
           summary: 'There was an election although no process has ended'
@@ -93,7 +96,7 @@ groups:
           summary: 'The disk of {{ $labels.instance }} is nearly full'
           runbook: docs/operators/runbook.md#nodes
       - alert: OrderEntrySuspended
-        expr: max(exchange_node_order_entry_suspended) == 1
+        expr: max by (exchange) (exchange_node_order_entry_suspended) == 1
         labels: {severity: page}
         annotations:
           summary: 'New orders are refused because the nodes'' disks are full'
@@ -116,7 +119,9 @@ groups:
           summary: 'Gateway {{ $labels.instance }} does not accept orders'
           runbook: docs/operators/runbook.md#gateways-and-market-data
       - alert: ServerErrors
-        expr: exchange:errors:ratio_rate5m > 0.01 and sum(rate(exchange_gateway_requests_total{status=~"5.."}[5m])) > 0.1
+        expr: >-
+          exchange:errors:ratio_rate5m > 0.01
+          and sum by (exchange) (rate(exchange_gateway_requests_total{status=~"5.."}[5m])) > 0.1
         for: 2m
         labels: {severity: page}
         annotations:
@@ -148,7 +153,7 @@ groups:
         for: 30s
         labels: {severity: page}
         annotations:
-          summary: 'Nobody can log in: accounts at {{ $labels.instance }} does not answer'
+          summary: 'The accounts service at {{ $labels.instance }} does not answer'
           runbook: docs/operators/runbook.md#gateways-and-market-data
       - alert: RedisDown
         expr: exchange_market_data_redis_up == 0
@@ -167,7 +172,9 @@ groups:
   - name: ledger-settlement-reconciliation
     rules:
       - alert: NoActiveLedger
-        expr: (max(exchange_ledger_role{state="ACTIVE"}) or vector(0)) == 0
+        expr: >-
+          (max by (exchange) (exchange_ledger_role{state="ACTIVE"})
+          or 0 * group by (exchange) (up{job="node"}) or on () vector(0)) == 0
         for: 1m
         labels: {severity: page}
         annotations:
@@ -203,7 +210,7 @@ groups:
           runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: SettlementWaits
         # A ledger adapter that stands by waits for its turn, not for the DeCoin node.
-        expr: exchange_settlement_state{state="WAITING"} == 1 and on (instance) exchange_ledger_role{state="ACTIVE"} == 1
+        expr: exchange_settlement_state{state="WAITING"} == 1 and on (exchange, instance) exchange_ledger_role{state="ACTIVE"} == 1
         for: 10m
         labels: {severity: ticket}
         annotations:
@@ -225,7 +232,7 @@ groups:
           runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: NetworkDegraded
         # A ledger adapter that stands by leaves networks alone.
-        expr: exchange_network_up == 0 and on (instance) exchange_ledger_role{state="ACTIVE"} == 1
+        expr: exchange_network_up == 0 and on (exchange, instance) exchange_ledger_role{state="ACTIVE"} == 1
         for: 10m
         labels: {severity: ticket}
         annotations:
@@ -264,11 +271,26 @@ groups:
           summary: 'No reconciliation has finished cleanly for 15 min'
           runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: ReconciliationOld
-        expr: min(exchange_reconciliation_age_seconds) > 3600
+        expr: min by (exchange) (exchange_reconciliation_age_seconds) > 3600
         for: 1m
         labels: {severity: ticket}
         annotations:
           summary: 'The last reconciliation finished {{ $value | humanizeDuration }} ago'
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
+      - alert: ProofTooOld
+        expr: exchange_proof_overdue_seconds > 30
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The proof of reserves is overdue by {{ $value | humanizeDuration }}'
+          runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
+      - alert: HistoryArchiveFailing
+        # A backup or an unfinished reconciliation may delay it for a while.
+        expr: exchange_history_maintenance_failures > 0
+        for: 180m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} has failed to archive or index history for three hours'
           runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
   - name: every-process
     rules:
@@ -284,7 +306,7 @@ groups:
         # Only the standby beside the replica has a PostgreSQL to follow
         expr: >-
           up{job=~"standby|witness"} == 0 or exchange_standby_lag_ms > 1000 or exchange_standby_failing > 0
-          or min(exchange_standby_postgres_lag_ms) > 1000
+          or min by (exchange) (exchange_standby_postgres_lag_ms) > 1000
         for: 1m
         labels: {severity: ticket}
         annotations:
@@ -305,7 +327,10 @@ groups:
           summary: '{{ $labels.job }} {{ $labels.instance }}: the worker {{ $labels.worker }} is stuck'
           runbook: docs/operators/runbook.md#every-process
       - alert: LongCollections
-        expr: sum by (instance, job) (rate(jvm_gc_pause_seconds_sum[1m])) > 0.1
+        # ZGC hardly pauses. When it is short of heap, its cycles run back to back and allocations stall.
+        expr: >-
+          sum by (exchange, instance, job) (rate(jvm_gc_pause_seconds_sum[1m])) > 0.1
+          or sum by (exchange, instance, job) (rate(jvm_gc_concurrent_phase_time_seconds_sum{gc=~"ZGC.*"}[1m])) > 0.7
         for: 5m
         labels: {severity: ticket}
         annotations:
@@ -318,12 +343,28 @@ groups:
         annotations:
           summary: '{{ $labels.job }} {{ $labels.instance }} has {{ $value | humanizePercentage }} of its files open'
           runbook: docs/operators/runbook.md#every-process
+      - alert: FrequentRestarts
+        # A supervisor restarts a process too quickly for the alerts about missing processes.
+        expr: >-
+          changes(process_start_time_seconds{component!=""}[1h]) > 2
+          or changes(haproxy_process_start_time_seconds[1h]) > 2
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.job }} {{ $labels.instance }} has restarted {{ $value }} times within an hour'
+          runbook: docs/operators/runbook.md#every-process
+      - alert: RestoreNotRehearsed
+        expr: exchange_backup_rehearsal_age_seconds > 35 * 86400
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'No backup at {{ $labels.instance }} has been restored for 35 days'
+          runbook: docs/operators/runbook.md#every-process
 
   - name: capacity
     rules:
       - alert: CapacityNearlyFull
         # Deposit ids are a sliding window, which is normally full.
-        expr: max by (resource) (exchange_capacity_used{resource!="deposit_ids"} / exchange_capacity_limit) >= 0.8
+        expr: max by (exchange, resource) (exchange_capacity_used{resource!="deposit_ids"} / exchange_capacity_limit) >= 0.8
         for: 1m
         labels: {severity: page}
         annotations:
@@ -354,3 +395,105 @@ groups:
         annotations:
           summary: '{{ $labels.job }} {{ $labels.instance }} is out of heap'
           runbook: docs/operators/runbook.md#capacity
+      - alert: HeapNearlyFull
+        expr: exchange_heap_live_bytes / exchange_heap_max_bytes > 0.8
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.job }} {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap after garbage collection'
+          runbook: docs/operators/runbook.md#capacity
+
+  - name: infrastructure
+    rules:
+      - alert: VolumeFillingUp
+        expr: >-
+          exchange:volume_free_bytes / exchange:volume_size_bytes < 0.4
+          and predict_linear(exchange:volume_free_bytes[6h], 4 * 86400) < 0
+        for: 60m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.mountpoint }} at {{ $labels.instance }} will be full within four days'
+          runbook: docs/operators/runbook.md#infrastructure
+      - alert: VolumeNearlyFull
+        # Backups are pruned so that a tenth of their disk stays free.
+        expr: >-
+          exchange:volume_free_bytes / exchange:volume_size_bytes < 0.07
+          or exchange_backup_disk_free_bytes / exchange_backup_disk_total_bytes < 0.07
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: '{{ or $labels.mountpoint "The backup folder" }} at {{ $labels.instance }} has only {{ $value | humanizePercentage }} free'
+          runbook: docs/operators/runbook.md#infrastructure
+      - alert: CertificateExpiring
+        # Certbot and cert-manager renew a 90-day certificate 30 days before it expires.
+        expr: probe_ssl_earliest_cert_expiry{job="certificate"} - time() < 14 * 86400
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The certificate at {{ $labels.instance }} expires in {{ $value | humanizeDuration }}'
+          runbook: docs/operators/runbook.md#infrastructure
+      - alert: CertificateAboutToExpire
+        expr: probe_ssl_earliest_cert_expiry{job="certificate"} - time() < 2 * 86400
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'The certificate at {{ $labels.instance }} has expired, or will within two days'
+          runbook: docs/operators/runbook.md#infrastructure
+      - alert: BalancerDown
+        expr: up{job="balancer"} == 0
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: 'Load balancer {{ $labels.instance }} does not respond'
+          runbook: docs/operators/runbook.md#infrastructure
+      - alert: BalancerWithoutGateway
+        expr: haproxy_backend_active_servers{job="balancer", proxy="rest"} == 0
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: 'Load balancer {{ $labels.instance }} reaches no healthy gateway'
+          runbook: docs/operators/runbook.md#infrastructure
+      - alert: BalancerNearlyFull
+        expr: haproxy_process_current_connections{job="balancer"} / haproxy_process_max_connections >= 0.8
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'Load balancer {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its connections'
+          runbook: docs/operators/runbook.md#infrastructure
+      - alert: PostgresStandbyMissing
+        expr: exchange_postgres_standbys_missing > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A standby does not follow PostgreSQL'
+          runbook: docs/operators/runbook.md#infrastructure
+      - alert: PostgresFailoverAtRisk
+        expr: >-
+          up{job=~"patroni|etcd"} == 0 or etcd_server_has_leader{job="etcd"} == 0
+          or patroni_postgres_running == 0 or patroni_is_paused == 1 or patroni_cluster_unlocked == 1
+          or sum by (exchange) (patroni_sync_standby) < 2
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'PostgreSQL may not survive another failure: check {{ or $labels.job "the standbys" }} at {{ or $labels.instance "all hosts" }}'
+          runbook: docs/operators/runbook.md#infrastructure
+      - alert: WalArchivingFailing
+        expr: exchange_postgres_archiving_failing == 1
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'PostgreSQL cannot archive its WAL'
+          runbook: docs/operators/runbook.md#infrastructure
+      - alert: MonitoringImpaired
+        # If Prometheus or Alertmanager is down altogether, only the silence of watchdog.yml shows it.
+        expr: >-
+          up{job=~"prometheus|alertmanager|host|certificate"} == 0 or probe_success{job="certificate"} == 0
+          or prometheus_config_last_reload_successful == 0 or alertmanager_config_last_reload_successful == 0
+          or increase(prometheus_rule_evaluation_failures_total[5m]) > 0
+          or increase(prometheus_notifications_errors_total[5m]) > 0
+          or increase(alertmanager_notifications_failed_total[15m]) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'Alerts may be missed: check {{ $labels.job }} {{ $labels.instance }}'
+          runbook: docs/operators/runbook.md#infrastructure

@@ -10,3 +10,7 @@
   targets: ['127.0.0.1:9061']
 - labels: {job: accounts}
   targets: ['127.0.0.1:9081']
+- labels: {job: prometheus}
+  targets: ['127.0.0.1:9090']
+- labels: {job: alertmanager}
+  targets: ['127.0.0.1:9093']

@@ -28,6 +28,9 @@ final class ObservedMetrics {
      */
     private static final Set<String> OF_OTHER_PROCESSES = Set.of(
             "exchange_backup_age_seconds",
+            "exchange_backup_rehearsal_age_seconds",
+            "exchange_backup_disk_free_bytes",
+            "exchange_backup_disk_total_bytes",
             "exchange_lease_renewed",
             "exchange_lease_standbys_missing",
             "exchange_witness_enrolled",
@@ -35,6 +38,10 @@ final class ObservedMetrics {
             "exchange_standby_postgres_lag_ms",
             "exchange_standby_failing",
             "exchange_webhooks_up");
+
+    /** Metrics of other programs and of ZGC, none of which runs in a development exchange. */
+    private static final Pattern EXTERNAL =
+            Pattern.compile("(node_filesystem|probe|haproxy|patroni|etcd|prometheus|alertmanager|jvm_gc_concurrent)_.*");
 
     private static final Set<String> OWN_LABELS = Set.of("job", "instance");
 
@@ -77,7 +84,7 @@ final class ObservedMetrics {
             while (selector.find()) {
                 final String name = selector.group(1);
                 final String labels = selector.group(2) == null ? "" : selector.group(2);
-                if (!labels.startsWith("(") && !WORDS.contains(name) && !recorded.contains(name)) {
+                if (!labels.startsWith("(") && !WORDS.contains(name) && !recorded.contains(name) && !EXTERNAL.matcher(name).matches()) {
                     final List<String> wanted = MATCHER.matcher(labels)
                             .results()
                             .filter(label -> !OWN_LABELS.contains(label.group(1)))
@@ -96,7 +103,7 @@ final class ObservedMetrics {
         return sample.startsWith(name + "{") && labels.stream().allMatch(sample::contains);
     }
 
-    private static List<JsonNode> rules(final String file) throws IOException {
+    static List<JsonNode> rules(final String file) throws IOException {
         final List<JsonNode> rules = new ArrayList<>();
         final JsonNode groups = new YAMLMapper()
                 .readTree(FOLDER.resolve("prometheus/rules/" + file + ".yml").toFile())

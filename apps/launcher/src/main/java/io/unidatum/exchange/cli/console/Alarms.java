@@ -54,7 +54,9 @@ final class Alarms {
     private List<Alarm> fromPrometheus(final JsonNode response) {
         final List<Alarm> alarms = new ArrayList<>();
         for (final JsonNode alert : response.at("/data/alerts")) {
-            if (alert.path("state").asText().equals("firing")) {
+            // The watchdog always fires, and has no severity.
+            if (alert.path("state").asText().equals("firing")
+                    && !alert.at("/labels/severity").asText().equals("none")) {
                 final String name = alert.at("/labels/alertname").asText();
                 final AlarmRule rule = rules.get(name);
                 alarms.add(new Alarm(

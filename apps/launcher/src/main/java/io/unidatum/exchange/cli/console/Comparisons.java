@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 record Comparisons(List<List<Term>> alternatives) implements Condition {
     private static final String EVERYWHERE = "";
-    private static final Pattern OR_ZERO = Pattern.compile("\\((max\\(.*?\\)) or vector\\(0\\)\\)");
+    private static final Pattern OR_ZERO = Pattern.compile("\\((max\\(.*?\\)) or .*?vector\\(0\\)\\)");
     private static final Pattern UNLESS = Pattern.compile(" unless (\\w+) ==");
     private static final Pattern TERM = Pattern.compile(
             "(?:(max|min)\\()?(\\w+)(?:\\{(\\w+)=~?\"([^\"]+)\"})?\\)?" + " (==|!=|>|<) (-?[0-9.]+(?: \\* [0-9.]+)*)");

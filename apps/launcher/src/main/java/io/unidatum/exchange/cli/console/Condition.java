@@ -7,8 +7,10 @@ import java.util.Map;
 interface Condition {
     /** Parses an expression. Returns null if only Prometheus can evaluate it. */
     static Condition parse(final String expression) {
-        final Condition ratio = UsageRatio.parse(expression);
-        return ratio != null ? ratio : Comparisons.parse(expression);
+        // The console sees only one exchange, so grouping by exchange has no effect.
+        final String ungrouped = expression.replace(" by (exchange) ", "").replace("(exchange, ", "(");
+        final Condition ratio = UsageRatio.parse(ungrouped);
+        return ratio != null ? ratio : Comparisons.parse(ungrouped);
     }
 
     /** Returns the expression's value for each process or resource that meets the condition, by its name. */

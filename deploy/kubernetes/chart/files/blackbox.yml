@@ -1,0 +1,1 @@
+../../../observability/prometheus/blackbox.yml
