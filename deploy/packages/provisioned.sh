@@ -13,6 +13,7 @@ fetch_supplies() {
     apt-get -qq install --download-only --no-install-recommends --no-upgrade --yes -o Dir::Cache::archives="$supplies" \
         -o APT::Sandbox::User= openssh-server python3-venv python3-apt nftables ssl-cert haproxy postgresql redis-server \
         redis-sentinel restic prometheus prometheus-alertmanager certbot pebble \
+        prometheus-node-exporter prometheus-blackbox-exporter \
         patroni python3-etcd etcd-server etcd-client pgbackrest
     (cd "$supplies" && dpkg-scanpackages . >Packages 2>/dev/null)
     python3 -m pip download --quiet --dest "$supplies" --requirement "$here/../provision/requirements.txt"

@@ -1,6 +1,12 @@
 # Prepares a machine that runs only the vault or the gate.
-- name: Update the package lists, and install the vault's firewall
-  apt: {name: "{{ ['nftables'] if address == vault_host else [] }}", cache_valid_time: 86400, lock_timeout: 300}
+- name: Update the package lists, and install the vault's firewall and exporter
+  apt:
+    name: "{{ ['nftables', 'prometheus-node-exporter'] if address == vault_host else [] }}"
+    install_recommends: false
+    cache_valid_time: 86400
+    lock_timeout: 300
+    # The exporter must not start before the firewall.
+    policy_rc_d: 101
 
 - import_tasks: helpers.yml
 - import_tasks: package.yml
@@ -15,4 +21,5 @@
 - when: address == vault_host
   block:
     - import_tasks: firewall.yml
+    - import_tasks: node-exporter.yml
     - import_tasks: vault-keys.yml

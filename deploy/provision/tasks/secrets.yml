@@ -9,7 +9,7 @@
 - name: Install backups' and monitoring's programs
   apt:
     name: "{{ ['openssl', 'postgresql-client', 'restic', 'prometheus', 'prometheus-alertmanager']
-      + (['certbot'] if acme_email else []) }}"
+      + ['prometheus-node-exporter', 'prometheus-blackbox-exporter'] + (['certbot'] if acme_email else []) }}"
     install_recommends: false
     cache_valid_time: 86400
     lock_timeout: 300

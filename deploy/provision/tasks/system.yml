@@ -7,7 +7,7 @@
 - name: Install the servers
   apt:
     name: "{{ ['nftables', 'ssl-cert', 'haproxy', 'redis-sentinel'] + (['redis-server'] if address in redis_servers else [])
-      + (['chrony'] if time_service.rc != 0 else []) }}"
+      + ['prometheus-node-exporter'] + (['chrony'] if time_service.rc != 0 else []) }}"
     install_recommends: false
     cache_valid_time: 86400
     lock_timeout: 300
@@ -32,3 +32,4 @@
       mode: "640"
 
 - import_tasks: firewall.yml
+- import_tasks: node-exporter.yml
