@@ -33,6 +33,7 @@ import io.unidatum.exchange.node.snapshot.SnapshotContext;
 import io.unidatum.exchange.node.snapshot.SnapshotTracker;
 import io.unidatum.exchange.node.threads.NodeErrors;
 import io.unidatum.exchange.node.threads.NodeThreads;
+import io.unidatum.exchange.protocol.StateExtract;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.Metrics;
@@ -47,6 +48,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -131,6 +133,11 @@ public final class ExchangeNode implements AutoCloseable {
     /** Returns the node's health as a cluster member, which a stuck background worker does not affect. */
     public NodeHealth health() {
         return health(UnaryOperator.identity());
+    }
+
+    /** Reads state for the process that hosts this node, which needs no key. Empty if the service is busy. */
+    public Optional<StateExtract> query(final StateQuery query) throws InterruptedException, ExecutionException {
+        return queries.execute(query, 0);
     }
 
     private NodeHealth health(final UnaryOperator<Diagnosis> watchdog) {

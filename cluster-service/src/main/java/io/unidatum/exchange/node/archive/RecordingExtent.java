@@ -34,6 +34,19 @@ public record RecordingExtent(
         return streamId == JournalLayout.STREAM_ID && channel.startsWith("aeron:ipc");
     }
 
+    /** Returns the part of a stopped recording that lies between two positions. */
+    public RecordingExtent within(final long from, final long to) {
+        return new RecordingExtent(
+                recordingId,
+                streamId,
+                channel,
+                Math.max(startPosition, from),
+                Math.min(stopPosition, to),
+                initialTermId,
+                termLength,
+                segmentLength);
+    }
+
     /** The position, in bytes, at which the segment file that holds a position begins. */
     public long segmentBase(final long position) {
         return AeronArchive.segmentFileBasePosition(startPosition, position, termLength, segmentLength);

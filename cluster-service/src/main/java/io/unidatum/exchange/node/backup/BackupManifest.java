@@ -2,6 +2,7 @@ package io.unidatum.exchange.node.backup;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import java.util.TreeMap;
 /**
  * The contents of a backup's {@code manifest.json}. Positions are in bytes. Immutable.
  *
- * @param format the version of the folder layout, currently 1.
+ * @param format the version of the folder layout: 1 for plain files, 2 for {@linkplain BackupCipher encrypted} ones.
  * @param createdAt the creation time in UTC, as ISO 8601.
  * @param member the id of the member that was copied.
  * @param logPosition the end of the copied log.
@@ -21,7 +22,7 @@ import java.util.TreeMap;
  * @param sequence the sequence of the journal's last event. A restore also replays any later commands in the log.
  * @param chainHash the hash of all journal frames up to that event, as 16 hex digits.
  * @param time the cluster time of that event, in ns.
- * @param files the SHA-256 of each file in hex, by path relative to the backup folder.
+ * @param files the SHA-256 of each file's plaintext in hex, by path relative to the backup folder.
  */
 public record BackupManifest(
         int format,
@@ -40,6 +41,7 @@ public record BackupManifest(
     public static final String FILE = "manifest.json";
 
     static final int FORMAT = 1;
+    static final int ENCRYPTED_FORMAT = 2;
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -53,8 +55,9 @@ public record BackupManifest(
         try {
             final Map<String, Object> map = MAPPER.readValue(Files.readAllBytes(file), new TypeReference<>() {});
             final int format = (Integer) map.get("format");
-            if (format != FORMAT) {
-                throw new BackupException(file + " has format " + format + ", this version reads " + FORMAT);
+            if (format != FORMAT && format != ENCRYPTED_FORMAT) {
+                throw new BackupException(
+                        file + " has format " + format + ", this version reads up to " + ENCRYPTED_FORMAT);
             }
             return MAPPER.convertValue(map, BackupManifest.class);
         } catch (final IOException | ClassCastException | NullPointerException | IllegalArgumentException ex) {
@@ -64,6 +67,7 @@ public record BackupManifest(
 
     void write(final Path folder) throws IOException {
         MAPPER.writerWithDefaultPrettyPrinter().writeValue(folder.resolve(FILE).toFile(), this);
+        DurableFiles.flush(folder.resolve(FILE));
     }
 
     BackupManifest withFiles(final Map<String, String> hashes) {

@@ -2,10 +2,10 @@ package io.unidatum.exchange.node.backup;
 
 import io.unidatum.exchange.node.membership.RestoreMark;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +19,7 @@ public final class BackupRestore {
 
     private final Path backup;
     private final BackupManifest manifest;
+    private final BackupCipher cipher;
 
     /**
      * Opens a backup.
@@ -26,7 +27,13 @@ public final class BackupRestore {
      * @throws BackupException if the folder has no readable manifest.
      */
     public BackupRestore(final Path backup) {
+        this(backup, null);
+    }
+
+    /** Opens a backup that may be encrypted. {@code cipher} is null if there is no key. */
+    public BackupRestore(final Path backup, final BackupCipher cipher) {
         this.backup = backup;
+        this.cipher = cipher;
         manifest = BackupManifest.read(backup);
     }
 
@@ -41,15 +48,16 @@ public final class BackupRestore {
      */
     public void verify() {
         try {
-            final Map<String, String> found = new TreeMap<>();
-            for (final Path file : HashedFiles.list(backup)) {
-                if (!file.toString().equals(BackupManifest.FILE)) {
-                    found.put(file.toString(), HashedFiles.hash(backup.resolve(file)));
+            for (final Map.Entry<String, String> file : manifest.files().entrySet()) {
+                if (!Files.exists(storedFile(file.getKey()))) {
+                    throw damaged(file.getKey() + " is missing");
+                }
+                if (!HashedFiles.hash(open(file.getKey())).equals(file.getValue())) {
+                    throw damaged(file.getKey() + " was changed");
                 }
             }
-            if (!found.equals(manifest.files())) {
-                throw new BackupException("the backup " + backup + " is damaged, use another one: "
-                        + firstDifference(found, manifest.files()));
+            if (HashedFiles.list(backup).size() > manifest.files().size() + 1) {
+                throw damaged("it has files that do not belong to it");
             }
         } catch (final IOException ex) {
             throw new BackupException("the backup " + backup + " cannot be read: " + ex);
@@ -69,16 +77,12 @@ public final class BackupRestore {
                         + "have what the backup lacks), and restore again");
             }
             RestoreMark.write(nodeDir, manifest.logPosition());
-            for (final Map.Entry<String, String> file : manifest.files().entrySet()) {
-                final String hash = HashedFiles.copy(backup.resolve(file.getKey()), nodeDir.resolve(file.getKey()));
-                if (!hash.equals(file.getValue())) {
-                    throw new BackupException("the backup's file " + file.getKey() + " is damaged: delete " + nodeDir
-                            + " and restore another backup");
-                }
+            for (final String file : manifest.files().keySet()) {
+                extract(file, nodeDir);
             }
             LOGGER.info("restored: folder={} sequence={}", nodeDir, manifest.sequence());
         } catch (final IOException ex) {
-            throw new BackupException(nodeDir + " cannot be written: " + ex);
+            throw new BackupException(nodeDir + " cannot be restored: " + ex);
         }
     }
 
@@ -88,12 +92,38 @@ public final class BackupRestore {
         }
     }
 
-    private static String firstDifference(final Map<String, String> found, final Map<String, String> expected) {
-        for (final Map.Entry<String, String> file : expected.entrySet()) {
-            if (!file.getValue().equals(found.get(file.getKey()))) {
-                return file.getKey() + (found.containsKey(file.getKey()) ? " was changed" : " is missing");
-            }
+    /** Restores and verifies one file, and returns its path. */
+    Path extract(final String file, final Path nodeDir) throws IOException {
+        final Path target = nodeDir.resolve(file).normalize();
+        if (!target.startsWith(nodeDir.normalize())) {
+            throw damaged(file + " is outside a node's folder");
         }
-        return "it has files that do not belong to it";
+        if (!HashedFiles.copy(open(file), target).equals(manifest.files().get(file))) {
+            throw new BackupException(
+                    "the backup's file " + file + " is damaged: delete " + nodeDir + " and restore another backup");
+        }
+        return target;
+    }
+
+    boolean isEncrypted() {
+        return manifest.format() == BackupManifest.ENCRYPTED_FORMAT;
+    }
+
+    Path storedFile(final String file) {
+        return backup.resolve(isEncrypted() ? file + BackupCipher.SUFFIX : file);
+    }
+
+    private InputStream open(final String file) throws IOException {
+        if (!isEncrypted()) {
+            return Files.newInputStream(storedFile(file));
+        }
+        if (cipher == null) {
+            throw new BackupException("the backup " + backup + " is encrypted: set BACKUP_KEY_FILE to its key");
+        }
+        return cipher.open(storedFile(file));
+    }
+
+    private BackupException damaged(final String reason) {
+        return new BackupException("the backup " + backup + " is damaged, use another one: " + reason);
     }
 }

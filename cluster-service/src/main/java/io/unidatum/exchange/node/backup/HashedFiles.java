@@ -1,8 +1,10 @@
 package io.unidatum.exchange.node.backup;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -28,39 +30,50 @@ final class HashedFiles {
         }
     }
 
-    /** The SHA-256 of a file in hex. */
-    static String hash(final Path file) throws IOException {
-        return read(file, null);
-    }
-
-    /** Copies a file, forces it to disk, and returns its SHA-256 in hex. */
-    static String copy(final Path from, final Path to) throws IOException {
-        Files.createDirectories(to.getParent());
-        try (FileChannel target = FileChannel.open(
-                to, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.READ)) {
-            final String hash = read(from, target);
-            extend(target, Files.size(from));
-            target.force(true);
-            return hash;
+    /** Reads and closes a stream, and returns its SHA-256 in hex. */
+    static String hash(final InputStream source) throws IOException {
+        try (source) {
+            return read(source, null);
         }
     }
 
-    private static String read(final Path file, final FileChannel target) throws IOException {
-        final MessageDigest digest = sha256();
-        final ByteBuffer chunk = ByteBuffer.allocate(CHUNK);
-        long position = 0;
-        try (FileChannel source = FileChannel.open(file, StandardOpenOption.READ)) {
-            while (source.read(chunk.clear()) > 0) {
-                chunk.flip();
-                digest.update(chunk.array(), 0, chunk.limit());
-                if (target != null && !isZero(chunk)) {
-                    long at = position;
-                    while (chunk.hasRemaining()) {
-                        at += target.write(chunk, at);
-                    }
-                }
-                position += chunk.limit();
+    /** Copies a stream to a new file, forces that to disk, closes both, and returns the SHA-256 in hex. */
+    static String copy(final InputStream source, final Path to) throws IOException {
+        try (source) {
+            Files.createDirectories(to.getParent());
+            try (FileChannel target = FileChannel.open(to, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                final String hash = read(source, target);
+                target.force(true);
+                return hash;
             }
+        }
+    }
+
+    /** Creates a hard link, or a copy if the file system has none. */
+    static void linkOrCopy(final Path from, final Path to) throws IOException {
+        try {
+            Files.createLink(to, from);
+        } catch (final FileSystemException | UnsupportedOperationException ex) {
+            copy(Files.newInputStream(from), to);
+        }
+    }
+
+    private static String read(final InputStream source, final FileChannel target) throws IOException {
+        final MessageDigest digest = sha256();
+        final byte[] bytes = new byte[CHUNK];
+        long position = 0;
+        for (int length = source.readNBytes(bytes, 0, CHUNK); length > 0; length = source.readNBytes(bytes, 0, CHUNK)) {
+            digest.update(bytes, 0, length);
+            final ByteBuffer chunk = ByteBuffer.wrap(bytes, 0, length);
+            if (target != null && !isZero(chunk)) {
+                while (chunk.hasRemaining()) {
+                    target.write(chunk, position + chunk.position());
+                }
+            }
+            position += length;
+        }
+        if (target != null) {
+            extend(target, position);
         }
         return HexFormat.of().formatHex(digest.digest());
     }

@@ -1,16 +1,21 @@
 package io.unidatum.exchange.node.backup;
 
 import io.aeron.archive.ArchiveMarkFile;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
 import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.archive.CopyArchive;
 import io.unidatum.exchange.node.archive.RecordingCopy;
+import io.unidatum.exchange.node.archive.RecordingExtent;
 import io.unidatum.exchange.node.archive.SnapshotHeaderReader;
+import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.node.membership.JoinDecision;
 import io.unidatum.exchange.node.membership.MemberCopy;
 import io.unidatum.exchange.node.membership.MemberState;
 import io.unidatum.exchange.node.membership.PeerStates;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -18,6 +23,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -25,6 +32,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -37,7 +45,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Backs up a running cluster, from a follower if there is one. The backup holds the newest snapshot, the journal, and
  * the log up to the commit position observed after the journal was copied. It has the layout of a node's data folder
- * plus a manifest, and every journal frame is verified. See {@link BackupRestore}.
+ * plus a manifest, and every journal frame is verified. Only the {@linkplain Increment new parts} are copied.
+ * See {@link BackupRestore}.
  *
  * <p>Uses a media driver and an archive of its own while it runs. Blocks; not thread safe.
  */
@@ -48,6 +57,7 @@ public final class NodeBackup {
     private static final String LOCK_FILE = ".lock";
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS'Z'").withZone(ZoneOffset.UTC);
+    private static final Duration VERIFY_INTERVAL = Duration.ofDays(1);
     private static final int ROUNDS = 3;
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -57,6 +67,10 @@ public final class NodeBackup {
     private final String aeronDirectoryName;
     private final String localHost;
     private final BooleanSupplier isCancelled;
+    private BackupCipher cipher;
+
+    /** When the files that backups share were last read and found intact. */
+    private Instant verifiedAt = Instant.MIN;
 
     /**
      * Creates a backup task.
@@ -76,6 +90,22 @@ public final class NodeBackup {
         this.isCancelled = isCancelled;
     }
 
+    /** Sets the cipher for new backups; null leaves them unencrypted. */
+    public NodeBackup encryptWith(final BackupCipher newCipher) {
+        cipher = newCipher;
+        return this;
+    }
+
+    /** Returns the name of the folder for a backup that begins at the given time. */
+    public static String nameAt(final Instant time) {
+        return PREFIX + NAME.format(time);
+    }
+
+    /** The inverse of {@link #nameAt}. */
+    public static Instant timeOf(final String name) {
+        return NAME.parse(name.substring(PREFIX.length()), Instant::from);
+    }
+
     /**
      * Takes a backup.
      *
@@ -93,15 +123,14 @@ public final class NodeBackup {
 
     private Path takeLocked() {
         final Instant now = Instant.now();
-        final Path folder = directory.resolve(PREFIX + NAME.format(now));
+        final Path folder = directory.resolve(nameAt(now));
         final Path partial = directory.resolve(folder.getFileName() + PARTIAL);
         try {
             deleteUnfinished();
-            Files.createDirectories(partial.resolve("cluster"));
-            final BackupManifest manifest = copy(partial, now.truncatedTo(ChronoUnit.MILLIS));
-            Files.deleteIfExists(partial.resolve("archive").resolve(ArchiveMarkFile.FILENAME));
-            manifest.withFiles(hashes(partial)).write(partial);
-            Files.move(partial, folder);
+            final BackupManifest manifest = write(partial, now.truncatedTo(ChronoUnit.MILLIS));
+            manifest.write(partial);
+            DurableFiles.flush(partial.resolve("archive"), partial.resolve("cluster"), partial);
+            DurableFiles.move(partial, folder);
             LOGGER.info(
                     "backup made: folder={} from=member-{} sequence={} logPosition={} term={}",
                     folder,
@@ -183,14 +212,75 @@ public final class NodeBackup {
         }
     }
 
-    private BackupManifest copy(final Path folder, final Instant now) throws IOException {
+    private BackupManifest write(final Path folder, final Instant now) throws IOException {
+        final Increment increment = continuePrevious(folder, now);
+        if (increment != null) {
+            try {
+                final BackupManifest manifest = copy(folder, now, increment);
+                final Map<String, String> files = seal(folder);
+                files.putAll(increment.link());
+                return manifest.withFiles(files);
+            } catch (final CancellationException ex) {
+                throw ex;
+            } catch (final IOException | AeronException | IllegalStateException | JournalException ex) {
+                LOGGER.info("copying everything, the previous backup cannot be continued: reason={}", ex.getMessage());
+            }
+        }
+        createEmpty(folder);
+        return copy(folder, now, null).withFiles(seal(folder));
+    }
+
+    /** Prepares the folder to continue the newest backup. Returns null if there is none that can be trusted. */
+    private Increment continuePrevious(final Path folder, final Instant now) throws IOException {
+        final List<Path> backups = list(directory);
+        if (backups.isEmpty()) {
+            return null;
+        }
+        try {
+            final BackupRestore previous = new BackupRestore(backups.get(backups.size() - 1), cipher);
+            if (previous.isEncrypted() != (cipher != null)) {
+                return null;
+            }
+            // Otherwise a file that decays on this disk would be passed on to every later backup.
+            if (verifiedAt.isBefore(now.minus(VERIFY_INTERVAL))) {
+                previous.verify();
+                verifiedAt = now;
+            }
+            createEmpty(folder);
+            return new Increment(previous, folder);
+        } catch (final IOException | BackupException ex) {
+            LOGGER.warn("copying everything, the previous backup is unusable: reason={}", ex.getMessage());
+            return null;
+        }
+    }
+
+    private void createEmpty(final Path folder) throws IOException {
+        IoUtil.delete(folder.toFile(), true);
+        Files.createDirectories(folder.resolve("cluster"));
+        if (cipher != null) {
+            // New files are in plaintext until they have been checked.
+            Files.createDirectory(
+                    folder.resolve("archive"),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+    }
+
+    /** Fetches a member's data, or with an increment only the new parts. */
+    private BackupManifest copy(final Path folder, final Instant now, final Increment increment) throws IOException {
         final PeerStates peers = new PeerStates(members);
         final int segmentLength = new ExchangeNodeContext().archiveSegmentLength;
         try (CopyArchive archive =
                         new CopyArchive(aeronDirectoryName, folder.resolve("archive"), localHost, segmentLength, 0);
                 RecordingCopy recordings = archive.client(isCancelled)) {
             final MemberCopy copy = new MemberCopy(recordings, members, localHost);
+            if (increment != null) {
+                final MemberState source = decide(peers).source();
+                copy.continueFrom(increment.reuse(recordings.local(), source, recordingsOf(source, recordings)));
+            }
             copy.copyJournalAndSnapshot(() -> decide(peers).source(), true);
+            if (increment != null) {
+                increment.requireSameHistory(recordings.local());
+            }
             for (int round = 1; round <= ROUNDS; round++) {
                 final JoinDecision decision = decide(peers);
                 copy.copyLog(decision.source(), decision.leader().commitPosition());
@@ -200,10 +290,25 @@ public final class NodeBackup {
                             folder.resolve("cluster"),
                             after.source(),
                             after.leader().term());
+                    requireSnapshotListed(copy, folder);
                     return manifest(copy, after, now);
                 }
             }
             throw new BackupException("no backup was made: the leader kept changing; try again");
+        }
+    }
+
+    private List<RecordingExtent> recordingsOf(final MemberState source, final RecordingCopy recordings) {
+        try (AeronArchive remote =
+                recordings.connect(members.get(source.memberId()).archiveControl(), localHost)) {
+            return RecordingCopy.list(remote);
+        }
+    }
+
+    private static void requireSnapshotListed(final MemberCopy copy, final Path folder) {
+        if (copy.snapshot() != null
+                && SnapshotList.read(folder.resolve("cluster")).newest() == null) {
+            throw new IllegalStateException("the source has dropped the snapshot that was copied");
         }
     }
 
@@ -225,10 +330,10 @@ public final class NodeBackup {
         }
     }
 
-    private static BackupManifest manifest(final MemberCopy copy, final JoinDecision decision, final Instant now) {
+    private BackupManifest manifest(final MemberCopy copy, final JoinDecision decision, final Instant now) {
         final SnapshotHeaderReader.Point end = copy.journal().point();
         return new BackupManifest(
-                BackupManifest.FORMAT,
+                cipher == null ? BackupManifest.FORMAT : BackupManifest.ENCRYPTED_FORMAT,
                 now.toString(),
                 decision.source().memberId(),
                 decision.leader().term(),
@@ -242,10 +347,19 @@ public final class NodeBackup {
                 Map.of());
     }
 
-    private static Map<String, String> hashes(final Path folder) throws IOException {
+    /** Encrypts the fetched files if there is a key, forces them to disk, and returns their hashes by name. */
+    private Map<String, String> seal(final Path folder) throws IOException {
+        Files.deleteIfExists(folder.resolve("archive").resolve(ArchiveMarkFile.FILENAME));
         final Map<String, String> hashes = new TreeMap<>();
-        for (final Path file : HashedFiles.list(folder)) {
-            hashes.put(file.toString(), HashedFiles.hash(folder.resolve(file)));
+        for (final Path name : HashedFiles.list(folder)) {
+            final Path file = folder.resolve(name);
+            hashes.put(name.toString(), HashedFiles.hash(Files.newInputStream(file)));
+            if (cipher == null) {
+                DurableFiles.flush(file);
+            } else {
+                cipher.encrypt(file, folder.resolve(name + BackupCipher.SUFFIX));
+                Files.delete(file);
+            }
         }
         return hashes;
     }

@@ -42,11 +42,37 @@ public final class MemberCopy {
     private long journalId = RecordingCopy.NEW;
     private long logId = RecordingCopy.NEW;
     private long logPosition;
+    private Present present = Present.NOTHING;
+
+    /**
+     * What an earlier copy has already fetched and checked. Its files are not read, and need not be there.
+     *
+     * @param journalEnd the position from which the journal is extended.
+     * @param snapshot the snapshot to keep, with local recording ids; null to copy the source's newest.
+     * @param point a point that the extended journal must contain if the snapshot is kept.
+     */
+    public record Present(
+            long journalId,
+            long journalEnd,
+            long logId,
+            SnapshotList.Snapshot snapshot,
+            SnapshotHeaderReader.Point point) {
+        static final Present NOTHING =
+                new Present(RecordingCopy.NEW, 0, RecordingCopy.NEW, null, SnapshotHeaderReader.Point.START);
+    }
 
     public MemberCopy(final RecordingCopy recordings, final List<MemberEndpoints> members, final String localHost) {
         this.recordings = recordings;
         this.members = members;
         this.localHost = localHost;
+    }
+
+    /** Makes the following steps extend an earlier copy. */
+    public void continueFrom(final Present earlier) {
+        present = earlier;
+        journalId = earlier.journalId();
+        logId = earlier.logId();
+        snapshot = earlier.snapshot();
     }
 
     /**
@@ -58,20 +84,21 @@ public final class MemberCopy {
      */
     public void copyJournalAndSnapshot(final Supplier<MemberState> sources, final boolean isJournalWanted) {
         MemberState source = sources.get();
-        while (journalId == RecordingCopy.NEW && (isJournalWanted || newestSnapshot(source) != null)) {
+        if (isJournalWanted || newestSnapshot(source) != null) {
             copyJournal(source, 0, Long.MAX_VALUE);
             source = sources.get();
         }
         sourceSnapshot = newestSnapshot(source);
-        SnapshotHeaderReader.Point point = SnapshotHeaderReader.Point.START;
-        if (sourceSnapshot != null) {
+        SnapshotHeaderReader.Point point = present.point();
+        if (sourceSnapshot != null && present.snapshot() == null) {
             point = copySnapshot(source);
             copyJournal(source, point.position(), Long.MAX_VALUE);
         }
         if (journalId != RecordingCopy.NEW) {
             final RecordingExtent copied = find(RecordingCopy.list(recordings.local()), journalId);
             try {
-                journal = JournalCheck.run(recordings.local(), copied, point);
+                journal = JournalCheck.run(
+                        recordings.local(), copied.within(present.journalEnd(), Long.MAX_VALUE), point);
             } catch (final JournalException ex) {
                 // A bad copy is not fatal: the caller can try another source.
                 throw new IllegalStateException(ex.getMessage(), ex);
@@ -87,10 +114,7 @@ public final class MemberCopy {
      * @throws IllegalStateException if the copy does not reach the position, or starts after the snapshot.
      */
     public void copyLog(final MemberState source, final long position) {
-        long sourceId = RecordingCopy.NEW;
-        for (final RecordingLog.Entry entry : source.entries()) {
-            sourceId = entry.type == RecordingLog.ENTRY_TYPE_TERM ? entry.recordingId : sourceId;
-        }
+        final long sourceId = logIdOf(source);
         if (sourceId == RecordingCopy.NEW) {
             throw new IllegalStateException("member " + source.memberId() + " has no log");
         }
@@ -266,7 +290,17 @@ public final class MemberCopy {
         return members.get(member.memberId()).archiveControl();
     }
 
-    private static RecordingExtent find(final List<RecordingExtent> extents, final long recordingId) {
+    /** Returns the id of a member's log recording, or {@link RecordingCopy#NEW} if it has none. */
+    public static long logIdOf(final MemberState member) {
+        long id = RecordingCopy.NEW;
+        for (final RecordingLog.Entry entry : member.entries()) {
+            id = entry.type == RecordingLog.ENTRY_TYPE_TERM ? entry.recordingId : id;
+        }
+        return id;
+    }
+
+    /** Returns a recording from a list, or null if it is not there. */
+    public static RecordingExtent find(final List<RecordingExtent> extents, final long recordingId) {
         return extents.stream()
                 .filter(extent -> extent.recordingId() == recordingId)
                 .findFirst()

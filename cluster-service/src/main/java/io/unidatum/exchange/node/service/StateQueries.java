@@ -28,7 +28,7 @@ public final class StateQueries {
     private record Pending(StateQuery query, long minSequence, CompletableFuture<Optional<StateExtract>> result) {}
 
     /** Waits for the service to execute a query. Empty if the service is busy, or has not reached the sequence. */
-    Optional<StateExtract> execute(final StateQuery query, final long minSequence)
+    public Optional<StateExtract> execute(final StateQuery query, final long minSequence)
             throws InterruptedException, ExecutionException {
         if (!permits.tryAcquire()) {
             return Optional.empty();
