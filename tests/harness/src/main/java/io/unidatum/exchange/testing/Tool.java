@@ -17,6 +17,8 @@ public enum Tool {
     HAPROXY,
     JQ,
     NODE,
+    PGBACKREST,
+    POSTGRESQL,
     PROMTOOL,
     PYTHON,
     RESTIC;

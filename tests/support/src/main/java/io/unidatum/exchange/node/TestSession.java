@@ -182,6 +182,11 @@ public final class TestSession implements AutoCloseable {
         return cluster.leaderMemberId();
     }
 
+    /** The term of the last leader that has announced itself to this session. */
+    public long leadershipTermId() {
+        return cluster.leadershipTermId();
+    }
+
     @Override
     public void close() {
         CloseHelper.quietClose(cluster);

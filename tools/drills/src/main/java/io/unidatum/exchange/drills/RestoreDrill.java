@@ -1,6 +1,7 @@
 package io.unidatum.exchange.drills;
 
 import io.unidatum.exchange.drills.load.LoadSettings;
+import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -14,20 +15,33 @@ final class RestoreDrill {
     private RestoreDrill() {}
 
     static int run(final String name) throws Exception {
-        return new DrillRun(name, Map.of()).play((targets, folder, console) -> {
-            final TotalLoss loss = new TotalLoss(targets.exchange(), folder, console);
-            final int rate = loss.loadAndDestroy(DrillSettings.load("before", targets.seed()));
-            loss.restore();
-            final LoadSettings after =
-                    DrillSettings.load("after", targets.seed()).at(rate).from(FIRST_ACCOUNT_AFTERWARDS);
-            try (DrillSession session = new DrillSession(targets.exchange(), after, folder, console)) {
-                session.withCustody();
-                loss.judge(session);
-                session.reach(DrillSettings.operations(rate) / 2);
-                loss.judgeFunds(session);
-                session.judge();
-                return Summary.print(name, session, console);
+        final DrillBackups backups = new DrillBackups();
+        return new DrillRun(name, Map.of()).prepare(backups::prepare).play((targets, folder, console) -> {
+            try (backups) {
+                return play(name, targets, backups, folder, console);
             }
         });
+    }
+
+    private static boolean play(
+            final String name,
+            final DrillTargets targets,
+            final DrillBackups backups,
+            final Path folder,
+            final Console console)
+            throws Exception {
+        final TotalLoss loss = new TotalLoss(targets.exchange(), backups, folder, console);
+        final int rate = loss.loadAndDestroy(DrillSettings.load("before", targets.seed()));
+        loss.restore();
+        final LoadSettings after =
+                DrillSettings.load("after", targets.seed()).at(rate).from(FIRST_ACCOUNT_AFTERWARDS);
+        try (DrillSession session = new DrillSession(targets.exchange(), after, folder, console)) {
+            session.withCustody();
+            loss.judge(session);
+            session.reach(DrillSettings.operations(rate) / 2);
+            loss.judgeFunds(session);
+            session.judge();
+            return Summary.print(name, session, console);
+        }
     }
 }

@@ -3,7 +3,6 @@ package io.unidatum.exchange.drills;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.DatabaseBackup;
-import io.unidatum.exchange.drills.exchange.PreviousLedger;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Kill;
 import io.unidatum.exchange.drills.history.HistoryFile;
@@ -14,34 +13,38 @@ import io.unidatum.exchange.drills.judge.LostTimeJudge;
 import io.unidatum.exchange.drills.load.FundsLoad;
 import io.unidatum.exchange.drills.load.LoadSettings;
 import io.unidatum.exchange.drills.load.RacingLoad;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
 /**
  * Simulates the loss of all nodes and their data, and follows the recovery in docs/operators/backup.md: the nodes are
- * restored from a backup, then PostgreSQL from an older one. Not thread safe.
+ * restored from a backup, then PostgreSQL from an earlier point. Not thread safe.
  */
 final class TotalLoss {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final int PARTS = 3;
+    private static final String PREVIOUS_LEDGER = "exchange_before_restore";
     private final RunningExchange exchange;
     private final Path folder;
     private final Console console;
     private final Kill nodes;
     private final Kill readers;
     private final Path history;
-    private DatabaseBackup databaseBackup;
+    private final DrillBackups backups;
     private FundsLoad funds;
     private Path backup;
     private Journal restored;
     private long stored;
     private String list;
 
-    TotalLoss(final RunningExchange exchange, final Path folder, final Console console) {
+    TotalLoss(final RunningExchange exchange, final DrillBackups backups, final Path folder, final Console console) {
+        this.backups = backups;
         this.exchange = exchange;
         this.folder = folder;
         this.console = console;
@@ -59,17 +62,10 @@ final class TotalLoss {
             final long requests = DrillSettings.operations(rate) / 2;
             funds = FundsLoad.beside(exchange, settings.seed());
             reach(load, load.counts().requests() + requests / PARTS);
-            databaseBackup = DatabaseBackup.take(exchange, folder.resolve("postgres-backup"));
-            console.line("PostgreSQL is backed up");
+            console.line(backups.takeBase());
             reach(load, load.counts().requests() + requests / PARTS);
-            final String made =
-                    exchange.run(0, "backup", "--to", folder.resolve("backups").toString());
-            backup = Path.of(made.lines()
-                    .filter(line -> line.startsWith("Backup "))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("no backup was made: " + made))
-                    .substring("Backup ".length()));
-            console.line("the nodes are backed up");
+            backup = backups.takeLast();
+            console.line("the last backup is taken");
             reach(load, load.counts().requests() + requests / PARTS);
             funds.stop();
             nodes.begin();
@@ -87,6 +83,7 @@ final class TotalLoss {
     /** Restores the nodes and PostgreSQL, and restarts the exchange. */
     void restore() throws IOException, SQLException {
         readers.begin();
+        backups.rehearse().ifPresent(console::plain);
         exchange.run(0, "restore", backup.toString());
         nodes.heal();
         exchange.cluster().leader(TIMEOUT);
@@ -105,14 +102,18 @@ final class TotalLoss {
                 "--after-sequence",
                 Long.toString(sequence));
         Files.writeString(folder.resolve("lost.txt"), list);
-        final PreviousLedger old = new PreviousLedger(exchange);
+        final Path ledger = folder.resolve("ledger.sql");
+        exchange.run(0, "restore", backup.toString(), "--save-ledger", ledger.toString());
         exchange.stop();
-        databaseBackup.restore(exchange);
+        backups.restorePostgres(backup);
         for (final String reader : List.of("gateway", "market-data", "ledger")) {
             exchange.processes().release(reader);
         }
         exchange.start();
-        old.keep(exchange);
+        new Database(exchange).execute("CREATE DATABASE " + PREVIOUS_LEDGER);
+        try (Connection connection = exchange.database(PREVIOUS_LEDGER)) {
+            Sql.execute(connection, Files.readString(ledger));
+        }
         console.line("everything runs again, PostgreSQL from its backup");
         awaitStop();
         console.plain(exchange.run(0, "settlement", "adopt"));

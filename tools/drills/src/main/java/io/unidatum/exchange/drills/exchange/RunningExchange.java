@@ -356,7 +356,7 @@ public final class RunningExchange implements AutoCloseable {
     }
 
     /** Opens a new connection to the named database on the ledger's server. */
-    Connection database(final String name) throws SQLException {
+    public Connection database(final String name) throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:postgresql://" + host() + ":" + ports.postgres() + "/" + name,
                 "exchange",

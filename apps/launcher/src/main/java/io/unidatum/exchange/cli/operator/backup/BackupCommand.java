@@ -2,8 +2,10 @@ package io.unidatum.exchange.cli.operator.backup;
 
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.BackupKeySettings;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
+import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.BackupException;
 import io.unidatum.exchange.node.backup.BackupManifest;
 import io.unidatum.exchange.node.backup.BackupRestore;
@@ -16,6 +18,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code exchange backup}: copies the cluster's data to a folder, once or periodically. */
@@ -24,6 +27,7 @@ import picocli.CommandLine.Option;
         description = {
             "Copies snapshot, journal and log of the running cluster into a new folder, verifies them, and "
                     + "writes a manifest of checksums.",
+            "Files that the previous backup has are linked instead of copied.",
             "'exchange restore' restores nodes from it."
         },
         footer = {"", "Example: exchange backup --to /backups --every 3600 --keep 48"})
@@ -39,6 +43,9 @@ public final class BackupCommand extends ClusterCommand implements UsesRunningSe
     @Option(names = "--keep", paramLabel = "COUNT", description = "Number of backups to keep, the newest; default: all")
     private Integer kept;
 
+    @Mixin
+    private BackupKeySettings key;
+
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -48,14 +55,17 @@ public final class BackupCommand extends ClusterCommand implements UsesRunningSe
         if (everySeconds != null && everySeconds < 1 || kept != null && kept < 1) {
             throw new UserError("--every and --keep: must be at least 1");
         }
+        final BackupCipher cipher = key.cipher(data);
         Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "backup-stop"));
         final Path folder = directory == null ? data.dataDir().resolve("backups") : directory;
         final NodeBackup backup = new NodeBackup(
-                cluster.members(),
-                folder.toAbsolutePath(),
-                network.aeronDirectory(data, "backup-" + ProcessHandle.current().pid()),
-                network.ownHost(),
-                this::isStopped);
+                        cluster.members(),
+                        folder.toAbsolutePath(),
+                        network.aeronDirectory(
+                                data, "backup-" + ProcessHandle.current().pid()),
+                        network.ownHost(),
+                        this::isStopped)
+                .encryptWith(cipher);
         try {
             if (everySeconds == null) {
                 take(backup, folder);

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class Backups implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Backups.class);
     private static final Duration FIRST_RETRY = Duration.ofSeconds(30);
-    private static final Duration END = Duration.ofSeconds(30);
+    private static final Duration END = Duration.ofSeconds(5);
 
     private final BackupTask task;
     private final Duration interval;
@@ -28,10 +29,11 @@ final class Backups implements AutoCloseable {
     private String problem = "";
     private long failures;
 
-    /** Takes one complete backup. */
+    /** Takes a backup, and further ones while a slow part of it is running. */
     @FunctionalInterface
     interface BackupTask {
-        void take() throws IOException, InterruptedException;
+        /** Calls {@code onComplete} with the time of each backup of which all parts have succeeded. */
+        void take(Consumer<Instant> onComplete) throws IOException, InterruptedException;
     }
 
     /**
@@ -89,13 +91,8 @@ final class Backups implements AutoCloseable {
     }
 
     private boolean take() throws InterruptedException {
-        final Instant begun = clock.instant();
         try {
-            task.take();
-            synchronized (this) {
-                newest = begun;
-                problem = "";
-            }
+            task.take(this::onComplete);
             return true;
         } catch (final CancellationException ex) {
             return true;
@@ -110,8 +107,13 @@ final class Backups implements AutoCloseable {
         }
     }
 
+    private synchronized void onComplete(final Instant time) {
+        newest = time;
+        problem = "";
+    }
+
     /** Describes a failure. File system exceptions include their type, because their message may be just a path. */
-    static String reason(final Exception ex) {
+    static String reason(final Throwable ex) {
         return ex instanceof FileSystemException || ex.getMessage() == null ? ex.toString() : ex.getMessage();
     }
 

@@ -1,28 +1,33 @@
 package io.unidatum.exchange.cli.operator.backup;
 
+import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.process.Serving;
+import io.unidatum.exchange.cli.settings.BackupKeySettings;
 import io.unidatum.exchange.cli.settings.BackupSettings;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.ProcessCommand;
-import io.unidatum.exchange.node.backup.BackupRestore;
+import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code exchange backups}: periodically backs up the cluster and PostgreSQL, with an encrypted off-site copy. */
 @Command(
@@ -30,15 +35,10 @@ import picocli.CommandLine.Mixin;
         description = {
             "Backs up cluster and PostgreSQL at an interval, keeps an encrypted copy elsewhere, and reports the age of "
                     + "the newest backup.",
-            "Needs pg_dump, and restic for BACKUP_REPOSITORY."
+            "Needs pgBackRest or pg_dump, as BACKUP_POSTGRES says, and restic for BACKUP_REPOSITORY."
         })
 public final class BackupsCommand extends ClusterCommand implements ProcessCommand {
-    /** Suffix of the PostgreSQL dump, which is stored next to the backup folder of the same name. */
-    private static final String POSTGRES = ".postgres";
-
-    /** The dump contains personal data and password hashes, so only its owner may read it. */
-    private static final FileAttribute<?> OWNER_ONLY =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+    private static final Logger LOGGER = LoggerFactory.getLogger(BackupsCommand.class);
 
     @Mixin
     private PostgresSettings postgres;
@@ -46,25 +46,49 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
     @Mixin
     private BackupSettings backup;
 
+    @Mixin
+    private BackupKeySettings key;
+
+    @Option(names = "--once", description = "Take one backup now, after any that is in progress, and exit")
+    private boolean once;
+
     @Override
-    public Integer call() {
-        return Serving.until("backups", data, serving -> launch());
+    public Integer call() throws InterruptedException {
+        final BackupFolder folder = new BackupFolder(backup.folder(data));
+        return once ? takeOnce(folder) : Serving.until("backups", data, serving -> launch(folder));
     }
 
-    private AutoCloseable launch() throws IOException {
+    private int takeOnce(final BackupFolder folder) throws InterruptedException {
+        LogConfigurator.level(data.logLevel);
+        try {
+            round(folder, () -> false)
+                    .take(time -> out().println("Backup " + folder.path().resolve(NodeBackup.nameAt(time))));
+            return 0;
+        } catch (final IOException ex) {
+            out().println("The backup is incomplete. " + Backups.reason(ex));
+            return 1;
+        } finally {
+            out().flush();
+        }
+    }
+
+    private AutoCloseable launch(final BackupFolder folder) throws IOException {
         final AtomicReference<Backups> running = new AtomicReference<>();
-        final Path folder = backup.folder(data);
-        final NodeBackup nodes = new NodeBackup(
-                cluster.members(),
-                folder,
-                network.aeronDirectory(data, "backups"),
-                network.ownHost(),
-                () -> running.get().isStopped());
-        running.set(new Backups(() -> take(nodes, folder), backup.interval(), newest(folder), Clock.systemUTC()));
+        final BackupRound round = round(folder, () -> running.get().isStopped());
+        final Instant newest =
+                folder.newest(StoredBackup::isPair).map(StoredBackup::time).orElse(null);
+        running.set(new Backups(round, backup.interval(), newest, Clock.systemUTC()));
         final Metrics metrics = new Metrics("backups");
         HealthMetrics.of(metrics, running.get()::health)
                 .gauge("exchange_backup_age_seconds", "Age of the newest complete backup", BackupsHealth::ageSeconds)
                 .counter("exchange_backup_failures_total", "Backups that could not be taken", BackupsHealth::failures);
+        HealthMetrics.of(metrics, () -> folder)
+                .gauge("exchange_backup_disk_free_bytes", "Free space on the backups' disk", BackupFolder::freeBytes)
+                .gauge("exchange_backup_disk_total_bytes", "Size of the backups' disk", BackupFolder::totalBytes)
+                .gauge(
+                        "exchange_backup_rehearsal_age_seconds",
+                        "Time since a backup was last restored and reconciled",
+                        BackupsCommand::rehearsalAgeSeconds);
         final StatusServer status =
                 StatusServer.launch(network.bindHost, backup.statusPort, "backups", running.get()::health, metrics);
         running.get().start();
@@ -75,52 +99,55 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
         };
     }
 
-    private static Instant newest(final Path folder) throws IOException {
-        final List<Path> backups = NodeBackup.list(folder);
-        return backups.isEmpty()
-                ? null
-                : Instant.parse(new BackupRestore(backups.get(backups.size() - 1))
-                        .manifest()
-                        .createdAt());
-    }
-
-    /**
-     * Takes a backup. PostgreSQL is dumped first, because a restored cluster rejects a database that is ahead of it.
-     */
-    private void take(final NodeBackup nodes, final Path folder) throws IOException, InterruptedException {
-        Files.createDirectories(folder);
-        final Path partial = folder.resolve("postgres.unfinished");
-        try {
-            Files.deleteIfExists(partial);
-            Files.createFile(partial, OWNER_ONLY);
-            PostgresDump.run(postgres, data, "--format=custom", "--file=" + partial);
-            final Path made = nodes.take();
-            final Path dump = Files.move(partial, postgresOf(made), StandardCopyOption.ATOMIC_MOVE);
-            if (!backup.repository().isEmpty()) {
-                new EncryptedCopies(backup.repository(), backup.passwordFile(data), folder)
-                        .add(backup.kept, made, dump);
-            }
-        } finally {
-            Files.deleteIfExists(partial);
-            // Prune even if the off-site copy failed, so that the disk does not fill up.
-            prune(folder);
+    private BackupRound round(final BackupFolder folder, final BooleanSupplier isStopped) {
+        final PgBackRest repository = backup.usesPgBackRest() ? PgBackRest.of(backup, data, key.required(data)) : null;
+        final BackupCipher cipher = key.cipher(data);
+        if (cipher == null) {
+            LOGGER.warn("BACKUP_KEY_FILE={} does not exist: backups are not encrypted", key.file(data));
         }
+        final String aeronDirectory = network.aeronDirectory(
+                data, once ? "backups-" + ProcessHandle.current().pid() : "backups");
+        final NodeBackup nodes = new NodeBackup(
+                        cluster.members(), folder.path(), aeronDirectory, network.ownHost(), isStopped)
+                .encryptWith(cipher);
+        final DatabaseBackups database = repository == null
+                ? new DumpBackups(postgres, data, folder.path(), cipher)
+                : new WalBackups(
+                        repository,
+                        postgres.connections(data, "exchange-backups"),
+                        Duration.ofSeconds(backup.baseIntervalS),
+                        Duration.ofSeconds(backup.walTimeoutS));
+        final RepositoryExpiry expiry =
+                repository == null || repository.isExternal() ? null : new RepositoryExpiry(repository);
+        final BackupRound.Parts parts = new BackupRound.Parts(
+                database, nodes::take, made -> copyOffSite(made, repository), new Pruning(folder, backup, expiry));
+        return new BackupRound(folder, parts, backup.interval(), Clock.systemUTC());
     }
 
-    private static Path postgresOf(final Path backup) {
-        return backup.resolveSibling(backup.getFileName() + POSTGRES);
+    private void copyOffSite(final StoredBackup made, final PgBackRest repository)
+            throws IOException, InterruptedException {
+        if (backup.repository().isEmpty()) {
+            return;
+        }
+        final List<Path> needed = new ArrayList<>();
+        final Optional<RestorePoint> point = made.point();
+        if (point.isPresent() && !point.get().external()) {
+            needed.addAll(repository.filesFor(point.get()));
+        }
+        if (Files.exists(key.file(data))) {
+            // With the key inside, the copy needs no secret but its own password. restic does not follow links.
+            needed.add(key.file(data).toRealPath());
+        }
+        new EncryptedCopies(backup.repository(), backup.passwordFile(data), backup.folder(data))
+                .add(made, needed, Generations.of(backup), backup.maxBytes);
     }
 
-    private void prune(final Path folder) throws IOException {
-        NodeBackup.prune(folder, backup.kept);
-        final List<Path> kept =
-                NodeBackup.list(folder).stream().map(BackupsCommand::postgresOf).toList();
-        try (DirectoryStream<Path> dumps = Files.newDirectoryStream(folder, "*" + POSTGRES)) {
-            for (final Path dump : dumps) {
-                if (!kept.contains(dump)) {
-                    Files.delete(dump);
-                }
-            }
+    private static Number rehearsalAgeSeconds(final BackupFolder folder) {
+        try {
+            final Instant now = Instant.now();
+            return Duration.between(folder.unrehearsedSince().orElse(now), now).toSeconds();
+        } catch (final IOException ex) {
+            return Double.POSITIVE_INFINITY;
         }
     }
 }

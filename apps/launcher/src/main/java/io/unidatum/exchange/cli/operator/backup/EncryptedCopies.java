@@ -1,10 +1,13 @@
 package io.unidatum.exchange.cli.operator.backup;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -16,7 +19,8 @@ final class EncryptedCopies {
     private static final Logger LOGGER = LoggerFactory.getLogger(EncryptedCopies.class);
     private static final Duration SHORT_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration TIMEOUT = Duration.ofHours(6);
-    private static final List<String> HOST_AND_TAG = List.of("--host", "exchange", "--tag", "exchange");
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final String HOST = "--host=exchange";
 
     private final Map<String, String> environment;
     private final Path marker;
@@ -28,18 +32,65 @@ final class EncryptedCopies {
         environment = Map.of("RESTIC_REPOSITORY", repository, "RESTIC_PASSWORD_FILE", passwordFile.toString());
     }
 
-    /** Copies a backup to the repository and prunes all but the newest {@code kept} copies. */
-    void add(final int kept, final Path... backup) throws IOException, InterruptedException {
+    /**
+     * Copies a backup, of which restic uploads only the new data, and prunes the older copies.
+     *
+     * @param needed further files without which the backup cannot be restored.
+     * @param maxBytes the size above which the oldest copies are deleted; 0 for no limit.
+     */
+    void add(final StoredBackup backup, final List<Path> needed, final Generations generations, final long maxBytes)
+            throws IOException, InterruptedException {
         open();
-        run(
-                TIMEOUT,
-                with(
-                        "backup",
-                        HOST_AND_TAG,
-                        Stream.of(backup).map(Path::toString).toArray(String[]::new)));
-        run(
-                TIMEOUT,
-                with("forget", HOST_AND_TAG, "--group-by", "host", "--keep-last", Integer.toString(kept), "--prune"));
+        final List<String> command =
+                with("backup", List.of(HOST, "--tag=" + OffSiteCopy.tagOf(backup), "--exclude=*.pgbackrest.tmp"));
+        // The paths differ each time, so restic would find no parent, and read all base backups again.
+        copies().stream()
+                .filter(OffSiteCopy::hasDatabase)
+                .reduce((older, newer) -> newer)
+                .ifPresent(parent -> command.addAll(List.of("--parent", parent.id())));
+        Stream.concat(backup.files().stream(), needed.stream()).forEach(path -> command.add(path.toString()));
+        try {
+            run(TIMEOUT, command);
+        } finally {
+            prune(generations, maxBytes);
+        }
+    }
+
+    private void prune(final Generations generations, final long maxBytes) throws IOException, InterruptedException {
+        final List<OffSiteCopy> copies = copies();
+        final List<OffSiteCopy> expired = generations.expired(copies);
+        forget(expired);
+        copies.removeAll(expired);
+        for (final OffSiteCopy copy : Generations.dispensable(copies)) {
+            if (maxBytes == 0
+                    || query("stats", "--mode", "raw-data").path("total_size").asLong() <= maxBytes) {
+                return;
+            }
+            LOGGER.warn("event=backup_copy_deleted reason=space made={}", copy.time());
+            forget(List.of(copy));
+        }
+    }
+
+    private void forget(final List<OffSiteCopy> copies) throws IOException, InterruptedException {
+        if (!copies.isEmpty()) {
+            run(TIMEOUT, with("forget", copies.stream().map(OffSiteCopy::id).toList(), "--prune"));
+        }
+    }
+
+    /** Returns the copies, oldest first. */
+    private List<OffSiteCopy> copies() throws IOException, InterruptedException {
+        final List<OffSiteCopy> copies = new ArrayList<>();
+        query("snapshots").forEach(snapshot -> copies.add(OffSiteCopy.of(snapshot)));
+        copies.sort(Comparator.comparing(OffSiteCopy::time));
+        return copies;
+    }
+
+    /** Runs a query on the exchange's snapshots. The repository may hold others, too. */
+    private JsonNode query(final String verb, final String... options) throws IOException, InterruptedException {
+        final List<String> command = with(verb, List.of("--json", HOST), options);
+        Stream.of(OffSiteCopy.PAIR, OffSiteCopy.NODES, OffSiteCopy.DATABASE)
+                .forEach(tag -> command.add("--tag=" + tag));
+        return MAPPER.readTree(run(TIMEOUT, command));
     }
 
     /**
@@ -77,9 +128,9 @@ final class EncryptedCopies {
         return command;
     }
 
-    private void run(final Duration timeout, final List<String> arguments) throws IOException, InterruptedException {
+    private String run(final Duration timeout, final List<String> arguments) throws IOException, InterruptedException {
         final List<String> command = new ArrayList<>(List.of("restic", "--quiet"));
         command.addAll(arguments);
-        Program.run(command, environment, timeout);
+        return Program.output(command, environment, timeout);
     }
 }

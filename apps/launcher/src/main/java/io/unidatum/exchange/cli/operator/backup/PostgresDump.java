@@ -3,7 +3,6 @@ package io.unidatum.exchange.cli.operator.backup;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
@@ -11,8 +10,6 @@ import java.util.stream.Stream;
  * excluded, because it contains password reset links.
  */
 public final class PostgresDump {
-    private static final Duration TIMEOUT = Duration.ofHours(6);
-
     private PostgresDump() {}
 
     /**
@@ -28,6 +25,6 @@ public final class PostgresDump {
                         Stream.concat(Stream.of("pg_dump", "--exclude-table-data=people.message"), Stream.of(options))
                                 .toArray(String[]::new)),
                 postgres.environment(data),
-                TIMEOUT);
+                DatabaseBackups.COPY_TIMEOUT);
     }
 }

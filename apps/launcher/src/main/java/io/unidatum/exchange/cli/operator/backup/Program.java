@@ -1,17 +1,23 @@
 package io.unidatum.exchange.cli.operator.backup;
 
+import io.unidatum.exchange.runtime.Daemons;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Runs an external program with a timeout. */
 final class Program {
-    private static final int MAX_OUTPUT_LENGTH = 500;
+    private static final int MAX_OUTPUT_LENGTH = 1_000;
+    private static final int MAX_CAPTURED_BYTES = 16 * 1024 * 1024;
 
     private Program() {}
 
@@ -24,30 +30,63 @@ final class Program {
      */
     static void run(final List<String> command, final Map<String, String> environment, final Duration timeout)
             throws IOException, InterruptedException {
-        final Path output = Files.createTempFile("exchange-", ".log");
+        execute(new ProcessBuilder(command).redirectErrorStream(true), environment, timeout);
+    }
+
+    /** Works like {@link #run}, and returns the program's standard output. */
+    static String output(final List<String> command, final Map<String, String> environment, final Duration timeout)
+            throws IOException, InterruptedException {
+        return execute(new ProcessBuilder(command), environment, timeout);
+    }
+
+    /** Returns the end of a program's output as one line. */
+    static String end(final String output) {
+        final String text = output.strip();
+        return text.substring(Math.max(0, text.length() - MAX_OUTPUT_LENGTH)).replace('\n', ' ');
+    }
+
+    private static String execute(
+            final ProcessBuilder builder, final Map<String, String> environment, final Duration timeout)
+            throws IOException, InterruptedException {
+        final String name = builder.command().get(0);
+        final long deadlineNs = System.nanoTime() + timeout.toNanos();
+        builder.environment().putAll(environment);
+        final Process process = builder.start();
         try {
-            final ProcessBuilder builder =
-                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-            builder.environment().putAll(environment);
-            final Process process = builder.start();
             process.getOutputStream().close();
-            try {
-                if (!process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
-                    throw new IOException(command.get(0) + " has not ended after " + timeout.toSeconds() + " s");
-                }
-            } finally {
-                process.destroy();
+            final Future<String> output = capture(process.getInputStream());
+            final Future<String> errors = builder.redirectErrorStream() ? output : capture(process.getErrorStream());
+            if (await(process.onExit(), deadlineNs).exitValue() != 0) {
+                throw new IOException(name + " failed: " + end(await(errors, deadlineNs)));
             }
-            if (process.exitValue() != 0) {
-                throw new IOException(command.get(0) + " failed: " + end(output));
-            }
+            return await(output, deadlineNs);
+        } catch (final TimeoutException ex) {
+            throw new IOException(name + " has not ended after " + timeout.toSeconds() + " s", ex);
+        } catch (final ExecutionException ex) {
+            throw new IOException(
+                    "the output of " + name + " cannot be read: "
+                            + ex.getCause().getMessage(),
+                    ex);
         } finally {
-            Files.deleteIfExists(output);
+            process.destroy();
         }
     }
 
-    private static String end(final Path file) throws IOException {
-        final String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
-        return text.substring(Math.max(0, text.length() - MAX_OUTPUT_LENGTH)).replace('\n', ' ');
+    /** Reads into memory rather than a temporary file, because pruning has to work when the disk is full. */
+    private static Future<String> capture(final InputStream stream) {
+        final FutureTask<String> text = new FutureTask<>(() -> {
+            final byte[] bytes = stream.readNBytes(MAX_CAPTURED_BYTES);
+            if (stream.transferTo(OutputStream.nullOutputStream()) > 0) {
+                throw new IOException("it exceeds " + MAX_CAPTURED_BYTES + " bytes");
+            }
+            return new String(bytes, StandardCharsets.UTF_8);
+        });
+        Daemons.start("program-output", text);
+        return text;
+    }
+
+    private static <T> T await(final Future<T> result, final long deadlineNs)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        return result.get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 }

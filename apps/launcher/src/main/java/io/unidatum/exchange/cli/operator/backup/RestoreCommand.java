@@ -1,39 +1,66 @@
 package io.unidatum.exchange.cli.operator.backup;
 
+import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
+import io.unidatum.exchange.cli.settings.BackupKeySettings;
+import io.unidatum.exchange.cli.settings.BackupSettings;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
+import io.unidatum.exchange.node.NodeStartException;
 import io.unidatum.exchange.node.backup.BackupException;
+import io.unidatum.exchange.node.backup.BackupManifest;
 import io.unidatum.exchange.node.backup.BackupRestore;
+import io.unidatum.exchange.runtime.DurableFiles;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code exchange restore}: restores nodes from a backup, or lists the records in PostgreSQL that are newer than it.
- */
+/** {@code exchange restore}: restores, checks or rehearses a backup, or lists what PostgreSQL has beyond it. */
 @Command(
         name = "restore",
         description = {
             "Restores nodes from a backup into empty folders. Use the same backup for every node.",
             "With --compare-with-postgres it changes nothing, and lists what PostgreSQL has beyond the backup.",
-            "Exit code of the comparison: 0 if nothing is lost, 1 if something is."
+            "Exit code of the comparison: 0 if nothing is lost, 1 if something is.",
+            "Exit code of a rehearsal: 0 if it is clean, 1 if there are differences, 2 if it could not finish."
         },
-        footer = {"", "'exchange manual backup#restore' has the whole procedure."})
+        footer = {
+            "",
+            "Example: exchange restore latest --rehearse /scratch",
+            "'exchange manual backup#restore' has the whole procedure."
+        })
 public final class RestoreCommand extends DataCommand implements UsesRunningSettings {
+    private static final Path LATEST = Path.of("latest");
+    private static final int UNFINISHED = 2;
+
     @Mixin
     private ClusterSettings cluster;
 
     @Mixin
     private PostgresSettings postgres;
 
-    @Parameters(paramLabel = "BACKUP", description = "A backup's folder")
+    @Mixin
+    private BackupSettings settings;
+
+    @Mixin
+    private BackupKeySettings key;
+
+    @Parameters(
+            paramLabel = "BACKUP",
+            description = "A backup's folder, or 'latest' for the newest complete one in BACKUP_FOLDER")
     private Path backup;
 
     @Option(
@@ -61,24 +88,157 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
                     + "little beyond the backup")
     private Long afterSequence;
 
+    @Option(
+            names = "--rehearse",
+            paramLabel = "FOLDER",
+            description =
+                    "Only restore a node and PostgreSQL into this empty folder and reconcile them. Nothing is paid "
+                            + "or sent")
+    private Path scratch;
+
+    @Option(
+            names = "--postgres-to",
+            paramLabel = "PATH",
+            description = "Only restore PostgreSQL: as a recovered data folder, or as a file if the backup has a dump")
+    private Path postgresTarget;
+
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description =
+                    "With --postgres-to: recover to this time, or to the 'end' of the archived WAL, instead of the "
+                            + "backup's restore point")
+    private String until;
+
+    @Option(
+            names = "--save-ledger",
+            paramLabel = "FILE",
+            description =
+                    "Only write, as SQL, what 'settlement adopt' will need of the database that is to be replaced")
+    private Path ledgerScript;
+
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         LogConfigurator.level(data.logLevel);
+        checkOptions();
         try {
-            final BackupRestore restore = new BackupRestore(backup);
-            BackupCommand.print(out(), backup, restore.manifest());
-            if (compare) {
-                return compare(afterSequence == null ? restore.manifest().sequence() : afterSequence);
+            return run();
+        } catch (final BackupException
+                | IOException
+                | SQLException
+                | NodeStartException
+                | UserError
+                | IllegalStateException ex) {
+            if (scratch == null) {
+                throw new UserError(Backups.reason(ex));
             }
-            restore.verify();
-            out().println("The backup is complete and unchanged.");
-            if (!checkOnly) {
-                restore(restore);
-            }
-            return 0;
-        } catch (final BackupException ex) {
-            throw new UserError(ex.getMessage());
+            out().println("NOT FINISHED: " + Backups.reason(ex));
+            return UNFINISHED;
+        } finally {
+            out().flush();
         }
+    }
+
+    private void checkOptions() {
+        final boolean hasNodeOption = checkOnly || compare || member != null || nodeDir != null;
+        if (Stream.of(hasNodeOption, scratch != null, postgresTarget != null, ledgerScript != null)
+                        .filter(given -> given)
+                        .count()
+                > 1) {
+            throw new UserError("--rehearse, --postgres-to and --save-ledger cannot be combined with another action");
+        }
+        if (until != null && postgresTarget == null) {
+            throw new UserError("--until needs --postgres-to");
+        }
+    }
+
+    private int run() throws IOException, InterruptedException, SQLException {
+        if (ledgerScript != null) {
+            return saveLedger();
+        }
+        if (backup.equals(LATEST) && !Files.exists(backup)) {
+            backup = latest().nodes();
+        }
+        final StoredBackup stored = new StoredBackup(backup.toAbsolutePath().normalize());
+        if (postgresTarget != null) {
+            final DatabaseRestore database = database(stored);
+            database.writeTo(postgresTarget.toAbsolutePath().normalize(), until);
+            out().println((database.isDump() ? "pg_restore can read " : "PostgreSQL can start on ") + postgresTarget);
+            return 0;
+        }
+        final BackupRestore restore = new BackupRestore(backup, key.cipher(data));
+        BackupCommand.print(out(), backup, restore.manifest());
+        if (compare) {
+            return compare(afterSequence == null ? restore.manifest().sequence() : afterSequence);
+        }
+        if (scratch != null) {
+            return rehearse(stored, restore);
+        }
+        restore.verify();
+        if (checkOnly && stored.hasDatabase()) {
+            database(stored).check();
+        }
+        out().println("The backup is complete and unchanged.");
+        if (!checkOnly) {
+            restore(restore);
+        }
+        return 0;
+    }
+
+    private int saveLedger() throws IOException, SQLException {
+        if (!Files.exists(ledgerScript)) {
+            Files.createFile(ledgerScript, DumpBackups.OWNER_ONLY);
+        } else if (Files.size(ledgerScript) > 0) {
+            throw new UserError(ledgerScript + " exists, and may be all that is left of a ledger: name a new file");
+        }
+        try (PrintWriter script = new PrintWriter(Files.newBufferedWriter(ledgerScript))) {
+            new PreviousLedger(postgres.connections(data, "exchange-restore")).save(script);
+            if (script.checkError()) {
+                throw new IOException(ledgerScript + " cannot be written");
+            }
+        }
+        return 0;
+    }
+
+    private StoredBackup latest() throws IOException {
+        final BackupFolder folder = new BackupFolder(settings.folder(data));
+        final StoredBackup nodes = folder.newest(StoredBackup::hasNodes)
+                .orElseThrow(() -> new UserError("BACKUP_FOLDER=" + folder.path() + " has no backup"));
+        final StoredBackup pair = folder.newest(StoredBackup::isPair).orElse(nodes);
+        if (!pair.equals(nodes)) {
+            out().println("There is a newer backup of the nodes alone: " + nodes.nodes());
+        }
+        return pair;
+    }
+
+    /** Opens the backup's own part of PostgreSQL or, if that failed, the nearest earlier one. */
+    private DatabaseRestore database(final StoredBackup stored) throws IOException {
+        StoredBackup source = stored;
+        if (!stored.hasDatabase()) {
+            final Instant made =
+                    Instant.parse(BackupManifest.read(stored.nodes()).createdAt());
+            source = new BackupFolder(stored.nodes().getParent())
+                    .newest(other -> other.hasDatabase() && other.time().isBefore(made))
+                    .orElseThrow(() -> new UserError("there is no backup of PostgreSQL beside " + backup));
+        }
+        final DatabaseRestore database =
+                new DatabaseRestore(source, () -> key.required(data), settings.pgBackRestConfig(data));
+        out().println("  PostgreSQL: " + (until == null ? database.describe() : "until " + until));
+        out().flush();
+        return database;
+    }
+
+    private int rehearse(final StoredBackup stored, final BackupRestore nodes)
+            throws IOException, InterruptedException, SQLException {
+        final Report report = new Rehearsal(scratch.toAbsolutePath().normalize(), postgres.server, out())
+                .run(nodes, database(stored));
+        out().print(report.text());
+        if (report.exitCode() != 0) {
+            out().println("The restored data is in " + scratch + ", unencrypted: delete it when you are done.");
+        } else if (Files.isWritable(stored.nodes().getParent())) {
+            DurableFiles.replace(stored.rehearsalFile(), report.text().getBytes(StandardCharsets.UTF_8));
+        }
+        return report.exitCode();
     }
 
     private void restore(final BackupRestore restore) {

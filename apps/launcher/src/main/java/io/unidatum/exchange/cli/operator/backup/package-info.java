@@ -1,5 +1,5 @@
 /**
- * Backs up and restores the cluster, and lists the records that a restore loses. Start with
- * {@link io.unidatum.exchange.cli.operator.backup.BackupCommand}.
+ * Backs up and restores the cluster and PostgreSQL, and lists the records that a restore loses. Start with
+ * {@code BackupRound} and {@link io.unidatum.exchange.cli.operator.backup.RestoreCommand}.
  */
 package io.unidatum.exchange.cli.operator.backup;

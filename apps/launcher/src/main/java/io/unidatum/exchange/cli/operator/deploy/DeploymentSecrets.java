@@ -57,8 +57,10 @@ final class DeploymentSecrets {
             new Password("DECOIN_GATE_SECRET", "decoin-gate.secret", List.of("gate", "ledger")),
             new Password("API_MASTER_SECRET", "api-master.secret", List.of("gateway", "operator")));
 
-    /** This password is generated but not required, because backups are optional. */
-    private static final Password BACKUPS = new Password("", "backup.password", List.of("backups"));
+    /** These are generated but not required, because backups are optional. */
+    private static final List<Password> BACKUPS = List.of(
+            new Password("", "backup.password", List.of("backups")),
+            new Password("", "backup.key", List.of("backups")));
 
     /** This secret is generated only if webhooks are configured, because its presence enables them in the gateway. */
     private static final Password WEBHOOKS =
@@ -115,7 +117,7 @@ final class DeploymentSecrets {
         makeSeed(made);
         expectedKeys().forEach(key -> makeKey(key, made));
         passwords().forEach(password -> makePassword(password, made));
-        makePassword(BACKUPS, made);
+        BACKUPS.forEach(password -> makePassword(password, made));
         return made;
     }
 

@@ -3,9 +3,11 @@ package io.unidatum.exchange.cli.operator.preflight;
 import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.backup.BackupCheck;
 import io.unidatum.exchange.cli.operator.backup.PostgresDump;
 import io.unidatum.exchange.cli.running.PortCheck;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
+import io.unidatum.exchange.cli.settings.BackupKeySettings;
 import io.unidatum.exchange.cli.settings.BackupSettings;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
@@ -38,7 +40,9 @@ import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.vault.VaultContext;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +119,9 @@ public final class PreflightCommand extends ClusterCommand
 
     @Mixin
     private BackupSettings backup;
+
+    @Mixin
+    private BackupKeySettings backupKey;
 
     @Mixin
     private PostgresSettings postgres;
@@ -316,7 +323,7 @@ public final class PreflightCommand extends ClusterCommand
                     .run(postgres.connections(data, "preflight"), postgres.server.host);
         }
         if (parts.contains(Part.BACKUPS)) {
-            dump(findings);
+            backups(findings);
         }
         if (usesRedis(parts)) {
             new RedisCheck(findings).run(redis.address(data));
@@ -333,6 +340,30 @@ public final class PreflightCommand extends ClusterCommand
         if (parts.contains(Part.GATEWAY)) {
             neighbours.run("market data", gateway.marketDataStatus.all());
             neighbours.run("ledger", gateway.ledgerStatus.all());
+        }
+    }
+
+    private void backups(final Findings findings) {
+        if (backup.usesPgBackRest()) {
+            pgBackRest(findings);
+            return;
+        }
+        dump(findings);
+        findings.warn(
+                "backups", "each one dumps the whole database, which suits only a small one: see BACKUP_POSTGRES");
+        if (!Files.exists(backupKey.file(data))) {
+            findings.warn("backups", "they are not encrypted: create BACKUP_KEY_FILE");
+        }
+    }
+
+    private void pgBackRest(final Findings findings) {
+        try {
+            BackupCheck.pgBackRest(backup, backupKey.required(data), data, postgres.connections(data, "preflight"));
+            findings.ok("pgBackRest", "can read its repository, and PostgreSQL archives its WAL");
+        } catch (final IOException | SQLException | UserError ex) {
+            findings.fail("pgBackRest", ex.getMessage());
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -3,8 +3,11 @@ package io.unidatum.exchange.cli.operator.settlement;
 import io.unidatum.exchange.cli.operator.settlement.AdoptionRequest.LostPayment;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import java.io.PrintWriter;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Optional;
 import javax.sql.DataSource;
 
@@ -25,6 +28,19 @@ public final class PreviousLedger {
 
     private static final String SKIP =
             "SELECT setval('people.account_number', ?) FROM people.account_number WHERE last_value <= ?";
+    private static final String SAVED_TABLES = """
+            BEGIN;
+            SET LOCAL ROLE pg_database_owner;
+            CREATE TABLE orders AS SELECT %s::bigint AS order_id;
+            CREATE TABLE trades AS SELECT %s::bigint AS trade_id;
+            CREATE TABLE accounts AS SELECT %s::bigint AS account_id;
+            CREATE TABLE withdrawals (withdrawal_id bigint, account_id bigint, address text, amount bigint);
+            """;
+    private static final String SAVED_WITHDRAWALS = """
+            SELECT format('INSERT INTO withdrawals VALUES (%L, %L, %L, %L);',
+                withdrawal_id, account_id, address, amount)
+            FROM withdrawals""";
+    private static final int FETCH_SIZE = 1_000;
 
     private final DataSource database;
 
@@ -63,16 +79,40 @@ public final class PreviousLedger {
      * @throws SQLException on a database error.
      */
     public void skipAccounts(final DataSource restored) throws SQLException {
-        final long last = query(
-                        "SELECT coalesce(max(account_id), 0) FROM accounts WHERE account_id < "
-                                + ReservedAccounts.FIRST_SUB_ACCOUNT,
-                        row -> row.getLong(1))
-                .orElse(0L);
+        final long last = lastAccount();
         try (Connection connection = restored.getConnection()) {
             if (Sql.is(connection, "SELECT to_regclass('people.account_number') IS NOT NULL")) {
                 Sql.number(connection, SKIP, last, last);
             }
         }
+    }
+
+    /**
+     * Writes SQL that fills an empty database with everything that this class reads. A physical restore replaces the
+     * whole server, so the ledger itself cannot be kept under another name.
+     */
+    public void save(final PrintWriter script) throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            final LastIds ids = lastIds();
+            script.print(SAVED_TABLES.formatted(ids.order(), ids.trade(), lastAccount()));
+            connection.setAutoCommit(false);
+            try (Statement statement = connection.createStatement()) {
+                statement.setFetchSize(FETCH_SIZE);
+                final ResultSet rows = statement.executeQuery(SAVED_WITHDRAWALS);
+                while (rows.next()) {
+                    script.println(rows.getString(1));
+                }
+            }
+            script.println("COMMIT;");
+        }
+    }
+
+    private long lastAccount() throws SQLException {
+        return query(
+                        "SELECT coalesce(max(account_id), 0) FROM accounts WHERE account_id < "
+                                + ReservedAccounts.FIRST_SUB_ACCOUNT,
+                        row -> row.getLong(1))
+                .orElse(0L);
     }
 
     private <T> Optional<T> query(final String sql, final Sql.Row<T> mapper, final Object... values)

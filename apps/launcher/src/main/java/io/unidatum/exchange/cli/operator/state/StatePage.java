@@ -46,7 +46,7 @@ public record StatePage(ExchangeView view, List<AccountView> accounts, ToIntFunc
                 .size());
     }
 
-    static void decode(final StateExtract extract, final SnapshotMessageHandler handler) {
+    public static void decode(final StateExtract extract, final SnapshotMessageHandler handler) {
         final UnsafeBuffer buffer = new UnsafeBuffer(extract.messages());
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         int offset = 0;

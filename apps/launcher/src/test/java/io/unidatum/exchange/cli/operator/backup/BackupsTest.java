@@ -21,11 +21,11 @@ class BackupsTest {
     @Test
     void shouldTryAgainAfterAFailureAndTellOfIt() throws Exception {
         final AtomicInteger tries = new AtomicInteger();
-        final Backups.BackupTask task = () -> {
+        final Backups.BackupTask task = onComplete -> {
             switch (tries.incrementAndGet()) {
                 case 1 -> throw new IOException("no room");
                 case 2 -> throw new UserError("postgres.password cannot be read");
-                default -> {}
+                default -> onComplete.accept(NOW);
             }
         };
         try (Backups backups = new Backups(task, INTERVAL, null, CLOCK).start()) {
@@ -41,7 +41,7 @@ class BackupsTest {
 
     @Test
     void shouldTellTheAgeOfTheNewestGoodOneWhileNoneCanBeTaken() throws Exception {
-        final Backups.BackupTask task = () -> {
+        final Backups.BackupTask task = onComplete -> {
             throw new IOException("no room");
         };
         try (Backups backups = new Backups(task, INTERVAL, NOW.minusSeconds(7200), CLOCK).start()) {

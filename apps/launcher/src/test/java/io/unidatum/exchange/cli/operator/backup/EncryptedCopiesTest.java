@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.operator.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.node.backup.BackupManifest;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
@@ -38,7 +39,7 @@ class EncryptedCopiesTest {
     @Test
     @Slow
     void shouldKeepTheNewestCopyAfterOneThatWasKilled() throws Exception {
-        copies().add(1, backup("first"));
+        add(1, "first");
         // This command takes the same lock as pruning, and holds it while it waits for a new password.
         final Process killed = start("key", "passwd");
         final File locks = repository.resolve("locks").toFile();
@@ -46,10 +47,10 @@ class EncryptedCopiesTest {
         killed.destroyForcibly().waitFor();
         assertThat(locks.list()).isNotEmpty();
 
-        copies().add(1, backup("second"));
+        add(1, "second");
 
         restic("restore", "latest", "--target", folder.resolve("restored").toString());
-        assertThat(folder.resolve("restored" + folder + "/second")).hasContent("second");
+        assertThat(folder.resolve("restored" + folder + "/second.postgres")).hasContent("second");
         assertThat(repository.resolve("snapshots").toFile().list()).hasSize(1);
     }
 
@@ -58,34 +59,59 @@ class EncryptedCopiesTest {
         restic("init");
         Files.writeString(password, "another");
 
-        assertThatThrownBy(() -> copies().add(1, backup("first"))).hasMessageContaining("wrong password");
+        assertThatThrownBy(() -> add(1, "first")).hasMessageContaining("wrong password");
     }
 
     @Test
     void shouldNotBeginAnewWhereTheCopiesHaveVanished() throws Exception {
-        copies().add(1, backup("first"));
+        add(1, "first");
         final Path elsewhere = Files.move(repository, folder.resolve("not-mounted"));
 
-        assertThatThrownBy(() -> copies().add(1, backup("second"))).hasMessageContaining("has earlier copies");
+        assertThatThrownBy(() -> add(1, "second")).hasMessageContaining("has earlier copies");
         assertThat(repository).doesNotExist();
 
         Files.move(elsewhere, repository);
-        copies().add(2, backup("second"));
+        add(2, "second");
         assertThat(repository.resolve("snapshots").toFile().list()).hasSize(2);
+    }
+
+    @Test
+    @Slow
+    void shouldPruneBySpaceButKeepTheRehearsedAndTheNewestPair() throws Exception {
+        add(9, "rehearsed");
+        Files.createFile(folder.resolve("rehearsed.rehearsed"));
+        add(9, "older");
+        add(9, "newest");
+        final StoredBackup nodesAlone = backup("nodes");
+        Files.delete(nodesAlone.dumpFile());
+
+        copies().add(nodesAlone, List.of(), new Generations(9, 0, 0), 1);
+
+        assertThat(restic("snapshots"))
+                .contains("/rehearsed", "/newest", "/nodes")
+                .doesNotContain("/older");
+    }
+
+    private void add(final int kept, final String name) throws IOException, InterruptedException {
+        copies().add(backup(name), List.of(), new Generations(kept, 0, 0), 0);
     }
 
     private EncryptedCopies copies() {
         return new EncryptedCopies(repository.toString(), password, folder);
     }
 
-    private Path backup(final String name) throws IOException {
-        return Files.writeString(folder.resolve(name), name);
+    private StoredBackup backup(final String name) throws IOException {
+        final StoredBackup backup = new StoredBackup(Files.createDirectories(folder.resolve(name)));
+        Files.writeString(backup.nodes().resolve(BackupManifest.FILE), name);
+        Files.writeString(backup.dumpFile(), name);
+        return backup;
     }
 
-    private void restic(final String... arguments) throws IOException, InterruptedException {
+    private String restic(final String... arguments) throws IOException, InterruptedException {
         final Process process = start(arguments);
         final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
+        return output;
     }
 
     private Process start(final String... arguments) throws IOException {

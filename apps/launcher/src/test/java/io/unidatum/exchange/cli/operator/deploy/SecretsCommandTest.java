@@ -36,7 +36,7 @@ class SecretsCommandTest {
         assertThat(folder.resolve("node").toFile().list()).containsExactly("node.key");
         assertThat(folder.resolve("market-data").toFile().list()).containsExactly("redis.password");
         assertThat(folder.resolve("backups").toFile().list())
-                .containsExactlyInAnyOrder("backup.password", "postgres-owner.password");
+                .containsExactlyInAnyOrder("backup.key", "backup.password", "postgres-owner.password");
         assertThat(Files.readString(folder.resolve("ledger/postgres-owner.password")))
                 .isEqualTo(Files.readString(folder.resolve("postgres/postgres-owner.password")));
         assertThat(secrets(Map.of()).problems()).isEmpty();

@@ -1,0 +1,176 @@
+package io.unidatum.exchange.cli.operator.backup;
+
+import io.unidatum.exchange.runtime.Unchecked;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+
+/**
+ * A private PostgreSQL server on restored data. It ignores the original's configuration, so it neither replicates nor
+ * archives. Not thread safe.
+ */
+final class ScratchPostgres implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
+    private static final long POLL_MS = 100;
+    private static final int STATUS_LINE = 7;
+    private static final int MAX_MAJOR_VERSION = 40;
+    private static final int MIN_MAJOR_VERSION = 13;
+
+    private final Path data;
+    private final int port;
+
+    /** Holds the socket and the log. Only this user can enter it, so the socket needs no password. */
+    private final Path runtime = Files.createTempDirectory("exchange-postgres");
+
+    private final Thread hook = new Thread(this::stop, "postgres-stop");
+    private volatile Process server;
+
+    ScratchPostgres(final Path data, final int port) throws IOException {
+        this.data = data;
+        this.port = port;
+        Runtime.getRuntime().addShutdownHook(hook);
+    }
+
+    /** PostgreSQL refuses to run as root. In a user namespace, root's files appear to belong to an ordinary user. */
+    static List<String> unprivileged(final List<String> command) {
+        return "root".equals(System.getProperty("user.name"))
+                ? Stream.concat(Stream.of("unshare", "-U"), command.stream()).toList()
+                : command;
+    }
+
+    /** Creates an empty database cluster with the newest installed version. */
+    void initialise(final String superuser) throws IOException, InterruptedException {
+        Program.run(
+                unprivileged(List.of(
+                        program("initdb"),
+                        "--no-sync",
+                        "--no-locale",
+                        "--encoding=UTF8",
+                        "--username=" + superuser,
+                        data.toString())),
+                Map.of(),
+                TIMEOUT);
+    }
+
+    /**
+     * Starts the server and waits for the end of recovery.
+     *
+     * @param host the address to listen on; empty for none.
+     * @param environment the variables for {@code restore_command}.
+     */
+    void start(final String host, final Map<String, String> environment) throws IOException, InterruptedException {
+        final Path empty = Files.createFile(runtime.resolve("empty.conf"));
+        final Path access =
+                Files.writeString(runtime.resolve("hba.conf"), "local all all trust\nhost all all all scram-sha-256\n");
+        final List<String> command = List.of(
+                program("postgres"),
+                "-D",
+                data.toString(),
+                "--config_file=" + empty,
+                "--ident_file=" + empty,
+                "--hba_file=" + access,
+                "--listen_addresses=" + host,
+                "--port=" + port,
+                "--unix_socket_directories=" + runtime,
+                "--ssl=off",
+                "--logging_collector=off",
+                "--hot_standby=off",
+                "--synchronous_standby_names=",
+                "--default_transaction_read_only=off",
+                "--shared_preload_libraries=",
+                "--max_logical_replication_workers=0",
+                "--max_locks_per_transaction=1024",
+                "--autovacuum=off",
+                // The new timeline's history waits until this folder is put into service, and is archived then.
+                "--archive_mode=on",
+                "--archive_command=");
+        final Path log = runtime.resolve("postgres.log");
+        final ProcessBuilder builder = new ProcessBuilder(unprivileged(command))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        builder.environment().putAll(environment);
+        server = builder.start();
+        final long deadlineNs = System.nanoTime() + DatabaseBackups.COPY_TIMEOUT.toNanos();
+        while (!isReady()) {
+            if (server.waitFor(POLL_MS, TimeUnit.MILLISECONDS) || System.nanoTime() - deadlineNs > 0) {
+                throw new IOException("PostgreSQL did not recover: "
+                        + Program.end(Files.readString(log, StandardCharsets.ISO_8859_1)));
+            }
+        }
+    }
+
+    /** Runs one of PostgreSQL's client programs on this server. */
+    void client(final String name, final String user, final String... arguments)
+            throws IOException, InterruptedException {
+        final List<String> command =
+                new ArrayList<>(List.of(program(name), "--host=" + runtime, "--port=" + port, "--username=" + user));
+        command.addAll(List.of(arguments));
+        // An inherited PGHOSTADDR would take precedence over the socket.
+        Program.run(command, Map.of("PGHOSTADDR", ""), DatabaseBackups.COPY_TIMEOUT);
+    }
+
+    /** Gives a user a random password, since the one in the backup may have been replaced, and returns it. */
+    String resetPassword(final String user, final String database) throws IOException, InterruptedException {
+        final String password = UUID.randomUUID().toString();
+        final Path script = Files.writeString(
+                runtime.resolve("password.sql"), "ALTER ROLE CURRENT_USER PASSWORD '" + password + "'");
+        client("psql", user, "--no-psqlrc", "--set=ON_ERROR_STOP=1", "--dbname=" + database, "--file=" + script);
+        return password;
+    }
+
+    /** Shuts the server down cleanly. */
+    @Override
+    public void close() {
+        stop();
+        Runtime.getRuntime().removeShutdownHook(hook);
+    }
+
+    private void stop() {
+        if (server != null && server.isAlive()) {
+            Unchecked.run(() -> Program.run(
+                    unprivileged(List.of(
+                            program("pg_ctl"),
+                            "stop",
+                            "--mode=fast",
+                            "--timeout=" + TIMEOUT.toSeconds(),
+                            "--pgdata=" + data)),
+                    Map.of(),
+                    TIMEOUT));
+        }
+        IoUtil.delete(runtime.toFile(), true);
+    }
+
+    private boolean isReady() throws IOException {
+        try {
+            final List<String> lines = Files.readAllLines(data.resolve("postmaster.pid"));
+            return lines.size() > STATUS_LINE && lines.get(STATUS_LINE).strip().equals("ready");
+        } catch (final NoSuchFileException ex) {
+            return false;
+        }
+    }
+
+    /** Finds a program of the data's major version where Debian or Red Hat install it, or else on the PATH. */
+    private String program(final String name) throws IOException {
+        final Path versionFile = data.resolve("PG_VERSION");
+        final Stream<String> versions = Files.exists(versionFile)
+                ? Stream.of(Files.readString(versionFile).strip())
+                : Stream.iterate(MAX_MAJOR_VERSION, major -> major >= MIN_MAJOR_VERSION, major -> major - 1)
+                        .map(String::valueOf);
+        return versions.flatMap(major -> Stream.of("/usr/lib/postgresql/" + major, "/usr/pgsql-" + major))
+                .map(home -> Path.of(home, "bin", name))
+                .filter(Files::isExecutable)
+                .map(Path::toString)
+                .findFirst()
+                .orElse(name);
+    }
+}

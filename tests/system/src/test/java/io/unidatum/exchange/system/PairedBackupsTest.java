@@ -1,0 +1,275 @@
+package io.unidatum.exchange.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
+import io.unidatum.exchange.testing.Tool;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the backup commands with real pgBackRest. The tests share one history, and leave it fit for the next. */
+@Needs({Tool.PGBACKREST, Tool.POSTGRESQL})
+@Timeout(300)
+class PairedBackupsTest {
+    private static final String NEW_BASE = "--backup-base-interval-s=1";
+    private static final String WAITING_WAL =
+            "SELECT name FROM pg_ls_archive_statusdir() WHERE name ~ '^\\w{24}\\.ready'";
+
+    @TempDir
+    private static Path shared;
+
+    private static BackedUpExchange exchange;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void launch() throws Exception {
+        exchange = new BackedUpExchange(shared);
+        exchange.recordFirstTrade();
+        exchange.backUp();
+    }
+
+    @AfterAll
+    static void close() {
+        exchange.close();
+    }
+
+    @Test
+    void shouldRehearseAnEncryptedPairWithoutDisturbingTheExchange() throws Exception {
+        exchange.trade();
+        final Path vault = Files.writeString(
+                Files.createDirectories(folder.resolve("live")).resolve("vault"), "paid");
+        try (TestSession live = exchange.cluster.connect(exchange.cluster.gatewayKey())) {
+            final long term = live.leadershipTermId();
+            final FutureTask<String> report = new FutureTask<>(() -> {
+                exchange.backUp();
+                return rehearse(0);
+            });
+            Daemons.start("rehearsal", report);
+            // The session stays open, so the restored node has it too.
+            await().atMost(Duration.ofMinutes(4)).until(() -> {
+                live.poll();
+                return report.isDone();
+            });
+
+            assertThat(report.get()).contains("then WAL up to LSN", "CLEAN");
+            assertThat(live.leadershipTermId()).isEqualTo(term);
+        }
+        assertThat(folder.resolve("scratch")).isEmptyDirectory();
+        assertThat(exchange.query("SELECT 1 FROM trades")).hasSize(1);
+        assertThat(exchange.run(2, "restore", "latest", "--rehearse", vault.getParent()))
+                .contains("is not empty");
+        assertThat(vault).hasContent("paid");
+        assertThat(unencryptedFiles()).allMatch(name -> name.matches("manifest\\.json|.*\\.(restore-point|rehearsed)"));
+    }
+
+    @Test
+    void shouldRefuseAWrongOrMissingKey() throws Exception {
+        final String wrong = "--backup-key-file=" + Files.writeString(folder.resolve("key"), "another key");
+
+        assertThat(exchange.run(2, "restore", "latest", "--check", wrong)).contains("BACKUP_KEY_FILE is not the key");
+        assertThat(exchange.run(2, "restore", "latest", "--postgres-to", folder.resolve("data"), wrong))
+                .contains("BACKUP_KEY_FILE is not");
+        assertThat(exchange.run(2, "backups", "--once", "--backup-key-file=" + folder.resolve("none")))
+                .contains("does not exist");
+    }
+
+    @Test
+    @Slow
+    void shouldReportADifferenceInARehearsedDump() throws Exception {
+        exchange.postgres.execute(
+                "exchange",
+                "INSERT INTO balances SELECT (jsonb_populate_record(b, '{\"account_id\": 77}')).*"
+                        + " FROM balances b WHERE account_id = 1001");
+        final Path backup = exchange.backUp("--backup-postgres=dump");
+        exchange.postgres.execute("exchange", "DELETE FROM balances WHERE account_id = 77");
+
+        assertThat(rehearse(1)).contains("dump of", "account 77");
+
+        assertThat(Path.of(backup + ".postgres")).doesNotExist();
+        assertThat(Path.of(backup + ".rehearsed")).doesNotExist();
+    }
+
+    @Test
+    @Slow
+    void shouldRecoverToTheEndToATimeAndToARestorePoint() throws Exception {
+        exchange.queueLink("before the point");
+        final Path backup = exchange.backUp();
+        exchange.queueLink("before the time");
+        final String time =
+                exchange.query("SELECT to_json(clock_timestamp()) #>> '{}'").get(0);
+        exchange.queueLink("last");
+        exchange.backUp();
+
+        exchange.replaceDatabase("latest", "--until=end");
+        assertThat(exchange.links()).contains("last");
+        awaitArchiver();
+        exchange.replaceDatabase("latest", "--until=" + time);
+        assertThat(exchange.links()).contains("before the time").doesNotContain("last");
+        awaitArchiver();
+        exchange.replaceDatabase(backup);
+        assertThat(exchange.links()).contains("before the point").doesNotContain("before the time");
+        assertThat(exchange.postgres.dataFolder().resolve("postgresql.auto.conf"))
+                .content()
+                .doesNotContain("recovery_target", "restore_command");
+
+        exchange.backUp();
+        assertThat(rehearse(0)).contains("timeline 4", "CLEAN").doesNotContain("then WAL");
+    }
+
+    @Test
+    @Slow
+    void shouldBoundTheWalWhileTheBackupMachineIsAwayAndThenTakeANewBase() throws Exception {
+        exchange.postgres.stopRepository();
+        final int before = exchange.backups().size();
+        assertThat(exchange.run(1, "backups", "--once", "--backup-wal-timeout-s=1"))
+                .contains("was not archived");
+        assertThat(exchange.backups()).hasSize(before + 1);
+        for (int i = 0; i < 2 * BackedUpExchange.QUEUED_SEGMENTS; i++) {
+            exchange.queueLink("in the gap");
+            exchange.query("SELECT pg_switch_wal()");
+        }
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> exchange.query(WAITING_WAL).size() <= BackedUpExchange.QUEUED_SEGMENTS);
+
+        exchange.postgres.startRepository();
+        exchange.backUp();
+
+        assertThat(rehearse(0)).contains("CLEAN").doesNotContain("then WAL");
+    }
+
+    @Test
+    @Slow
+    void shouldKeepTheRehearsedAndTheNewestPairRestorableWhenSpaceRunsOut() throws Exception {
+        final Path rehearsed = exchange.backUp();
+        rehearse(0);
+        exchange.backUp();
+        final String unneededWal =
+                exchange.query("SELECT last_archived_wal FROM pg_stat_archiver").get(0);
+
+        final Path newest = exchange.backUp(NEW_BASE, "--backup-max-mb=1");
+
+        assertThat(exchange.backups()).containsExactly(rehearsed, newest);
+        assertThat(files()).noneMatch(file -> file.getFileName().toString().startsWith(unneededWal));
+        assertThat(exchange.run(0, "restore", rehearsed, "--rehearse", folder.resolve("scratch")))
+                .contains("CLEAN");
+        assertThat(exchange.run(0, "restore", newest, "--check")).contains("complete");
+    }
+
+    @Test
+    @Slow
+    void shouldPairWithAnExternalBaseBackupAndExpireThoseThatNoPairNeeds() throws Exception {
+        final Path bases = exchange.postgres.backupFolder().resolve("postgres/backup/exchange");
+        final Process full = new ProcessBuilder(
+                        Tool.PGBACKREST.path().toString(),
+                        "backup",
+                        "--stanza=exchange",
+                        "--type=full",
+                        "--start-fast",
+                        "--config=" + exchange.postgres.settings().get("BACKUP_PGBACKREST_FILE"))
+                .start();
+        assertThat(full.waitFor()).isZero();
+        final String label = Files.readSymbolicLink(bases.resolve("latest")).toString();
+
+        exchange.backUp("--backup-postgres=external", NEW_BASE);
+        assertThat(rehearse(0)).contains(label + ", then WAL", "CLEAN");
+        exchange.backUp("--backup-keep=1", "--backup-keep-daily=0", "--backup-keep-monthly=0");
+
+        assertThat(bases.toFile().list((parent, name) -> name.matches("\\d.*"))).containsExactly(label);
+    }
+
+    @Test
+    @Slow
+    @Needs(Tool.RESTIC)
+    void shouldRestoreOnANewMachineFromTheOffSiteCopyAndItsPasswordAlone() throws Exception {
+        final Path password = Files.writeString(folder.resolve("password"), "a password");
+        final Path offSite = folder.resolve("off-site");
+        final Path restored = folder.resolve("restored");
+        exchange.backUp("--backup-repository=" + offSite, "--backup-password-file=" + password);
+
+        final Process restic = new ProcessBuilder(
+                        Tool.RESTIC.path().toString(),
+                        "restore",
+                        "latest",
+                        "--tag=exchange",
+                        "--quiet",
+                        "--repo=" + offSite,
+                        "--password-file=" + password,
+                        "--target=" + restored)
+                .start();
+        assertThat(restic.waitFor()).isZero();
+
+        final Map<String, String> newMachine = Map.of(
+                "DATA_DIR", folder.toString(),
+                "BACKUP_FOLDER", restored + exchange.postgres.backupFolder().toString(),
+                "BACKUP_KEY_FILE", restored + exchange.postgres.settings().get("BACKUP_KEY_FILE"));
+        assertThat(BackedUpExchange.run(newMachine, 0, "restore", "latest", "--rehearse", folder.resolve("scratch")))
+                .contains("CLEAN");
+    }
+
+    @Test
+    void shouldSaveWhatAdoptionNeedsOfTheLedger() throws Exception {
+        final Path script = folder.resolve("ledger.sql");
+        exchange.run(0, "restore", "latest", "--save-ledger", script);
+
+        exchange.postgres.execute("postgres", "CREATE DATABASE before_restore OWNER exchange");
+        exchange.postgres.execute("before_restore", Files.readString(script));
+
+        try (Connection saved = exchange.postgres.connect("before_restore")) {
+            assertThat(Sql.list(saved, "SELECT trade_id FROM trades", row -> row.getString(1)))
+                    .isEqualTo(exchange.query("SELECT max(trade_id) FROM trades"));
+            assertThat(Sql.number(saved, "SELECT account_id FROM accounts"))
+                    .isEqualTo(ExchangeTestCluster.FIRST_ACCOUNT + 1);
+        }
+        exchange.postgres.execute("postgres", "DROP DATABASE before_restore WITH (FORCE)");
+    }
+
+    private String rehearse(final int exitCode) {
+        return exchange.run(exitCode, "restore", "latest", "--rehearse", folder.resolve("scratch"));
+    }
+
+    private static void awaitArchiver() {
+        await().until(() -> exchange.query("SELECT name FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'")
+                .isEmpty());
+    }
+
+    private static List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.walk(exchange.postgres.backupFolder())) {
+            return files.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    private static List<String> unencryptedFiles() throws IOException {
+        final List<String> names = new ArrayList<>();
+        for (final Path file : files()) {
+            try (InputStream in = Files.newInputStream(file)) {
+                if (!"Salted__".startsWith(new String(in.readNBytes(8), StandardCharsets.ISO_8859_1))) {
+                    names.add(file.getFileName().toString());
+                }
+            }
+        }
+        return names;
+    }
+}

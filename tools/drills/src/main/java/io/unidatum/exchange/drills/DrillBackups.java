@@ -1,0 +1,108 @@
+package io.unidatum.exchange.drills;
+
+import io.unidatum.exchange.drills.exchange.ArchivingPostgres;
+import io.unidatum.exchange.drills.exchange.DatabaseBackup;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Takes and restores the backups of the restore drill. It uses pgBackRest as in production if that is installed, and
+ * otherwise copies the embedded server's files. Not thread safe.
+ */
+final class DrillBackups implements AutoCloseable {
+    private static final String MADE = "Backup ";
+
+    private RunningExchange exchange;
+    private ArchivingPostgres postgres;
+    private DatabaseBackup embedded;
+
+    /** Starts PostgreSQL and pgBackRest, if they are installed, for an exchange that is about to start. */
+    void prepare(final RunningExchange target) {
+        exchange = target;
+        final Optional<Path> programs = ArchivingPostgres.installedPrograms();
+        final Optional<Path> configure = Stream.iterate(
+                        DrillSettings.launcher().toAbsolutePath(), Objects::nonNull, Path::getParent)
+                .map(folder -> folder.resolve("deploy/pgbackrest/configure"))
+                .filter(Files::exists)
+                .findFirst();
+        if (programs.isEmpty() || configure.isEmpty()) {
+            return;
+        }
+        try {
+            postgres = new ArchivingPostgres(
+                    programs.get(), beside("postgres"), exchange.ports().postgres());
+            postgres.create(configure.get(), "16GiB");
+            postgres.attach(exchange);
+        } catch (final IOException | SQLException ex) {
+            throw new IllegalStateException("PostgreSQL cannot start", ex);
+        }
+    }
+
+    /** Takes PostgreSQL's base backup, and says how. */
+    String takeBase() throws IOException, SQLException {
+        if (postgres == null) {
+            embedded = DatabaseBackup.take(exchange, beside("postgres-backup"));
+            return "PostgreSQL's files are copied, since it and pgBackRest are not both installed";
+        }
+        exchange.run(0, "backups", "--once");
+        return "pgBackRest has a base backup, and the nodes are backed up";
+    }
+
+    /** Takes the backup that will be restored, and returns its folder. */
+    Path takeLast() {
+        final String output = postgres == null
+                ? exchange.run(0, "backup", "--to", beside("backups").toString())
+                : exchange.run(0, "backups", "--once");
+        return Path.of(output.lines()
+                .filter(line -> line.startsWith(MADE))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no backup was made: " + output))
+                .substring(MADE.length()));
+    }
+
+    /** Rehearses the newest backup, which must be clean, and returns the report. Empty without pgBackRest. */
+    Optional<String> rehearse() {
+        return postgres == null
+                ? Optional.empty()
+                : Optional.of(exchange.run(
+                        0,
+                        "restore",
+                        "latest",
+                        "--rehearse",
+                        beside("rehearsal").toString()));
+    }
+
+    /** Replaces PostgreSQL's data. The exchange must be stopped. */
+    void restorePostgres(final Path backup) throws IOException {
+        if (postgres == null) {
+            embedded.restore(exchange);
+            return;
+        }
+        postgres.stop();
+        DatabaseBackup.delete(postgres.dataFolder());
+        exchange.run(
+                0,
+                "restore",
+                backup.toString(),
+                "--postgres-to",
+                postgres.dataFolder().toString());
+        postgres.start();
+    }
+
+    @Override
+    public void close() {
+        if (postgres != null) {
+            postgres.close();
+        }
+    }
+
+    private Path beside(final String name) {
+        return exchange.dataFolder().resolveSibling(name);
+    }
+}
