@@ -145,6 +145,33 @@
                   </mapper>
                 </data>
                 <data>
+                  <src>${project.basedir}/src/files/exchange-backups</src>
+                  <type>file</type>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/usr/sbin</prefix>
+                    <filemode>755</filemode>
+                  </mapper>
+                </data>
+                <data>
+                  <src>${project.basedir}/../pgbackrest/configure</src>
+                  <type>file</type>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/usr/share/exchange/pgbackrest</prefix>
+                    <filemode>755</filemode>
+                  </mapper>
+                </data>
+                <data>
+                  <src>${project.basedir}/../pgbackrest/exchange-pgbackrest.service</src>
+                  <type>file</type>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/lib/systemd/system</prefix>
+                    <filemode>644</filemode>
+                  </mapper>
+                </data>
+                <data>
                   <src>${project.basedir}/../production/exchange@.service</src>
                   <type>file</type>
                   <mapper>

@@ -143,6 +143,7 @@
 - name: Set up backups and monitoring
   hosts: localhost
   tasks:
+    - import_tasks: tasks/pgbackrest-repository.yml
     - import_tasks: tasks/settings.yml
     - import_tasks: tasks/processes.yml
     - import_tasks: tasks/monitoring.yml

@@ -24,6 +24,8 @@ postgres_settings: {}
 postgres_failover: "{{ 'manual' if 'patroni' not in postgres_roles and postgres_roles | reject('eq', 'empty') else 'automatic' }}"
 # Overrides of templates/patroni-cluster.yml.j2.
 patroni_settings: {}
+# How much WAL may wait on the primary while the operator's machine is away.
+wal_queue_max: 16GiB
 connections_per_address: 1000
 balancer_max_connections: 80000
 acme_email: ""
@@ -84,6 +86,13 @@ second_site_hosts: "{{ (second_site_settings | combine(settings) | dict2items
   | selectattr('key', 'in', ['WITNESS', 'STANDBYS', 'VAULT_STANDBY']) | map(attribute='value') | select | join(',')
   | regex_findall(endpoint_host) + second_site_saved.hosts | default([])) | unique | sort }}"
 second_site_operators: "{{ second_site_saved.operators | default([]) }}"
+
+# Backups. pgBackRest is configured by the first run that reaches all of PostgreSQL's hosts.
+backup_settings: "{{ settings | combine(process_settings.backups | default({})) }}"
+backup_folder: "{{ ['/var/lib/exchange', backup_settings.BACKUP_FOLDER | default('backups') | replace('DATA_DIR/', '')] | path_join }}"
+uses_pgbackrest: "{{ backup_settings.BACKUP_POSTGRES | default('pgbackrest') == 'pgbackrest' }}"
+has_pgbackrest: "{{ uses_pgbackrest and (secrets ~ '/pgbackrest') is directory }}"
+archive_settings: "{{ postgres_configuration }}/conf.d/pgbackrest.conf"
 
 # Keys of exchange.yml that nothing reads, which are probably misspelt.
 key_pattern: '(?m)^([\w-]+) *:'

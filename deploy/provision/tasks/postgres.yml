@@ -27,4 +27,7 @@
         path: "{{ postgres_configuration }}/pg_hba.conf"
         block: "{{ lookup('template', 'pg_hba.conf.j2') }}"
 
+    - import_tasks: pgbackrest-database.yml
+      when: not set_up_by_hand | default(false)
+
     - include_tasks: "{{ 'patroni.yml' if uses_patroni else 'postgres-pair.yml' }}"
