@@ -58,16 +58,22 @@ END
     step "clients use every function"
 }
 
-renewal() {
+workers() {
     local i
+    for i in 1 2 3; do on "host$i" pgrep --newest --uid haproxy; done
+}
+
+renewal() {
+    local i before
+    before=$(workers)
     probe begin renewal
     run operator 'certbot renew --force-renewal --no-random-sleep-on-renew'
     for i in 1 2 3; do
         run operator "[ \"\$(openssl s_client -connect 10.77.0.$i:443 </dev/null | openssl x509)\" = \
             \"\$(openssl x509 -in /etc/letsencrypt/live/exchange/cert.pem)\" ]"
-        # After a reload, an old worker would close its sessions only later.
-        [ "$(on "host$i" pgrep --count --uid haproxy)" = 1 ] || fail "the renewal has reloaded the load balancer of host$i"
     done
+    # After a reload, an old worker might close its sessions only after this window.
+    [ "$(workers)" = "$before" ] || fail "the renewal has reloaded a load balancer"
     probe end | tee "$folder/figures" || fail "a function does not work after the renewal"
     grep --quiet 'dropped_sessions 0 ' "$folder/figures" || fail "the renewal has dropped a session"
     step "certbot has renewed the public certificate, and no session was dropped"
