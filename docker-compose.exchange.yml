@@ -409,6 +409,7 @@ services:
     depends_on:
       api-gateway: {condition: service_healthy}
       websocket-feed: {condition: service_healthy}
+    entrypoint: [sh, /start.sh, /usr/local/etc/haproxy/haproxy.cfg]
     environment:
       INNER: ${INNER_NETWORK:-172.30.80}
       TLS: ""
@@ -434,6 +435,7 @@ services:
     volumes:
       - ./deploy/balancer/haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro
       - ./deploy/balancer/start.sh:/start.sh:ro
+      - ./deploy/balancer/load-certificate.sh:/load-certificate.sh:ro
 
   md-publisher:
     <<: *process
@@ -549,8 +551,15 @@ services:
       HEALTH_PORT: 9071
       OWN_HOST: ${INNER_NETWORK:-172.30.80}.47
       BACKUP_FOLDER: /backups
+      BACKUP_POSTGRES: ${BACKUP_POSTGRES:-pgbackrest}
       BACKUP_INTERVAL_S:
+      BACKUP_BASE_INTERVAL_S:
+      BACKUP_WAL_TIMEOUT_S:
       BACKUP_KEEP:
+      BACKUP_KEEP_DAILY:
+      BACKUP_KEEP_MONTHLY:
+      BACKUP_MIN_FREE_PERCENT:
+      BACKUP_MAX_MB:
       BACKUP_REPOSITORY:
       AWS_ACCESS_KEY_ID: ${AWS_ACCESS_KEY_ID:-}
       AWS_SECRET_ACCESS_KEY: ${AWS_SECRET_ACCESS_KEY:-}
@@ -562,6 +571,54 @@ services:
       public: {}
       inner: {ipv4_address: "${INNER_NETWORK:-172.30.80}.47"}
     volumes: ["${BACKUP_FOLDER:-/backups}:/backups", "backups-secrets:/data/secrets:ro"]
+
+  # With deploy/pgbackrest.yml: receives PostgreSQL's WAL, and stores it encrypted in BACKUP_FOLDER.
+  backup-repository:
+    <<: *process
+    profiles: [pgbackrest]
+    entrypoint: [pgbackrest, server]
+    command: [--config=/data/secrets/pgbackrest/repository/pgbackrest.conf]
+    deploy: *adapter-deploy
+    healthcheck:
+      <<: *healthcheck
+      test: [CMD, pgbackrest, server-ping, "${INNER_NETWORK:-172.30.80}.48"]
+    networks: {inner: {ipv4_address: "${INNER_NETWORK:-172.30.80}.48"}}
+    volumes: ["${BACKUP_FOLDER:-/backups}:/backups", "backups-secrets:/data/secrets:ro"]
+
+  # On demand: 'exchange restore' with the backups' key and the nodes' volumes.
+  restore:
+    <<: *process
+    profiles: [operator]
+    restart: "no"
+    entrypoint: [start, restore]
+    environment: &restore-settings
+      <<: [*settings, *stores]
+      BACKUP_FOLDER: /backups
+      NODE_HEAP_MB:
+    shm_size: ${NODE_SHM_SIZE:-1g}
+    deploy: *node-deploy
+    networks: [inner]
+    volumes:
+      - ${BACKUP_FOLDER:-/backups}:/backups
+      - backups-secrets:/data/secrets:ro
+      - scratch:/scratch
+      - node-0:/nodes/0
+      - node-1:/nodes/1
+      - node-2:/nodes/2
+
+  # On demand: restores the latest backup into a temporary volume and reconciles it. It has no network.
+  rehearsal:
+    <<: *process
+    profiles: [operator]
+    restart: "no"
+    command: restore latest --rehearse /scratch/rehearsal
+    environment:
+      <<: *restore-settings
+      OWN_HOST: 127.0.0.1
+    shm_size: ${NODE_SHM_SIZE:-1g}
+    deploy: *node-deploy
+    network_mode: none
+    volumes: ["${BACKUP_FOLDER:-/backups}:/backups", "backups-secrets:/data/secrets:ro", /scratch]
 
   postgres: &postgres
     image: ${POSTGRES_IMAGE:-postgres:15-bookworm}
@@ -757,6 +814,7 @@ services:
     <<: *observability
     image: prom/prometheus:v2.53.0
     command: [--config.file=/etc/prometheus/prometheus.yml, --storage.tsdb.path=/prometheus, --storage.tsdb.retention.time=15d]
+    depends_on: [node-exporter, blackbox-exporter]
     networks: [observability, inner]
     ports: ["127.0.0.1:9090:9090"]
     healthcheck:
@@ -766,6 +824,30 @@ services:
       - prometheus:/prometheus
       - ./deploy/observability/prometheus:/etc/prometheus:ro
       - ./deploy/observability/containers:/etc/prometheus/targets:ro
+
+  # Reports the free space on PostgreSQL's volumes, whose files its user cannot read. Nodes and backups report their own.
+  node-exporter:
+    <<: *observability
+    image: prom/node-exporter:v1.8.2
+    command:
+      - --collector.disable-defaults
+      - --collector.filesystem
+      - --collector.filesystem.mount-points-exclude=^/(dev|proc|sys|etc|usr|sbin|tmp)?($$|/)
+    healthcheck:
+      <<: *observability-health
+      test: [CMD, wget, --quiet, --output-document=/dev/null, "http://127.0.0.1:9100/"]
+    volumes: ["postgres:/volumes/postgres:ro", "postgres-standby:/volumes/postgres-standby:ro"]
+
+  # Reports when the certificate that the load balancer serves expires.
+  blackbox-exporter:
+    <<: *observability
+    image: prom/blackbox-exporter:v0.25.0
+    command: [--config.file=/etc/blackbox.yml]
+    networks: [observability, inner]
+    healthcheck:
+      <<: *observability-health
+      test: [CMD, wget, --quiet, --output-document=/dev/null, "http://127.0.0.1:9115/-/healthy"]
+    volumes: ["./deploy/observability/prometheus/blackbox.yml:/etc/blackbox.yml:ro"]
 
   alertmanager:
     <<: *observability
@@ -856,6 +938,7 @@ volumes:
   postgres: {}
   postgres-standby: {}
   postgres-state: {}
+  scratch: {}
   sentinel-0: {}
   sentinel-1: {}
   sentinel-2: {}

@@ -75,6 +75,7 @@ services:
   decoin-ledger-2: *process
   vault: *process
   backups: *process
+  rehearsal: *node
   postgres: *postgres
   postgres-standby: *postgres
   load-balancer:

@@ -13,16 +13,21 @@ RUN mkdir /libraries /exchange \
     && mv -- *.jar /libraries/
 
 FROM ${BASE} AS production
+# Restores and their rehearsals run a private PostgreSQL server, which needs the locale of the original.
 RUN apt-get update \
-    && apt-get install --yes --no-install-recommends postgresql-client restic \
+    && apt-get install --yes --no-install-recommends postgresql-common \
+    && echo 'create_main_cluster = false' >>/etc/postgresql-common/createcluster.conf \
+    && apt-get install --yes --no-install-recommends locales openssl pgbackrest postgresql restic \
         "$(apt-cache pkgnames openjdk- | grep -E '^openjdk-[0-9]+-jre-headless$' | sort --version-sort | tail -n 1)" \
-    && rm -rf /var/lib/apt/lists/* \
+    && localedef --inputfile=en_US --charmap=UTF-8 en_US.UTF-8 \
+    # Only the user postgres may read Debian's example configuration, and pgBackRest fails on a file that it cannot read.
+    && rm -rf /var/lib/apt/lists/* /etc/pgbackrest.conf /etc/ssl/private/ssl-cert-snakeoil.key \
     && useradd --uid 10001 --user-group --no-create-home --home-dir /data --shell /usr/sbin/nologin exchange \
     # Volumes take owner and mode from the folders that they are first mounted on. PostgreSQL and Redis (group 999 in
     # their images) read their passwords as members of a group.
     && install --directory --owner=exchange --group=exchange --mode=700 /data /data/secrets /data/desk /secrets/operator \
         /secrets/gateway /secrets/ledger /secrets/gate /secrets/node /secrets/market-data /secrets/accounts \
-        /secrets/vault /secrets/backups /secrets/webhooks \
+        /secrets/vault /secrets/backups /secrets/webhooks /scratch /nodes/0 /nodes/1 /nodes/2 \
     && install --directory --owner=exchange --group=999 --mode=2750 /secrets/postgres /secrets/redis
 COPY --from=jars /libraries /opt/exchange/lib
 COPY apps/launcher/target/exchange/bin /opt/exchange/bin

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The primary's entrypoint: starts watch-standby.sh beside the image's own entrypoint.
+# The primary's entrypoint: starts watch-standby.sh and pgBackRest's server beside the image's own entrypoint.
 set -eu
 
 if [ -e "$STANDBY_STATE_FILE" ]; then
@@ -14,8 +14,19 @@ if [ -e "$STANDBY_STATE_FILE" ]; then
     fi
 fi
 
-# The watcher exits when it loses its connection. It must not be a child of the server, which would take the death of
-# an unknown child for a crash.
+# Both helpers start in subshells, because the server would take the death of an unknown child for a crash.
+if [ "${ARCHIVE_WAL:-}" = true ] && [ ! -d /secrets/pgbackrest ]; then
+    echo "WAL is not archived until 'up', 'prod' or 'restart' has configured pgBackRest" >&2
+elif [ "${ARCHIVE_WAL:-}" = true ]; then
+    # pgBackRest accepts only a private key that belongs to its own user.
+    install -D --mode=600 --target-directory=/tmp/pgbackrest /secrets/pgbackrest/*
+    while read -r name _ value; do
+        set -- "$@" "-c$name=${value//\'/}"
+    done </tmp/pgbackrest/postgresql.conf
+    (while sleep 1; do pgbackrest --config=/tmp/pgbackrest/pgbackrest.conf server || sleep 5; done &)
+fi
+
+# The watcher exits when it loses its connection.
 (
     while sleep 1; do
         # While the image initialises a new database, the server listens only on its socket.

@@ -14,7 +14,8 @@ rm -rf "$copy/postmaster.pid" "$copy/copy" "$copy/watched"
 sql() {
     psql --username="$POSTGRES_USER" --dbname=postgres --set=ON_ERROR_STOP=1 --quiet --output=/dev/null --command="$1"
 }
-pg_ctl start --pgdata="$copy" --timeout=3600 --options="-c listen_addresses='' -c primary_conninfo=''"
+# With archive_mode, the new timeline's history file is queued for the archive, if the primary has one.
+pg_ctl start --pgdata="$copy" --timeout=3600 --options="-c listen_addresses='' -c primary_conninfo='' -c archive_mode=on"
 # Before the promotion, so that nothing that the standby needs is thrown away.
 sql "SELECT pg_create_physical_replication_slot('standby', true)"
 pg_ctl promote --pgdata="$copy" --timeout=3600

@@ -1,0 +1,52 @@
+# shellcheck shell=bash disable=SC2154
+# The steps 'backup' and 'restore' of test-containers, which follow the manual.
+
+# complete_backup FOLDER: names a backup that has both a node's files and a restore point.
+complete_backup() {
+    local point
+    for point in "$1"/backup-*.restore-point; do
+        [ ! -d "${point%.*}" ] || echo "${point%.*}"
+    done
+}
+
+# What PostgreSQL has beyond the backup is a failure to the command, but not here.
+lost_records() {
+    manual containers.md compare-with-postgres
+    [ $? = 1 ] && cat "$folder/lost"
+}
+
+step_backup() {
+    install --directory --mode=777 "$folder/development" "$folder/offline"
+    echo "BACKUP_FOLDER=$folder/development" >>"$EXCHANGE_ENV_FILE"
+    check backup '^backup-repository postgres postgres-standby$' renews
+    check backup 'development/backup-' eventually complete_backup "$folder/development"
+    check backup 'backup.key' manual containers.md backup.password 's/tar -x/tar -xv/'
+    check dump "Backup $folder/backups/backup-" manual containers.md pg_dump
+    # Only the archived WAL has this table.
+    query 'CREATE TABLE commits AS SELECT 1 AS id'
+    check rehearsal 'CLEAN' manual containers.md 'backups --once'
+    # The restored exchange will have forgotten them.
+    check backup 'committed' commit 2
+    check backup 'credited' deposit
+    check backup 'completed' withdraw
+}
+
+step_restore() {
+    check restore-db 'is healthy' refuses "$root/deploy/exchange" restore-db latest
+    check down 'emov' make down
+    check status 'no exchange runs' refuses make status
+    check restore 'Node 2 can start on /nodes/2/node-2' manual containers.md --node-dir
+    check restore 'halted' manual containers.md 'halt all'
+    check restore '^Withdrawals requested' lost_records
+    check dump 'CREATE DATABASE' manual containers.md pg_restore
+    check dump 'trades: [1-9]' sql
+    check restore-db 'PostgreSQL is restored' manual containers.md restore-db
+    check restore-db '^1$' commits
+    check restore 'CREATE DATABASE' manual containers.md 'restore /scratch/ledger.sql'
+    check restore 'Settlement has resumed' manual containers.md 'settlement adopt'
+    check restore 'credited' deposit
+    check restore 'completed' withdraw
+    check restore '"status":"new"' order 1001 sell
+    check restore '^synchronous' eventually standby_state
+    check 'backup after restore' 'CLEAN' manual containers.md 'backups --once'
+}
