@@ -3,7 +3,7 @@ package io.unidatum.exchange.client.binary;
 /**
  * The address of a gateway's binary port.
  *
- * @param host name or address.
+ * @param host an address, or a name whose addresses are tried in turn.
  * @param port of the binary protocol.
  */
 public record GatewayAddress(String host, int port) {

@@ -41,6 +41,7 @@ public final class MarketDataClient implements AutoCloseable {
     private final TickerDecoder ticker = new TickerDecoder();
     private final SubscriptionStatusDecoder status = new SubscriptionStatusDecoder();
     private final Map<Topic, PublicBook> books = new HashMap<>();
+    private final AddressRotation addresses = new AddressRotation();
     private final List<GatewayAddress> gateways;
     private final SSLContext tls;
     private final List<Topic> topics;
@@ -111,7 +112,8 @@ public final class MarketDataClient implements AutoCloseable {
 
     private void run() {
         for (int next = 0; !isClosed; next = (next + 1) % gateways.size()) {
-            try (Wire opened = Wire.open(gateways.get(next), tls, TIMEOUT_MS)) {
+            final GatewayAddress gateway = gateways.get(next);
+            try (Wire opened = Wire.open(gateway, addresses.next(gateway), tls, TIMEOUT_MS)) {
                 wire = opened;
                 books.clear();
                 for (final Topic topic : topics) {
@@ -123,7 +125,7 @@ public final class MarketDataClient implements AutoCloseable {
                 }
             } catch (final IOException | RuntimeException ex) {
                 if (!isClosed) {
-                    listener.onDisconnected(gateways.get(next), ex.toString());
+                    listener.onDisconnected(gateway, ex.toString());
                     LockSupport.parkNanos(RETRY_NS);
                 }
             }

@@ -32,6 +32,7 @@ final class SessionLoop implements Inbound.Target {
     private final Thread timer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
+    private final AddressRotation addresses = new AddressRotation();
     private final InFlightCommands flights = new InFlightCommands();
     private final long clockOffsetNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
 
@@ -228,7 +229,7 @@ final class SessionLoop implements Inbound.Target {
     }
 
     private void session(final GatewayAddress address) throws IOException {
-        try (Wire connection = Wire.open(address, ctx.tls(), ctx.connectTimeoutMs())) {
+        try (Wire connection = Wire.open(address, addresses.next(address), ctx.tls(), ctx.connectTimeoutMs())) {
             wire = connection;
             if (closed) {
                 return;
