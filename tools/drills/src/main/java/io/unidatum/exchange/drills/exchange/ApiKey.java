@@ -13,7 +13,11 @@ public record ApiKey(String id, String secret) {
 
     /** Creates a key with {@code exchange admin api-key}. */
     public static ApiKey make(final RunningExchange exchange, final long account) {
-        final String text = exchange.run(0, "admin", "api-key", Long.toString(account));
+        return parse(exchange.run(0, "admin", "api-key", Long.toString(account)));
+    }
+
+    /** Reads the key from the output of {@code exchange admin api-key}. */
+    public static ApiKey parse(final String text) {
         return new ApiKey(find(ID, text), find(SECRET, text));
     }
 

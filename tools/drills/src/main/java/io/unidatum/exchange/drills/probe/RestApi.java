@@ -1,0 +1,161 @@
+package io.unidatum.exchange.drills.probe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.drills.exchange.ApiKey;
+import io.unidatum.exchange.drills.exchange.Trader.Response;
+import io.unidatum.exchange.runtime.Unchecked;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.SocketAddress;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A REST client that fails over between the addresses of one name. A dead host does not reset its connections, so a
+ * request that is slow to complete is also sent to the next address, and the first final response wins. Thread safe.
+ */
+final class RestApi {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    /** A signature is valid for 10 s, so the last retry arrives within the 25 s for which its key is remembered. */
+    private static final Duration RETRY_WINDOW = Duration.ofSeconds(14);
+
+    private static final long MIN_BACK_OFF_MS = 50;
+    private static final int MAX_CONNECTIONS = 32;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int FIRST_SERVER_ERROR = 500;
+
+    private final HttpClient http;
+    private final String host;
+    private final List<InetSocketAddress> addresses;
+    private final Vertx vertx;
+    private volatile int preferred;
+
+    /**
+     * A request below {@code /api/v1}.
+     *
+     * @param key signs the request; null for a public one.
+     * @param idempotencyKey null for none.
+     */
+    record Request(HttpMethod method, String path, String body, ApiKey key, String idempotencyKey) {}
+
+    private record Attempt(int address, AsyncResult<Response> result) {
+        boolean isFinal() {
+            return result.succeeded()
+                    && result.result().status() != TOO_MANY_REQUESTS
+                    && result.result().status() < FIRST_SERVER_ERROR;
+        }
+    }
+
+    RestApi(
+            final Vertx vertx,
+            final HttpClientOptions options,
+            final String host,
+            final List<InetSocketAddress> addresses) {
+        this.vertx = vertx;
+        this.host = host;
+        this.addresses = addresses;
+        http = vertx.createHttpClient(
+                options.setConnectTimeout((int) RETRY_WINDOW.toMillis()),
+                new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxWaitQueueSize(MAX_CONNECTIONS));
+    }
+
+    static ObjectNode object() {
+        return MAPPER.createObjectNode();
+    }
+
+    static JsonNode parse(final Buffer json) {
+        return Unchecked.get(() -> MAPPER.readTree(json.getBytes()));
+    }
+
+    /** Sends a request that must succeed, and returns the response's body. */
+    JsonNode call(final Request request, final Duration patience) throws IOException, InterruptedException {
+        final Response response = send(request, patience);
+        if (response.status() / 100 != 2) {
+            throw new IOException(request.path() + ": " + response);
+        }
+        return response.body();
+    }
+
+    /**
+     * Sends a request until it has a final response.
+     *
+     * @param patience the time to wait for a response before the next address is tried.
+     * @throws IOException if the outcome remains unknown.
+     */
+    Response send(final Request request, final Duration patience) throws IOException, InterruptedException {
+        final BlockingQueue<Attempt> completed = new LinkedBlockingQueue<>();
+        final long deadlineNs = System.nanoTime() + RETRY_WINDOW.toNanos();
+        long backOffMs = MIN_BACK_OFF_MS;
+        String problem = "no response";
+        for (int next = preferred; System.nanoTime() - deadlineNs < 0; next++) {
+            start(request, next % addresses.size(), completed);
+            Attempt attempt = completed.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
+            while (attempt != null) {
+                if (attempt.isFinal()) {
+                    preferred = attempt.address();
+                    return attempt.result().result();
+                }
+                problem = addresses.get(attempt.address()) + ": " + attempt.result();
+                attempt = completed.poll(backOffMs, TimeUnit.MILLISECONDS);
+            }
+            backOffMs = Math.min(2 * backOffMs, patience.toMillis() / 2);
+        }
+        throw new IOException(request.path() + ": " + problem);
+    }
+
+    private void start(final Request request, final int address, final BlockingQueue<Attempt> completed) {
+        final RequestOptions options = options(request, addresses.get(address));
+        // Outside the event loop, a body could arrive before its handler is attached.
+        vertx.runOnContext(ignored -> http.request(options)
+                .compose(open -> exchange(open, request.body()))
+                .onComplete(result -> completed.add(new Attempt(address, result))));
+    }
+
+    private static Future<Response> exchange(final HttpClientRequest open, final String body) {
+        return (body.isEmpty() ? open.send() : open.send(body))
+                .compose(response -> response.body().map(json -> new Response(response.statusCode(), parse(json))));
+    }
+
+    private RequestOptions options(final Request request, final InetSocketAddress address) {
+        final String path = "/api/v1" + request.path();
+        final RequestOptions options = new RequestOptions()
+                .setServer(SocketAddress.inetSocketAddress(
+                        address.getPort(), address.getAddress().getHostAddress()))
+                .setHost(host)
+                .setPort(address.getPort())
+                .setMethod(request.method())
+                .setURI(path)
+                .setTimeout(RETRY_WINDOW.toMillis())
+                .putHeader("Content-Type", "application/json");
+        final String timestamp = Long.toString(System.currentTimeMillis());
+        final List<String> signed =
+                new ArrayList<>(List.of(timestamp, request.method().name(), path));
+        if (request.idempotencyKey() != null) {
+            options.putHeader("Idempotency-Key", request.idempotencyKey());
+            signed.add(request.idempotencyKey());
+        }
+        signed.add(request.body());
+        if (request.key() != null) {
+            options.putHeader("X-API-Key", request.key().id())
+                    .putHeader("X-Timestamp", timestamp)
+                    .putHeader("X-Signature", request.key().sign(String.join("\n", signed)));
+        }
+        return options;
+    }
+}
