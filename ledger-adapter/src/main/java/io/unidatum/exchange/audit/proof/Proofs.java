@@ -85,6 +85,18 @@ public final class Proofs implements LedgerCompanion {
                         "Age of the newest statement of liabilities",
                         ProofHealth::ageSeconds)
                 .gauge("exchange_proof_duration_seconds", "How long it took to make", ProofHealth::durationSeconds);
+        metrics.gauge(
+                "exchange_proof_overdue_seconds",
+                "Time since the next statement was due",
+                () -> overdueSeconds(System.nanoTime()));
+    }
+
+    /** Unlike the age, this also grows while the first attempt hangs. It is NaN if no statement is expected. */
+    double overdueSeconds(final long nowNs) {
+        if (context.interval.isZero() || terms.current().isEmpty()) {
+            return Double.NaN;
+        }
+        return Math.max(0, TimeUnit.NANOSECONDS.toSeconds(nowNs - publishedNs - context.interval.toNanos()));
     }
 
     @Override

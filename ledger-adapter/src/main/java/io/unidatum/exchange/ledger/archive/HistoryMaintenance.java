@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger.archive;
 import io.unidatum.exchange.ledger.LedgerCompanion;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -59,6 +60,14 @@ public final class HistoryMaintenance implements LedgerCompanion {
     @Override
     public void start(final DataSource pool) {
         thread.scheduleWithFixedDelay(this::tick, 0, TICK_S, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void measure(final Metrics metrics) {
+        metrics.gauge(
+                "exchange_history_maintenance_failures",
+                "Consecutive failures to archive or index history",
+                () -> terms.current().isPresent() ? failures : 0);
     }
 
     @Override

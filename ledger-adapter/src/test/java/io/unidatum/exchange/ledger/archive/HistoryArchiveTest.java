@@ -13,6 +13,7 @@ import io.unidatum.exchange.client.BalancesPage;
 import io.unidatum.exchange.ledger.GeneratedLedger;
 import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Repository;
 import java.io.IOException;
@@ -218,7 +219,9 @@ class HistoryArchiveTest {
     void shouldArchiveOnlyOnAScheduleThatIsSetAndLeaveRestoredPeriods() throws Exception {
         final ArchiveContext context = new ArchiveContext();
         context.folder = folder;
-        try (HistoryMaintenance maintenance = new HistoryMaintenance(context, () -> source)) {
+        try (HistoryMaintenance maintenance = new HistoryMaintenance(context, () -> source);
+                Metrics metrics = new Metrics("ledger")) {
+            maintenance.measure(metrics);
             maintenance.tick();
             assertThat(states()).isEmpty();
 
@@ -228,7 +231,11 @@ class HistoryArchiveTest {
             maintenance.tick();
             assertThat(states()).containsExactly("restored", "archived");
 
+            assertThat(metrics.scrape()).contains("history_maintenance_failures{component=\"ledger\"} 0.0");
+
             context.folder = folder.resolve("unmounted");
+            maintenance.tick();
+            assertThat(metrics.scrape()).contains("history_maintenance_failures{component=\"ledger\"} 1.0");
             for (int minute = 0; minute < 5 * 60; minute++) {
                 maintenance.tick();
             }
