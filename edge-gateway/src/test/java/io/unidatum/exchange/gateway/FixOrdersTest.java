@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.protocol.SpendingLimit;
+import io.unidatum.exchange.testing.TestCertificate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.runtime.Hmac;
+import io.unidatum.exchange.testing.TestCertificate;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;

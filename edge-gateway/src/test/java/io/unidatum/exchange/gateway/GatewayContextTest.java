@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.testing.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

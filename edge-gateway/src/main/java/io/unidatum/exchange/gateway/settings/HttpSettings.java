@@ -18,9 +18,9 @@ public record HttpSettings(
         TlsFiles tls,
         String version,
         boolean simulatedTraders) {
-    /** Returns the options common to the REST and WebSocket servers. */
+    /** Returns the options common to the REST and WebSocket servers, without TLS. */
     public HttpServerOptions serverOptions() {
-        return tls.applyTo(new HttpServerOptions()
+        return new HttpServerOptions()
                 .setHost(host)
                 .setPort(port)
                 .setMaxHeaderSize(8192)
@@ -28,6 +28,6 @@ public record HttpSettings(
                 .setMaxWebSocketMessageSize(limits.maxWebSocketFrameBytes)
                 .setTcpNoDelay(true)
                 .setPerMessageWebSocketCompressionSupported(false)
-                .setPerFrameWebSocketCompressionSupported(false));
+                .setPerFrameWebSocketCompressionSupported(false);
     }
 }

@@ -1,7 +1,10 @@
 package io.unidatum.exchange.gateway.settings;
 
 import io.unidatum.exchange.runtime.settings.Checks;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import java.nio.file.Files;
@@ -19,20 +22,32 @@ public record TlsFiles(String certFile, String keyFile) {
         return !certFile.isEmpty();
     }
 
-    /** Enables TLS and ALPN on an HTTP server, if a certificate is configured. */
-    public HttpServerOptions applyTo(final HttpServerOptions options) {
+    /** Creates an HTTP server. If a certificate is configured, it uses TLS and ALPN and follows renewals. */
+    public HttpServer httpServer(final Vertx vertx, final HttpServerOptions options) {
+        if (!isPresent()) {
+            return vertx.createHttpServer(options);
+        }
         secure(options);
-        return isPresent() ? options.setUseAlpn(true) : options;
+        final HttpServer server = vertx.createHttpServer(options.setUseAlpn(true));
+        new CertificateRenewal(vertx, this, options.getSslOptions(), server::updateSSLOptions).schedule();
+        return server;
     }
 
-    /** Enables TLS on a server, if a certificate is configured. */
-    public void secure(final NetServerOptions options) {
-        if (isPresent()) {
-            options.setSsl(true)
-                    .setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"))
-                    .setKeyCertOptions(
-                            new PemKeyCertOptions().addCertPath(certFile).addKeyPath(keyFile));
+    /** Creates a TCP server. If a certificate is configured, it uses TLS and follows renewals. */
+    public NetServer netServer(final Vertx vertx, final NetServerOptions options) {
+        if (!isPresent()) {
+            return vertx.createNetServer(options);
         }
+        secure(options);
+        final NetServer server = vertx.createNetServer(options);
+        new CertificateRenewal(vertx, this, options.getSslOptions(), server::updateSSLOptions).schedule();
+        return server;
+    }
+
+    private void secure(final NetServerOptions options) {
+        options.setSsl(true)
+                .setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"))
+                .setKeyCertOptions(new PemKeyCertOptions().addCertPath(certFile).addKeyPath(keyFile));
     }
 
     /**

@@ -59,7 +59,7 @@ final class ConsoleServer implements AutoCloseable {
         router.route("/api/*").handler(BodyHandler.create(false).setBodyLimit(MAX_BODY));
         routes.publicRoutes().forEach((route, handler) -> add(router, route, handler, false));
         routes.authenticatedRoutes().forEach((route, handler) -> add(router, route, handler, true));
-        server = vertx.createHttpServer(tls.applyTo(new HttpServerOptions())).requestHandler(router);
+        server = tls.httpServer(vertx, new HttpServerOptions()).requestHandler(router);
         try {
             server.listen(port, host).await(START_S, TimeUnit.SECONDS);
         } catch (final java.util.concurrent.TimeoutException | RuntimeException ex) {

@@ -102,20 +102,24 @@ public final class RestVerticle extends VerticleBase {
     public Future<?> start() {
         bodyTimeouts = new Timeouts(vertx, BodyCollector.DEADLINE_MS);
         responseTimeouts = new Timeouts(vertx, deadlineMs);
-        server = vertx.createHttpServer(settings.serverOptions()
-                .setMaxInitialLineLength(16_384)
-                // A client order id may contain a semicolon.
-                .setUseSemicolonAsQueryParamDelimiter(false)
-                .setIdleTimeout(IDLE_SECONDS)
-                .setIdleTimeoutUnit(TimeUnit.SECONDS)
-                .setCompressionSupported(true)
-                .setCompressionLevel(1)
-                .setCompressionContentSizeThreshold(COMPRESSED_BYTES)
-                // Some clients wait a second or more for 100 Continue before sending any body.
-                .setHandle100ContinueAutomatically(true)
-                // Allow HTTP/2 without TLS too, so that concurrent requests on one connection are executed in order.
-                .setHttp2ClearTextEnabled(true)
-                .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)));
+        server = settings.tls()
+                .httpServer(
+                        vertx,
+                        settings.serverOptions()
+                                .setMaxInitialLineLength(16_384)
+                                // A client order id may contain a semicolon.
+                                .setUseSemicolonAsQueryParamDelimiter(false)
+                                .setIdleTimeout(IDLE_SECONDS)
+                                .setIdleTimeoutUnit(TimeUnit.SECONDS)
+                                .setCompressionSupported(true)
+                                .setCompressionLevel(1)
+                                .setCompressionContentSizeThreshold(COMPRESSED_BYTES)
+                                // Some clients wait a second or more for 100 Continue before sending any body.
+                                .setHandle100ContinueAutomatically(true)
+                                // Allow HTTP/2 without TLS too, so that concurrent requests on one connection are
+                                // executed in order.
+                                .setHttp2ClearTextEnabled(true)
+                                .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)));
         server.connectionHandler(connection -> load.onConnection(connection, authenticator.isBehindProxy()));
         server.requestHandler(router());
         return server.listen().onSuccess(listening -> port = listening.actualPort());

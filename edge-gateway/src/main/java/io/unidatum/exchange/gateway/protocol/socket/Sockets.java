@@ -24,8 +24,7 @@ public final class Sockets {
                 .setReuseAddress(true)
                 .setSslHandshakeTimeout(logonTimeout.toMillis())
                 .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
-        tls.secure(options);
-        return vertx.createNetServer(options);
+        return tls.netServer(vertx, options);
     }
 
     /** Forcibly closes a socket after a delay, even if data is still unsent. A delay of 0 closes it immediately. */

@@ -104,14 +104,18 @@ public final class WebSocketVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         loop = context;
-        server = vertx.createHttpServer(settings.serverOptions()
-                .setMaxInitialLineLength(32_768)
-                // With cleartext HTTP/2 enabled, Vert.x reports a connection only after its first bytes, so a silent
-                // connection would not be counted.
-                .setHttp2ClearTextEnabled(false)
-                // Heartbeats prevent established WebSockets from reaching this timeout.
-                .setIdleTimeout((int) limits.heartbeatInterval.toMillis() * IDLE_HEARTBEATS)
-                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS));
+        server = settings.tls()
+                .httpServer(
+                        vertx,
+                        settings.serverOptions()
+                                .setMaxInitialLineLength(32_768)
+                                // With cleartext HTTP/2 enabled, Vert.x reports a connection only after its first
+                                // bytes, so a silent
+                                // connection would not be counted.
+                                .setHttp2ClearTextEnabled(false)
+                                // Heartbeats prevent established WebSockets from reaching this timeout.
+                                .setIdleTimeout((int) limits.heartbeatInterval.toMillis() * IDLE_HEARTBEATS)
+                                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS));
         server.connectionHandler(connection ->
                 channels.admit(connection, quota, core.authenticator().isBehindProxy()));
         server.requestHandler(this::onRequest);

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.gateway;
+package io.unidatum.exchange.testing;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,13 +20,13 @@ import javax.net.ssl.TrustManagerFactory;
  * @param trusting a context that trusts only this certificate.
  * @param trustStore a PKCS12 trust store with this certificate.
  */
-record TestCertificate(Path certFile, Path keyFile, SSLContext trusting, Path trustStore) {
+public record TestCertificate(Path certFile, Path keyFile, SSLContext trusting, Path trustStore) {
     /** The password of {@link #trustStore}. */
-    static final String TRUST_PASSWORD = "changeit";
+    public static final String TRUST_PASSWORD = "changeit";
 
     private static final char[] PASSWORD = TRUST_PASSWORD.toCharArray();
 
-    static TestCertificate create(final Path folder)
+    public static TestCertificate create(final Path folder)
             throws IOException, InterruptedException, GeneralSecurityException {
         final Path store = folder.resolve("store.p12");
         final Process keytool = new ProcessBuilder(List.of(
