@@ -3,88 +3,79 @@ package io.unidatum.exchange.cli.operator.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
-import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
+import io.unidatum.exchange.testing.TestCertificate;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a real HAProxy with the project's configuration, in front of a fake gateway that accepts every request. */
+/** Runs a real HAProxy with the project's configuration in front of fake gateways. */
 @Needs(Tool.HAPROXY)
 class LoadBalancerTest {
-    private static final InetAddress HERE = InetAddress.getLoopbackAddress();
+    private static final int REST = 8000;
+    private static final int WEBSOCKET = 8765;
 
-    @TempDir
-    private Path folder;
+    /** The REST port also serves WebSockets. */
+    private static final List<Integer> SESSION_PORTS = List.of(REST, WEBSOCKET, 8100, 8200, 8201, 8202);
 
-    private final HttpClient client = HttpClient.newHttpClient();
-    private final AtomicReference<String> fullGateway = new AtomicReference<>();
-    private HttpServer gateway;
-    private Process balancer;
-    private int port;
+    private static final int SESSIONS_PER_PORT = 4;
+
+    private static TestCertificate original;
+    private static TestCertificate renewed;
+
+    private final List<FakeGateway> gateways = new ArrayList<>();
+    private final List<Socket> sockets = new ArrayList<>();
+    private final HttpClient client =
+            HttpClient.newBuilder().sslContext(original.trusting()).build();
+    private Path certificate;
+    private TestBalancer balancer;
+
+    @BeforeAll
+    static void createCertificates(@TempDir final Path first, @TempDir final Path second) throws Exception {
+        original = TestCertificate.create(first);
+        renewed = TestCertificate.create(second);
+    }
 
     @BeforeEach
-    void setUp() throws IOException {
-        gateway = HttpServer.create(new InetSocketAddress(HERE, 0), 0);
-        gateway.createContext("/", exchange -> {
-            exchange.sendResponseHeaders(200, -1);
-            exchange.close();
-        });
-        gateway.createContext("/api/v1/websocket", exchange -> {
-            final String name = exchange.getRequestHeaders().getFirst("X-Server");
-            fullGateway.compareAndSet(null, name);
-            exchange.sendResponseHeaders(name.equals(fullGateway.get()) ? 503 : 200, -1);
-            exchange.close();
-        });
-        gateway.start();
-        port = FreePorts.basePort(1);
-        final String file = Files.readString(Path.of("../../deploy/balancer/haproxy.cfg"))
-                .replace("\nbackend websocket", "\nbackend websocket\n  http-send-name-header X-Server")
-                .replace("bind :8000", "bind 127.0.0.1:" + port)
-                .replaceAll(
-                        "\"\\$\\{INNER}\\.2\\d:\\d+\"",
-                        "127.0.0.1:" + gateway.getAddress().getPort())
-                // Bind the unused listeners to Unix sockets, so that they need no ports.
-                .replaceAll("bind (?:127\\.0\\.0\\.1)?:(8\\d{3}) ?", "bind " + folder + "/$1 ");
-        final ProcessBuilder builder = new ProcessBuilder(
-                        Tool.HAPROXY.path().toString(),
-                        "-db",
-                        "-f",
-                        Files.writeString(folder.resolve("haproxy.cfg"), file).toString())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile());
-        builder.environment().putAll(Map.of("INNER", "127.0.0", "TLS", "", "CONNECTIONS_PER_ADDRESS", "100"));
-        balancer = builder.start();
-        await().ignoreException(ConnectException.class).until(() -> !balancer.isAlive() || ask("/health") == 200);
-        assertThat(balancer.isAlive())
-                .as(Files.readString(folder.resolve("log")))
-                .isTrue();
+    void setUp(@TempDir final Path folder) throws IOException {
+        for (final String name : List.of("api-gateway", "api-gateway-2", "websocket-feed")) {
+            gateways.add(new FakeGateway(name));
+        }
+        certificate = folder.resolve("public.pem");
+        install(original.certFile(), original.keyFile());
+        balancer = new TestBalancer(folder, certificate, gateways);
+        makeHealthyOnly(gateways);
     }
 
     @AfterEach
-    void tearDown() throws InterruptedException {
-        if (gateway != null) {
-            gateway.stop(0);
-        }
+    void tearDown() throws IOException {
         if (balancer != null) {
-            balancer.destroy();
-            balancer.waitFor();
+            balancer.close();
+        }
+        for (final Socket socket : sockets) {
+            socket.close();
+        }
+        for (final FakeGateway gateway : gateways) {
+            gateway.close();
         }
     }
 
@@ -112,13 +103,134 @@ class LoadBalancerTest {
     }
 
     @Test
-    void shouldTakeAWebSocketFromAFullGatewayToAnother() throws Exception {
-        assertThat(ask("/api/v1/websocket")).isEqualTo(200);
-        assertThat(fullGateway).doesNotHaveNullValue();
+    void shouldTakeAWebSocketFromAFullGatewayToAnother() throws IOException {
+        final String first = open(REST, original).gateway();
+        gateways.forEach(gateway -> gateway.isFull = gateway.name.equals(first));
+
+        assertThat(open(REST, original).gateway())
+                .isIn(gateways.stream()
+                        .filter(gateway -> !gateway.isFull)
+                        .map(gateway -> gateway.name)
+                        .toList());
+    }
+
+    @Test
+    void shouldOpenSessionsOnlyAtHealthyGateways() throws IOException {
+        for (final FakeGateway healthy : gateways.subList(0, 2)) {
+            makeHealthyOnly(List.of(healthy));
+
+            assertThat(openOnAllPorts(original))
+                    .extracting(BalancedSession::gateway)
+                    .containsOnly(healthy.name);
+        }
+    }
+
+    @Test
+    void shouldKeepAndAcceptSessionsWhileTheClusterHasNoLeader() throws Exception {
+        final List<BalancedSession> sessions = openOnAllPorts(original);
+
+        makeHealthyOnly(List.of());
+
+        assertOpen(openOnAllPorts(original));
+        assertThat(ask("/api/v1/time")).isEqualTo(200);
+        makeHealthyOnly(gateways);
+        assertOpen(sessions);
+    }
+
+    @Test
+    void shouldAvoidASilentHostAndEndOnlyItsSessions() throws Exception {
+        final FakeGateway lost = gateways.get(0);
+        final Map<Boolean, List<BalancedSession>> isAtLostHost = openOnAllPorts(original).stream()
+                .collect(Collectors.partitioningBy(session -> lost.name.equals(session.gateway())));
+
+        lost.fallSilent();
+        for (final String backend : List.of("websocket", "binary", "fix-orders", "fix-market-data", "fix-drop-copy")) {
+            balancer.awaitState(backend, lost, "DOWN");
+        }
+
+        assertOpen(openOnAllPorts(original));
+        await().untilAsserted(() -> assertThat(isAtLostHost.get(true))
+                .extracting(BalancedSession::gateway)
+                .containsOnlyNulls());
+        assertOpen(isAtLostHost.get(false));
+    }
+
+    @Test
+    void shouldRenewTheCertificateWithoutAReloadOnceItsKeyMatches() throws IOException {
+        final List<BalancedSession> sessions = openOnAllPorts(original);
+
+        install(renewed.certFile(), original.keyFile());
+        awaitLogged("was not loaded");
+        assertOpen(openOnAllPorts(original));
+
+        // Kubernetes mounts the key as a separate file.
+        replace(Path.of(certificate + ".key"), Files.readString(renewed.keyFile()));
+        replace(certificate, Files.readString(renewed.certFile()));
+        awaitLogged("was loaded");
+
+        assertOpen(openOnAllPorts(renewed));
+        assertOpen(sessions);
+        assertThat(balancer.log()).doesNotContain("Reloading");
+    }
+
+    @Test
+    @Slow
+    void shouldKeepSessionsAfterAReloadButEndThemAtAStop() throws IOException {
+        final List<BalancedSession> sessions = openOnAllPorts(original);
+
+        balancer.changeConfiguration();
+        awaitLogged("Proxy binary stopped");
+
+        // HAProxy's clock cannot be advanced, so outlast the five seconds that a stop allows.
+        await().during(Duration.ofSeconds(6))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertOpen(sessions));
+        assertThat(balancer.stop()).isZero();
+        assertThat(sessions).extracting(BalancedSession::gateway).containsOnlyNulls();
+    }
+
+    private void makeHealthyOnly(final List<FakeGateway> healthy) {
+        gateways.forEach(gateway -> gateway.isHealthy = healthy.contains(gateway));
+        gateways.forEach(gateway -> balancer.awaitState("rest", gateway, gateway.isHealthy ? "UP" : "DOWN"));
+    }
+
+    private void awaitLogged(final String text) {
+        await().untilAsserted(() -> assertThat(balancer.log()).contains(text));
+    }
+
+    private void install(final Path chain, final Path key) throws IOException {
+        replace(certificate, Files.readString(chain) + "\n" + Files.readString(key));
+    }
+
+    private static void replace(final Path file, final String text) throws IOException {
+        Files.move(Files.writeString(file.resolveSibling("new"), text), file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private List<BalancedSession> openOnAllPorts(final TestCertificate trusted) throws IOException {
+        final List<BalancedSession> sessions = new ArrayList<>();
+        for (final int port : SESSION_PORTS) {
+            for (int i = 0; i < SESSIONS_PER_PORT; i++) {
+                sessions.add(open(port, trusted));
+            }
+        }
+        return sessions;
+    }
+
+    private BalancedSession open(final int port, final TestCertificate trusted) throws IOException {
+        final Socket socket = trusted.trusting().getSocketFactory().createSocket("127.0.0.1", balancer.port(port));
+        sockets.add(socket);
+        return new BalancedSession(socket);
+    }
+
+    private void assertOpen(final List<BalancedSession> sessions) {
+        assertThat(sessions)
+                .extracting(BalancedSession::gateway)
+                .isNotEmpty()
+                .isSubsetOf(gateways.stream().map(gateway -> gateway.name).toList());
     }
 
     private int ask(final String path) throws IOException, InterruptedException {
-        final URI uri = URI.create("http://127.0.0.1:" + port + path);
+        final URI uri = URI.create("https://localhost:" + balancer.port(REST) + path);
         return client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding())
                 .statusCode();
     }
