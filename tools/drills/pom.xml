@@ -102,6 +102,14 @@
         <directory>../../deploy/observability/prometheus</directory>
         <includes>
           <include>prometheus.yml</include>
+          <include>blackbox.yml</include>
+        </includes>
+        <targetPath>io/unidatum/exchange/drills/alarm</targetPath>
+      </resource>
+      <resource>
+        <directory>../../deploy/balancer</directory>
+        <includes>
+          <include>haproxy.cfg</include>
         </includes>
         <targetPath>io/unidatum/exchange/drills/alarm</targetPath>
       </resource>

@@ -54,12 +54,10 @@ final class AlarmsDrill {
             throws IOException {
         final RunningExchange exchange = targets.exchange();
         try (PrometheusServer prometheus = new PrometheusServer(
-                        exchange,
-                        folder.resolve("prometheus"),
-                        AlarmRules.accelerated(factor, INTERVALS),
-                        targets(exchange));
+                        exchange, folder.resolve("prometheus"), factor, INTERVALS, targets(exchange));
                 AlarmTestExchange target = new AlarmTestExchange(
                         exchange,
+                        prometheus,
                         targets.disks() == null ? null : targets.disks().folder(),
                         targets.clocks(),
                         targets.slowDisks(),
@@ -94,8 +92,8 @@ final class AlarmsDrill {
             case DISKS -> equipment.useIfAvailable(Equipment.Part.DISK_IMAGES);
             case CLOCKS -> equipment.useIfAvailable(Equipment.Part.CLOCKS);
             case SLOW_DISKS -> equipment.useIfAvailable(Equipment.Part.SLOW_DISKS);
-            case BACKUPS -> {
-                // There is nothing to set up: this only requires an installed pg_dump.
+            default -> {
+                // There is nothing to set up: the other prerequisites are installed programs.
             }
         }
     }
@@ -104,6 +102,7 @@ final class AlarmsDrill {
         final Map<String, String> settings = new HashMap<>();
         INTERVALS.forEach((name, seconds) -> settings.put(name, Integer.toString(seconds)));
         settings.put("RECONCILE_INTERVAL_S", "10");
+        settings.put("PROOF_INTERVAL_S", "10");
         settings.put(BACKUPS, Integer.toString(FreePorts.contiguous(1)));
         settings.put("WEBHOOKS_PORT", Integer.toString(FreePorts.contiguous(1)));
         // Use the production sync level. At level 0, a slow disk also delays a node's heartbeats.
@@ -134,7 +133,7 @@ final class AlarmsDrill {
             if (one.needs().stream().allMatch(target::has)) {
                 watch.run(one);
             } else {
-                verdict.note(String.join(", ", one.alarms()) + " not caused: a prerequisite is missing");
+                verdict.note(String.join(", ", one.alarms()) + " not caused: it needs " + one.needs());
             }
         }
         console.line("waiting for alerts that look back over minutes");

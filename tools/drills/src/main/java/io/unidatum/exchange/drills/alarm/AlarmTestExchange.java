@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Processes;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.fault.Commands;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.fault.Kill;
 import io.unidatum.exchange.drills.fault.SlowDisks;
 import io.unidatum.exchange.drills.fault.SteppedClocks;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,12 +32,18 @@ public final class AlarmTestExchange implements AutoCloseable {
         /** A development Ethereum node. */
         ETHEREUM,
         /** A program that can dump the exchange's PostgreSQL. */
-        BACKUPS
+        BACKUPS,
+        /** HAProxy, and OpenSSL for its certificate. */
+        HAPROXY,
+        NODE_EXPORTER,
+        BLACKBOX_EXPORTER,
+        ETCD
     }
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final RunningExchange exchange;
+    private final PrometheusServer prometheus;
     private final Path disks;
     private final SteppedClocks clocks;
     private final SlowDisks slowDisks;
@@ -51,11 +59,13 @@ public final class AlarmTestExchange implements AutoCloseable {
      */
     public AlarmTestExchange(
             final RunningExchange exchange,
+            final PrometheusServer prometheus,
             final Path disks,
             final SteppedClocks clocks,
             final SlowDisks slowDisks,
             final Consumer<String> notes) {
         this.exchange = exchange;
+        this.prometheus = prometheus;
         this.disks = disks;
         this.clocks = clocks;
         this.slowDisks = slowDisks;
@@ -70,11 +80,30 @@ public final class AlarmTestExchange implements AutoCloseable {
             case SLOW_DISKS -> slowDisks != null;
             case ETHEREUM -> exchange.ethereum().isPresent();
             case BACKUPS -> LedgerCases.canDump(exchange);
+            case HAPROXY -> Commands.tryToRun("haproxy -v") && Commands.tryToRun("openssl version");
+            case NODE_EXPORTER -> Commands.tryToRun("prometheus-node-exporter --version");
+            case BLACKBOX_EXPORTER -> Commands.tryToRun("prometheus-blackbox-exporter --version");
+            case ETCD -> Commands.tryToRun("etcd --version");
         };
     }
 
     RunningExchange exchange() {
         return exchange;
+    }
+
+    PrometheusServer prometheus() {
+        return prometheus;
+    }
+
+    /** Creates a folder that is deleted with the drill's other files. */
+    Path newFolder(final String prefix) throws IOException {
+        return Files.createTempDirectory(exchange.dataFolder().getParent(), prefix);
+    }
+
+    /** Restarts the gateway with additional settings, and waits until it accepts orders. */
+    void restartGateway(final Map<String, String> settings) {
+        restart("gateway", settings);
+        awaitHealthField(exchange::health, "/accepting_orders", "true");
     }
 
     Path disks() {

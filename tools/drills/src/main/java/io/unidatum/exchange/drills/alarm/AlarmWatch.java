@@ -16,18 +16,15 @@ public final class AlarmWatch {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final Duration QUIET = Duration.ofSeconds(60);
     private static final Duration DETECTION_TIMEOUT = Duration.ofMinutes(3);
-    /** The longest {@code for} duration in the production rules. */
-    private static final Duration MAX_FOR_DURATION = Duration.ofMinutes(15);
 
     private static final Duration RESOLVE_TIMEOUT = Duration.ofMinutes(4);
-    /** The maximum wait for lingering alerts to resolve. It exceeds the five-minute lookback window of some rules. */
-    private static final Duration LINGER_TIMEOUT = Duration.ofMinutes(8);
 
     private static final Duration HEALTHY = Duration.ofMinutes(2);
 
     private final PrometheusServer prometheus;
     private final AlarmTestExchange target;
     private final Duration fires;
+    private final Duration lingers;
     private final Consumer<String> log;
     private final Map<String, AlertObservation> observations = new TreeMap<>();
     private final List<AlertObservation> watched = new ArrayList<>();
@@ -40,7 +37,8 @@ public final class AlarmWatch {
             final Consumer<String> log) {
         this.prometheus = prometheus;
         this.target = target;
-        fires = DETECTION_TIMEOUT.plus(MAX_FOR_DURATION.dividedBy(factor));
+        fires = DETECTION_TIMEOUT.plus(AlarmRules.longestWait(factor));
+        lingers = RESOLVE_TIMEOUT.plus(AlarmRules.longestWindow(factor));
         this.log = log;
     }
 
@@ -87,7 +85,7 @@ public final class AlarmWatch {
 
     /** Waits for the lingering alerts to resolve. */
     public void finish() {
-        await(LINGER_TIMEOUT, alerts -> watched.stream().noneMatch(AlertObservation::isFiring));
+        await(lingers, alerts -> watched.stream().noneMatch(AlertObservation::isFiring));
     }
 
     private void execute(final AlarmCase.Act act) {

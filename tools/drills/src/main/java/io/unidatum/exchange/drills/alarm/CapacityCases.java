@@ -1,8 +1,12 @@
 package io.unidatum.exchange.drills.alarm;
 
+import com.sun.jdi.connect.IllegalConnectorArgumentsException;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.fault.Commands;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.WebSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
@@ -12,7 +16,10 @@ final class CapacityCases {
     private static final String JVM = "EXCHANGE_JAVA_OPTS";
     private static final String HEAP = "GATEWAY_HEAP_MB";
     private static final String WEBSOCKETS = "WS_MAX_CONNECTIONS";
-    private static final int CLIENTS = 16;
+    private static final int SMALL_HEAP_MB = 256;
+
+    /** This overflows the old generation, so that every collection is a full one, but leaves room to keep running. */
+    private static final int FILLED_MB = SMALL_HEAP_MB * 85 / 100;
 
     private CapacityCases() {}
 
@@ -31,31 +38,43 @@ final class CapacityCases {
                         "a client takes the gateway's only WebSocket",
                         CapacityCases::fillWebSockets,
                         "ConnectionsNearlyFull")
-                .follow("raise its setting and restart the gateway", target -> restart(target, Map.of(WEBSOCKETS, "")));
+                .follow(
+                        "raise its setting and restart the gateway",
+                        target -> target.restartGateway(Map.of(WEBSOCKETS, "")));
     }
 
-    /**
-     * Gives the gateway a tiny old generation, so that every collection is a full one but it does not run out of
-     * memory.
-     */
     static AlarmCase starvedGateway() {
         return AlarmCase.when(
-                        "the gateway's live objects overflow a small heap's old generation",
-                        target -> {
-                            restart(target, Map.of(HEAP, "192", JVM, "-Xms192m -Xmn184m"));
-                            target.begin(new OrderFlood(target.exchange(), CLIENTS));
-                        },
+                        "a leak fills most of the gateway's small heap",
+                        CapacityCases::leak,
                         "HeapTooSmall",
+                        "HeapNearlyFull",
                         "HeapStarved")
                 .follow("restart it with a larger heap", target -> {
-                    target.heal();
-                    restart(target, Map.of(HEAP, "", JVM, ""));
+                    target.restartGateway(Map.of(HEAP, "", JVM, ""));
+                    // The absence of the metrics during the restart would also end the alerts.
+                    target.prometheus()
+                            .awaitResult("exchange_heap_max_bytes{job='gateway'} >= (exchange_heap_needed_bytes > 0)");
                 });
+    }
+
+    private static void leak(final AlarmTestExchange target) throws IOException, IllegalConnectorArgumentsException {
+        final RunningExchange exchange = target.exchange();
+        exchange.processes().addSettings(GATEWAY, DebuggedThread.DEBUGGABLE);
+        target.restartGateway(Map.of(HEAP, Integer.toString(SMALL_HEAP_MB)));
+        target.awaitHealthField(exchange::health, "/components/gateway/status", "UP");
+        final long pid = exchange.processes().pid(GATEWAY);
+        // After a full collection, the reported usage contains no garbage.
+        Commands.run(Path.of(System.getProperty("java.home"), "bin", "jcmd") + " " + pid + " GC.run");
+        final long liveBytes = exchange.health()
+                .requiredAt("/components/gateway/heap/liveBytes")
+                .asLong();
+        DebuggedThread.attach(pid, "main").leak(FILLED_MB - (int) (liveBytes >> 20));
     }
 
     /** Limits the gateway to one WebSocket and opens one, which stays open until the gateway restarts. */
     private static void fillWebSockets(final AlarmTestExchange target) {
-        restart(target, Map.of(WEBSOCKETS, "1"));
+        target.restartGateway(Map.of(WEBSOCKETS, "1"));
         final RunningExchange exchange = target.exchange();
         final URI uri =
                 URI.create("ws://" + exchange.host() + ":" + exchange.ports().webSocket(0));
@@ -64,10 +83,5 @@ final class CapacityCases {
                 .connectTimeout(Duration.ofSeconds(30))
                 .buildAsync(uri, new WebSocket.Listener() {})
                 .join();
-    }
-
-    private static void restart(final AlarmTestExchange target, final Map<String, String> settings) {
-        target.restart(GATEWAY, settings);
-        target.awaitHealthField(target.exchange()::health, "/accepting_orders", "true");
     }
 }

@@ -1,12 +1,17 @@
 package io.unidatum.exchange.drills.alarm;
 
+import com.sun.jdi.ArrayReference;
+import com.sun.jdi.ArrayType;
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.ThreadReference;
+import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.connect.Connector;
 import com.sun.jdi.connect.IllegalConnectorArgumentsException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A thread of another JVM, controlled through the debugger interface. */
 record DebuggedThread(ThreadReference thread) {
@@ -15,6 +20,9 @@ record DebuggedThread(ThreadReference thread) {
             Map.of("EXCHANGE_JAVA_OPTS", "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0");
 
     static final Map<String, String> NOT_DEBUGGABLE = Map.of("EXCHANGE_JAVA_OPTS", "");
+
+    /** The debugger unpins an object once its mirror in this JVM has been collected. */
+    private static final List<ArrayReference> LEAKED = new CopyOnWriteArrayList<>();
 
     static DebuggedThread attach(final long pid, final String name)
             throws IOException, IllegalConnectorArgumentsException {
@@ -35,6 +43,23 @@ record DebuggedThread(ThreadReference thread) {
             thread.suspend();
         } else {
             thread.resume();
+        }
+    }
+
+    /** Allocates memory in the thread's JVM that cannot be collected while the debugger is attached. */
+    void leak(final int megabytes) {
+        final VirtualMachine machine = thread.virtualMachine();
+        final ArrayType bytes = (ArrayType) machine.classesByName("byte[]").get(0);
+        for (int i = 0; i < megabytes; i++) {
+            // Otherwise another thread could trigger a collection before the array is pinned.
+            machine.suspend();
+            try {
+                final ArrayReference array = bytes.newInstance(1 << 20);
+                array.disableCollection();
+                LEAKED.add(array);
+            } finally {
+                machine.resume();
+            }
         }
     }
 

@@ -19,7 +19,7 @@ final class EdgeCases {
         return AlarmCase.when(
                         "kill -9 of gateway, market data and accounts",
                         target -> {
-                            final SideProcess sender = SideProcess.webhooks(target.exchange());
+                            final SideProcess sender = SideProcess.webhooks(target);
                             target.begin(sender);
                             target.awaitHealthField(sender::health, "/status", "UP");
                             sender.watch();
@@ -38,6 +38,24 @@ final class EdgeCases {
                 .follow("start Redis", AlarmTestExchange::heal);
     }
 
+    static AlarmCase crashLoop() {
+        return AlarmCase.when(
+                        "market data is killed three times, and restarts each time",
+                        EdgeCases::crashRepeatedly,
+                        "FrequentRestarts")
+                .follow("read its log before each start", target -> target.awaitLogged(MARKET_DATA, "state=started"))
+                .lingers("FrequentRestarts");
+    }
+
+    private static void crashRepeatedly(final AlarmTestExchange target) {
+        for (int crash = 0; crash < 3; crash++) {
+            target.killOnly(MARKET_DATA);
+            final long killedMs = System.currentTimeMillis();
+            target.heal();
+            target.prometheus().awaitResult("process_start_time_seconds{job='market-data'} * 1000 > " + killedMs);
+        }
+    }
+
     static AlarmCase fewFiles() {
         return AlarmCase.when(
                         "market data may open hardly any more files",
@@ -50,8 +68,7 @@ final class EdgeCases {
         return AlarmCase.when(
                         "the gateway's heap has hardly any room for new objects, under a flood of orders",
                         target -> {
-                            target.restart(GATEWAY, Map.of(JVM, "-Xmn1m"));
-                            target.awaitHealthField(target.exchange()::health, "/accepting_orders", "true");
+                            target.restartGateway(Map.of(JVM, "-Xmn1m"));
                             target.begin(new OrderFlood(target.exchange(), CLIENTS));
                         },
                         "LongCollections")

@@ -5,6 +5,7 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.LockedTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
@@ -20,6 +21,7 @@ final class LedgerCases {
 
     private static final String LEDGER = "ledger";
     private static final String POSTGRES = "postgres";
+    private static final String ARCHIVE = "history-archive";
     private static final String RECONCILE = "RECONCILE_INTERVAL_S";
     private static final Duration MORE_THAN_AN_HOUR = Duration.ofMinutes(70);
 
@@ -76,19 +78,64 @@ final class LedgerCases {
         return AlarmCase.when(
                         "PostgreSQL is dead whenever a backup is due",
                         target -> {
-                            final SideProcess backups = SideProcess.backups(target.exchange());
-                            target.begin(backups);
-                            target.awaitHealthField(backups::health, "/newest", "Z");
-                            backups.watch();
+                            startBackups(target);
                             target.killOnly(POSTGRES);
                         },
                         "BackupTooOld")
                 .follow(
                         "`problem` in the `/health` of `exchange backups`",
-                        target -> target.awaitHealthField(
-                                SideProcess.backups(target.exchange())::health, "/problem", "pg_dump"))
+                        target -> target.awaitHealthField(SideProcess.backups(target)::health, "/problem", "pg_dump"))
                 .follow("start PostgreSQL", AlarmTestExchange::healLast)
                 .needs(AlarmTestExchange.Need.BACKUPS);
+    }
+
+    static AlarmCase noRehearsal() {
+        return AlarmCase.when(
+                        "backups are made, but none is ever restored", LedgerCases::startBackups, "RestoreNotRehearsed")
+                .follow(
+                        "rehearse a restore in an empty folder",
+                        target -> target.operate(
+                                0,
+                                "restore",
+                                "latest",
+                                "--rehearse",
+                                target.newFolder("rehearsal").toString()))
+                .needs(AlarmTestExchange.Need.BACKUPS);
+    }
+
+    static AlarmCase blockedProofs() {
+        return AlarmCase.when(
+                        "a forgotten transaction locks the statements of the proof of reserves",
+                        target -> target.begin(new LockedTable(target.exchange(), "proof_statements")),
+                        "ProofTooOld")
+                .follow("end the query that blocks it", AlarmTestExchange::heal);
+    }
+
+    static AlarmCase unmountedArchive() {
+        return AlarmCase.when(
+                        "the folder of the history archive is missing",
+                        target -> target.restart(
+                                LEDGER, Map.of("HISTORY_ARCHIVE_DIR", ARCHIVE, "HISTORY_ARCHIVE_AFTER_DAYS", "30")),
+                        "HistoryArchiveFailing")
+                .follow(
+                        "`history` in the ledger adapter's `/health` says why",
+                        target -> target.awaitHealthField(target.exchange()::ledgerHealth, "/history/message", ARCHIVE))
+                .follow("Mount `HISTORY_ARCHIVE_DIR`", target -> {
+                    Files.createDirectory(target.exchange().dataFolder().resolve(ARCHIVE));
+                    target.restart(LEDGER, Map.of());
+                    // The restart alone would end the alert, so check that the failure does not return.
+                    target.prometheus()
+                            .awaitResult("exchange_history_maintenance_failures == 0"
+                                    + " and on (instance) min_over_time(exchange_ledger_role{state='ACTIVE'}[6s]) == 1"
+                                    + " and on (instance) min_over_time(up[6s]) == 1");
+                });
+    }
+
+    private static void startBackups(final AlarmTestExchange target) throws IOException {
+        final SideProcess backups = SideProcess.backups(target);
+        target.begin(backups);
+        target.awaitHealthField(backups::health, "/newest", "Z");
+        backups.watch();
     }
 
     /** Whether the machine has a {@code pg_dump} that is no older than the exchange's PostgreSQL. */

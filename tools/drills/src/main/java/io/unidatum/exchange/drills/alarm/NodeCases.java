@@ -29,14 +29,12 @@ final class NodeCases {
     private static final Duration MOMENT = Duration.ofMillis(1_400);
 
     private static final Duration RARELY = Duration.ofSeconds(20);
-    /** The required node uptime; elections shortly after a start are expected and do not fire the alert. */
-    private static final Duration SETTLED = Duration.ofSeconds(605);
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private NodeCases() {}
 
-    /** This case must run first, because the alert requires ten minutes without a failed node scrape. */
+    /** This case should precede all other faults of nodes, because the alert requires that none has failed recently. */
     static AlarmCase needlessElection() {
         return AlarmCase.when(
                         "the leader freezes for " + MOMENT.toMillis() + " ms now and then",
@@ -47,8 +45,9 @@ final class NodeCases {
     }
 
     private static void freezeForMoments(final AlarmTestExchange target) {
-        Await.until("all nodes have run for ten minutes", SETTLED.plusMinutes(1), () -> NODES.stream()
-                .allMatch(node -> hasRunFor(target.exchange().processes().pid(node), SETTLED)));
+        final Duration settled = AlarmRules.settled(target.prometheus().factor());
+        Await.until("all nodes have run for " + settled, settled.plusMinutes(1), () -> NODES.stream()
+                .allMatch(node -> hasRunFor(target.exchange().processes().pid(node), settled)));
         target.begin(new Stutter(target.exchange(), "leader", target.leader(), MOMENT, RARELY));
     }
 
@@ -64,11 +63,11 @@ final class NodeCases {
         return AlarmCase.when(
                         "a standby is dead",
                         target -> {
-                            standby.set(new StandbyHost(target.exchange()));
+                            standby.set(new StandbyHost(target));
                             target.begin(standby.get());
                             target.awaitHealthField(standby.get()::health, "/status", "UP");
                             standby.get().watch();
-                            standby.get().heal();
+                            standby.get().kill();
                         },
                         "SecondSiteBehind")
                 .follow("start what does not run", target -> standby.get().begin());
@@ -79,7 +78,7 @@ final class NodeCases {
         return AlarmCase.when(
                         "a witness is installed, and no site enrols it",
                         target -> {
-                            witness.set(new WitnessHost(target.exchange()));
+                            witness.set(new WitnessHost(target));
                             target.begin(witness.get());
                             target.awaitHealthField(witness.get()::health, "/leases", "UNUSED");
                             witness.get().watch();

@@ -7,6 +7,8 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,21 +22,30 @@ public final class PrometheusServer implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final RunningExchange exchange;
+    private final Path folder;
+    private final int factor;
     private final String url;
     private final Process process;
 
     public PrometheusServer(
-            final RunningExchange exchange, final Path folder, final String rules, final Map<String, String> targets) {
+            final RunningExchange exchange,
+            final Path folder,
+            final int factor,
+            final Map<String, Integer> intervals,
+            final Map<String, String> targets) {
         this.exchange = exchange;
+        this.folder = folder;
+        this.factor = factor;
         final String address = "127.0.0.1:" + FreePorts.contiguous(1);
         url = "http://" + address;
         try {
             Files.createDirectories(folder.resolve("rules"));
             Files.createDirectories(folder.resolve("targets"));
             Files.writeString(folder.resolve("prometheus.yml"), AlarmRules.configuration());
-            Files.writeString(folder.resolve("rules/recording.yml"), AlarmRules.resource("recording.yml"));
-            Files.writeString(folder.resolve("rules/alerts.yml"), rules);
-            final StringBuilder text = new StringBuilder();
+            Files.writeString(folder.resolve("rules/recording.yml"), AlarmRules.recording(factor));
+            Files.writeString(folder.resolve("rules/alerts.yml"), AlarmRules.accelerated(factor, intervals));
+            final StringBuilder text =
+                    new StringBuilder("- labels: {job: prometheus}\n  targets: ['" + address + "']\n");
             targets.forEach((job, addresses) -> text.append("- labels: {job: ")
                     .append(job)
                     .append("}\n  targets: [")
@@ -86,6 +97,35 @@ public final class PrometheusServer implements AutoCloseable {
             }
         }));
         return states;
+    }
+
+    /** Returns the factor by which the rules' durations are shortened. */
+    int factor() {
+        return factor;
+    }
+
+    /** Sets a job's only target, and waits for a successful scrape. Labels have the form {@code name: value}. */
+    void watch(final String job, final String address, final String... labels) throws IOException {
+        final String target =
+                "- labels: {job: %s, %s}%n  targets: ['%s']%n".formatted(job, String.join(", ", labels), address);
+        Files.writeString(targetFile(job), target);
+        awaitResult("up{job='" + job + "', instance='" + address + "'} == 1");
+    }
+
+    void forget(final String job) {
+        Unchecked.run(() -> Files.deleteIfExists(targetFile(job)));
+    }
+
+    /** Waits until a query returns at least one series. */
+    void awaitResult(final String query) {
+        final String request = url + "/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
+        Await.until(query, START_TIMEOUT, () -> !exchange.getJson(request)
+                .at("/data/result")
+                .isEmpty());
+    }
+
+    private Path targetFile(final String job) {
+        return folder.resolve("targets/exchange-" + job + ".yml");
     }
 
     private JsonNode rules() {

@@ -4,32 +4,31 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** Runs, for one case, an additional process that {@code exchange run} does not start. */
 final class SideProcess implements Fault {
     private final RunningExchange exchange;
+    private final PrometheusServer prometheus;
     private final String job;
     private final String address;
     private final String[] command;
     private Process process;
 
-    private SideProcess(final RunningExchange exchange, final String portSetting, final String... command) {
-        this.exchange = exchange;
+    private SideProcess(final AlarmTestExchange target, final String portSetting, final String... command) {
+        exchange = target.exchange();
+        prometheus = target.prometheus();
         this.command = command;
         job = command[0];
         address = exchange.host() + ":" + exchange.setting(portSetting);
     }
 
-    static SideProcess backups(final RunningExchange exchange) {
-        return new SideProcess(exchange, "BACKUP_STATUS_PORT", "backups");
+    static SideProcess backups(final AlarmTestExchange target) {
+        return new SideProcess(target, "BACKUP_STATUS_PORT", "backups");
     }
 
-    static SideProcess webhooks(final RunningExchange exchange) {
-        final String gateway = exchange.restUrl(0);
-        return new SideProcess(exchange, "WEBHOOKS_PORT", "webhooks", "--webhooks-gateway-url", gateway);
+    static SideProcess webhooks(final AlarmTestExchange target) {
+        final String gateway = target.exchange().restUrl(0);
+        return new SideProcess(target, "WEBHOOKS_PORT", "webhooks", "--webhooks-gateway-url", gateway);
     }
 
     /** Returns the process's health, or a {@code MissingNode} if it does not respond. */
@@ -37,9 +36,9 @@ final class SideProcess implements Fault {
         return exchange.getJson("http://" + address + "/health");
     }
 
-    /** Adds the process to the scrape targets. Prometheus reports it as down until it responds. */
+    /** Adds the process to the scrape targets. */
     void watch() throws IOException {
-        Files.writeString(targetFile(), "- labels: {job: " + job + "}\n  targets: ['" + address + "']\n");
+        prometheus.watch(job, address);
     }
 
     @Override
@@ -54,18 +53,8 @@ final class SideProcess implements Fault {
 
     @Override
     public void heal() {
+        prometheus.forget(job);
         process.destroy();
-        try {
-            Files.deleteIfExists(targetFile());
-            process.waitFor();
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private Path targetFile() {
-        return exchange.dataFolder().resolveSibling("prometheus/targets/exchange-" + job + ".yml");
+        process.onExit().join();
     }
 }

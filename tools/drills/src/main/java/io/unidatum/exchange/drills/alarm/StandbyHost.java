@@ -14,12 +14,14 @@ import java.util.stream.Collectors;
 /** Runs a standby that replicates the exchange, as a second site would. */
 final class StandbyHost implements Fault {
     private final RunningExchange exchange;
+    private final PrometheusServer prometheus;
     private final Path folder;
     private final MemberEndpoints own;
     private Process standby;
 
-    StandbyHost(final RunningExchange exchange) throws IOException {
-        this.exchange = exchange;
+    StandbyHost(final AlarmTestExchange target) throws IOException {
+        exchange = target.exchange();
+        prometheus = target.prometheus();
         folder = exchange.dataFolder().resolveSibling("standby");
         own = new MemberEndpoints(0, exchange.host(), FreePorts.contiguous(MemberEndpoints.PORTS_PER_MEMBER));
         Files.createDirectories(folder.resolve("secrets"));
@@ -33,9 +35,7 @@ final class StandbyHost implements Fault {
 
     /** Adds the standby to the Prometheus scrape targets. */
     void watch() throws IOException {
-        Files.writeString(
-                folder.resolveSibling("prometheus/targets/exchange-standby.yml"),
-                "- labels: {job: standby}\n  targets: ['" + own.status() + "']\n");
+        prometheus.watch("standby", own.status());
     }
 
     @Override
@@ -57,6 +57,11 @@ final class StandbyHost implements Fault {
 
     @Override
     public void heal() {
+        prometheus.forget("standby");
+        kill();
+    }
+
+    void kill() {
         standby.destroyForcibly().onExit().join();
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.FreePorts;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
-import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,15 +12,15 @@ import java.util.UUID;
 /** Runs a newly installed witness to which no site connects. */
 final class WitnessHost implements Fault {
     private final RunningExchange exchange;
+    private final PrometheusServer prometheus;
     private final Path folder;
-    private final Path targets;
     private final int port = FreePorts.contiguous(1);
     private Process witness;
 
-    WitnessHost(final RunningExchange exchange) throws IOException {
-        this.exchange = exchange;
+    WitnessHost(final AlarmTestExchange target) throws IOException {
+        exchange = target.exchange();
+        prometheus = target.prometheus();
         folder = exchange.dataFolder().resolveSibling("witness");
-        targets = folder.resolveSibling("prometheus/targets/exchange-witness.yml");
         Files.createDirectories(folder.resolve("secrets"));
         Files.writeString(
                 folder.resolve("secrets/promotion.secret"), UUID.randomUUID().toString());
@@ -33,7 +32,7 @@ final class WitnessHost implements Fault {
 
     /** Adds the witness to the Prometheus scrape targets. */
     void watch() throws IOException {
-        Files.writeString(targets, "- labels: {job: witness}\n  targets: ['" + address() + "']\n");
+        prometheus.watch("witness", address());
     }
 
     void enrol() {
@@ -56,7 +55,7 @@ final class WitnessHost implements Fault {
 
     @Override
     public void heal() {
-        Unchecked.get(() -> Files.deleteIfExists(targets));
+        prometheus.forget("witness");
         witness.destroyForcibly().onExit().join();
     }
 

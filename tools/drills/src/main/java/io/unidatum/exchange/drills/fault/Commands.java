@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs external commands. */
-final class Commands {
+public final class Commands {
     private static final long TIMEOUT_S = 20;
 
     private Commands() {}
@@ -21,7 +21,7 @@ final class Commands {
      *
      * @throws IllegalStateException if the command fails.
      */
-    static void run(final String words) {
+    public static void run(final String words) {
         final List<String> command = List.of(words.split(" "));
         try {
             final Process process =
@@ -44,7 +44,7 @@ final class Commands {
     }
 
     /** Runs a program, and returns whether it succeeded. */
-    static boolean tryToRun(final String words) {
+    public static boolean tryToRun(final String words) {
         try {
             run(words);
             return true;
