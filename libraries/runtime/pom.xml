@@ -52,6 +52,12 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- For Sql, whose users depend on the driver themselves. -->
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- For PoolBuilder, whose users depend on HikariCP themselves. -->
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>

@@ -13,6 +13,7 @@ import io.unidatum.exchange.gateway.protocol.fix.session.FixService;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixVerticle;
 import io.unidatum.exchange.gateway.protocol.fix.session.Sessions;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
+import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.EnumMap;
@@ -51,7 +52,7 @@ final class FixPorts {
         }
         final Sessions sessions = parts.keep(new Sessions(
                 GatewayPostgres.connectTo(
-                        ctx.neighbours.postgresUrl,
+                        PostgresServers.primaryOnly(ctx.neighbours.postgresUrl),
                         ctx.neighbours.postgresUser,
                         ctx.neighbours.postgresPassword,
                         "edge-gateway-fix"),
@@ -93,7 +94,8 @@ final class FixPorts {
                 Executions.of(views.feed(), views.history(), views.instruments(), views.readModel()::execute);
         final Map<FixPurpose, FixService> services = new EnumMap<>(FixPurpose.class);
         services.put(
-                FixPurpose.ORDERS, new FixOrders(new OrderParts(core, executions, trading.connections(), marketLoop)));
+                FixPurpose.ORDERS,
+                new FixOrders(new OrderParts(core, executions, trading.connections(), marketLoop, ctx.nanoClock)));
         services.put(
                 FixPurpose.MARKET_DATA,
                 new MarketDataService(

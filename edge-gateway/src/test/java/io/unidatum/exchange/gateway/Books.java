@@ -18,11 +18,20 @@ final class Books implements AutoCloseable {
     private static final int TAKE_OVER_MS = 200;
 
     private final Exchange exchange;
-    private final TestPostgres postgres = TestPostgres.shared();
-    private final String database = postgres.createLastingDatabase();
+    private final TestPostgres postgres;
+    private final String database;
+    private final String servers;
     private LedgerAdapter ledger;
 
     Books(final Exchange exchange) {
+        this(exchange, TestPostgres.shared(), "127.0.0.1");
+    }
+
+    /** Creates the database on the given primary. {@code servers} is the ledger's POSTGRES_HOST. */
+    Books(final Exchange exchange, final TestPostgres postgres, final String servers) {
+        this.postgres = postgres;
+        this.servers = servers;
+        this.database = postgres.createLastingDatabase();
         this.exchange = exchange;
         startLedger();
     }
@@ -32,6 +41,7 @@ final class Books implements AutoCloseable {
         ctx.members = exchange.cluster().members();
         ctx.statusPort = 0;
         ctx.takeOverMs = TAKE_OVER_MS;
+        ctx.postgres.host = servers;
         ctx.postgres.port = postgres.port();
         ctx.postgres.database = database;
         ctx.postgres.user = TestPostgres.USER;

@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
-import java.time.Duration;
+import io.unidatum.exchange.node.CutLine;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Optional;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,7 +24,7 @@ class FixFaultsTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(52);
 
-    private static final AtomicLong SKIPPED_NS = new AtomicLong();
+    private static final SteppingClock CLOCK = new SteppingClock();
 
     private static CutLine line;
     private static EdgeGateway gateway;
@@ -31,7 +36,7 @@ class FixFaultsTest {
         gateway = SANDBOX.gateway(ctx -> {
             SANDBOX.books().configure(ctx);
             ctx.neighbours.postgresUrl = line.reroute(ctx.neighbours.postgresUrl);
-            ctx.nanoClock = () -> System.nanoTime() + SKIPPED_NS.get();
+            ctx.nanoClock = CLOCK;
             ctx.fix.port = 0;
         });
         rest = SANDBOX.rest(gateway);
@@ -43,26 +48,102 @@ class FixFaultsTest {
         CloseHelper.quietCloseAll(gateway, line);
     }
 
+    @AfterEach
+    void recover() {
+        CLOCK.stop();
+        line.mend();
+    }
+
+    @Test
+    void shouldCancelAnOrderThatWasPlacedJustAsPostgresFailed() {
+        try (FixTrader trader = new FixTrader("WINDOW", 52005, null, gateway.fixPort(FixPurpose.ORDERS))) {
+            trader.awaitLogon();
+            trader.send("D", "11=known|55=DEC52USD|54=1|40=2|38=1|44=30");
+            trader.report("known", '0');
+
+            // The clock stands still, so the gateway takes the last commit as evidence that PostgreSQL is available.
+            line.cut();
+            trader.send("D", "11=unknown|55=DEC52USD|54=1|40=2|38=1|44=30");
+            trader.send("D", "11=stop|55=DEC52USD|54=2|40=3|38=1|1102=10");
+            await().until(() -> openOrders(52005).size() == 3);
+            CLOCK.race();
+
+            assertThat(awaitStoreLost(trader))
+                    .endsWith("unreported orders being cancelled: unknown; unreported orders kept: stop");
+            await().untilAsserted(() -> assertThat(openOrders(52005)).containsExactlyInAnyOrder("known", "stop"));
+            recover();
+            trader.report("unknown", '4');
+            assertThat(trader.received)
+                    .extracting(report -> FixTrader.text(report, 11) + " " + FixTrader.text(report, 150))
+                    .containsExactly("known 0", "unknown 0", "stop 0", "unknown 4");
+        }
+    }
+
+    @Test
+    void shouldRefuseOrdersButExecuteCancelsWhileCommitsHang() throws SQLException {
+        try (FixTrader trader = new FixTrader("HANGING", 52006, null, gateway.fixPort(FixPurpose.ORDERS));
+                Connection blocker = DriverManager.getConnection(SANDBOX.books().postgresUrl())) {
+            trader.awaitLogon();
+            trader.send("D", "11=h1|55=DEC52USD|54=1|40=2|38=1|44=30");
+            trader.report("h1", '0');
+
+            blocker.setAutoCommit(false);
+            Sql.execute(blocker, "LOCK fix.session");
+            CLOCK.race();
+            trader.send("D", "11=h2|55=DEC52USD|54=1|40=2|38=1|44=30");
+            trader.send("G", "11=h3|41=h1|55=DEC52USD|54=1|40=2|38=2|44=31");
+            trader.send("F", "11=h4|41=h1|55=DEC52USD");
+            await().until(() -> openOrders(52006).isEmpty());
+            CLOCK.stop();
+            blocker.rollback();
+
+            assertThat(FixTrader.text(trader.report("h2", '8'), 25016)).isEqualTo("-1008");
+            assertThat(FixTrader.text(trader.report("h4", '4'), 44)).isEqualTo("30");
+            trader.send("D", "11=h5|55=DEC52USD|54=1|40=2|38=1|44=30");
+            trader.report("h5", '0');
+        }
+    }
+
+    @Test
+    void shouldReportTheStatusOfNewOrdersWhileTheReplayWaitsForTheLedger() {
+        final int port = gateway.fixPort(FixPurpose.ORDERS);
+        try (RawFixClient earlier = new RawFixClient(port, "REPLAY")) {
+            assertThat(earlier.logOn(52007)).contains("|35=A|");
+            earlier.send("35=5|", "");
+            earlier.read("5");
+        }
+        SANDBOX.books().stopLedger();
+        try (RawFixClient client = new RawFixClient(port, "REPLAY")) {
+            rest.as(52009).order("buy", "1", "30");
+            SANDBOX.awaitSeen();
+            client.logOn(52007);
+            client.send("35=D|", "11=r1|55=DEC52USD|54=1|40=2|38=1|44=30|");
+            await().until(() -> openOrders(52007).contains("r1"));
+            CLOCK.race();
+
+            assertThat(client.read("8")).contains("|11=r1|", "|150=I|", "|39=0|");
+        } finally {
+            SANDBOX.books().startLedger();
+        }
+    }
+
     @Test
     void shouldSayWhyWhilePostgresIsAwayAndGoOnAfterwards() {
-        line.mend();
         try (FixTrader trader = new FixTrader("STORE", 52008, null, gateway.fixPort(FixPurpose.ORDERS))) {
             trader.awaitLogon();
             trader.send("D", "11=s1|55=DEC52USD|54=1|40=2|38=1|44=30");
             trader.report("s1", '0');
 
             line.cut();
+            CLOCK.race();
             trader.send("D", "11=s2|55=DEC52USD|54=1|40=2|38=1|44=30");
             assertThat(rest.as(52009).order("buy", "1", "30").status()).isEqualTo(201);
-            await().until(() -> {
-                // The gateway gives up ten seconds after the first write that fails.
-                SKIPPED_NS.addAndGet(Duration.ofSeconds(10).toNanos());
-                return trader.farewells.stream()
-                        .anyMatch(farewell -> FixTrader.text(farewell, 58).contains("cannot store"));
-            });
+            awaitStoreLost(trader);
+            assertThat(openOrders(52008)).containsExactly("s1");
 
-            line.mend();
+            recover();
             trader.awaitLogon();
+            // The refusal was never stored, so the gateway asks for the order again.
             trader.report("s2", '0');
             trader.send("D", "11=s3|55=DEC52USD|54=1|40=2|38=1|44=30");
             trader.report("s3", '0');
@@ -103,6 +184,24 @@ class FixFaultsTest {
             final RestClient client = SANDBOX.rest(second);
             assertThat(client.as(52011).order("buy", "1", "30").status()).isEqualTo(201);
         }
+    }
+
+    private static String awaitStoreLost(final FixTrader trader) {
+        return await().until(
+                        () -> trader.farewells.stream()
+                                .map(farewell -> FixTrader.text(farewell, 58))
+                                .filter(text -> text.contains("cannot store"))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private static List<String> openOrders(final long account) {
+        return SANDBOX.rest()
+                .as(account)
+                .get("/api/v1/orders?status=open")
+                .json()
+                .findValuesAsText("client_order_id");
     }
 
     private static String status(final Message report) {

@@ -8,6 +8,7 @@ import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.accounts.SupportRequests.Kind;
 import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.node.CutLine;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import java.io.IOException;
 import java.lang.reflect.Method;

@@ -17,6 +17,7 @@ import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -49,6 +50,12 @@ final class CustodianService {
             FROM withdrawals w JOIN held_items h ON h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text
             WHERE w.state = 1 AND h.network IS NULL AND h.state = 'rejected'
               AND c.withdrawal_id = w.withdrawal_id AND c.state <> 'refused'""";
+
+    /**
+     * A transaction that locks a row commits only once the standby has all earlier commits. An approval can be visible
+     * before that, for example after a restart of the primary, and a failover must not undo one that has been paid.
+     */
+    private static final String AWAIT_STANDBY = "SELECT FROM ledger_term FOR SHARE";
 
     private static final String ONE = """
             SELECT w.account_id, a.name, w.state, w.amount FROM withdrawals w JOIN assets a USING (asset_id)
@@ -122,7 +129,15 @@ final class CustodianService {
     /** Withdrawals that may be paid now, and that the exchange does not pay itself. */
     JsonResponse withdrawals(final long after) throws SQLException {
         database.byIndex(connection -> Sql.change(connection, REFUSE_REJECTED));
-        final List<Map<String, Object>> open = database.byIndex(connection -> Sql.list(
+        final List<Map<String, Object>> open = database.byIndex(connection -> {
+            Sql.execute(connection, AWAIT_STANDBY);
+            return payable(connection, after);
+        });
+        return JsonResponse.ok(Map.of("withdrawals", open));
+    }
+
+    private List<Map<String, Object>> payable(final Connection connection, final long after) throws SQLException {
+        return Sql.list(
                 connection,
                 OPEN,
                 row -> {
@@ -138,8 +153,7 @@ final class CustodianService {
                     return withdrawal;
                 },
                 paidHere.toArray(String[]::new),
-                after));
-        return JsonResponse.ok(Map.of("withdrawals", open));
+                after);
     }
 
     /** Ends a withdrawal as completed or failed, or holds it for the operators. */

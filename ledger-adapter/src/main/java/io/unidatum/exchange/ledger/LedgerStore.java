@@ -97,6 +97,11 @@ final class LedgerStore implements AutoCloseable {
     private final CandlePeriods candlePeriods = new CandlePeriods();
     private volatile Connection connection;
 
+    @FunctionalInterface
+    private interface Work<T> {
+        T run() throws SQLException;
+    }
+
     LedgerStore(final LedgerContext context, final WriteStep.Listener steps, final int lockKey) {
         this(context, steps, lockKey, new CommitTrace(Tracing.OFF));
     }
@@ -124,7 +129,7 @@ final class LedgerStore implements AutoCloseable {
             // grown.
             statement.execute("SET enable_hashjoin = off; SET enable_mergejoin = off; SET enable_seqscan = off");
         }
-        connection.commit();
+        Sql.commit(connection);
     }
 
     boolean isOpen() {
@@ -133,11 +138,7 @@ final class LedgerStore implements AutoCloseable {
 
     /** Acquires the writer lock for the life of the connection; returns false if another session holds it. */
     boolean tryLock() throws SQLException {
-        try {
-            return Sql.is(connection, "SELECT pg_try_advisory_lock(?, ?)", LOCK_CLASS, lockKey);
-        } finally {
-            connection.commit();
-        }
+        return transact(() -> Sql.is(connection, "SELECT pg_try_advisory_lock(?, ?)", LOCK_CLASS, lockKey));
     }
 
     /**
@@ -147,12 +148,9 @@ final class LedgerStore implements AutoCloseable {
      * @param takeOverMs the lease duration, measured by the database's clock.
      */
     boolean terminateExpiredHolder(final long takeOverMs) throws SQLException {
-        try {
-            return Boolean.TRUE.equals(Sql.find(connection, IS_LEASE_EXPIRED, row -> row.getBoolean(1), takeOverMs))
-                    && terminateOthers() > 0;
-        } finally {
-            connection.commit();
-        }
+        return transact(
+                () -> Boolean.TRUE.equals(Sql.find(connection, IS_LEASE_EXPIRED, row -> row.getBoolean(1), takeOverMs))
+                        && terminateOthers() > 0);
     }
 
     /**
@@ -164,21 +162,15 @@ final class LedgerStore implements AutoCloseable {
      */
     long promote(final long above) throws SQLException {
         terminateOthers();
-        try {
+        return transact(() -> {
             Sql.change(connection, LOCK_TIMEOUT);
             return Sql.number(connection, PROMOTE, above);
-        } finally {
-            connection.commit();
-        }
+        });
     }
 
     /** Whether the token is still the latest, meaning that no adapter has been promoted since. */
     boolean isNewest(final long token) throws SQLException {
-        try {
-            return Sql.number(connection, "SELECT token FROM ledger_term") == token;
-        } finally {
-            connection.commit();
-        }
+        return transact(() -> Sql.number(connection, "SELECT token FROM ledger_term") == token);
     }
 
     /**
@@ -194,30 +186,21 @@ final class LedgerStore implements AutoCloseable {
     }
 
     private long end(final String sessions) throws SQLException {
-        try {
-            return Sql.number(connection, sessions, LOCK_CLASS, lockKey);
-        } finally {
-            connection.commit();
-        }
+        return transact(() -> Sql.number(connection, sessions, LOCK_CLASS, lockKey));
     }
 
     /** Reads the stored position without writing; returns null if no adapter has been active yet. */
     StartPoint loadReadOnly() throws SQLException {
-        try {
+        return transact(() -> {
             Sql.change(connection, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY");
             return read();
-        } finally {
-            connection.commit();
-        }
+        });
     }
 
     /** Returns the sequence of the last committed event; 0 if there is none. */
     long reached() throws SQLException {
-        try {
-            return Sql.number(connection, "SELECT sequence FROM journal_position WHERE consumer = ?", CONSUMER);
-        } finally {
-            connection.commit();
-        }
+        return transact(
+                () -> Sql.number(connection, "SELECT sequence FROM journal_position WHERE consumer = ?", CONSUMER));
     }
 
     /**
@@ -225,12 +208,17 @@ final class LedgerStore implements AutoCloseable {
      * including one whose connection broke before the synchronous standby had flushed it.
      */
     StartPoint load() throws SQLException {
-        try {
+        return transact(() -> {
             Sql.change(connection, CREATE, CONSUMER);
             return read();
-        } finally {
-            connection.commit();
-        }
+        });
+    }
+
+    /** Commits only if the work succeeds. On a broken connection, the commit's failure would hide the real cause. */
+    private <T> T transact(final Work<T> work) throws SQLException {
+        final T result = work.run();
+        Sql.commit(connection);
+        return result;
     }
 
     private StartPoint read() throws SQLException {
@@ -276,7 +264,7 @@ final class LedgerStore implements AutoCloseable {
         batch.candles.write(connection);
         candlePeriods.sumUp(connection, batch.lastTimeNs());
         steps.reached(WriteStep.BEFORE_COMMIT);
-        connection.commit();
+        Sql.commit(connection);
         trace.onCommitted(batch.orders, beganNs);
         steps.reached(WriteStep.AFTER_COMMIT);
         return true;

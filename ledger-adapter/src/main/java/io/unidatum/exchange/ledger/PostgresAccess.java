@@ -1,7 +1,6 @@
 package io.unidatum.exchange.ledger;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.unidatum.exchange.runtime.postgres.KeepAliveSocketFactory;
 import io.unidatum.exchange.runtime.postgres.PoolBuilder;
 import io.unidatum.exchange.runtime.postgres.PostgresOptions;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
@@ -20,11 +19,9 @@ final class PostgresAccess {
 
     /**
      * JIT is off because disabling sequential scans inflates their estimated cost, so that even a query on a one-row
-     * table would be compiled, at 30 ms each time. Keepalives let the server detect a dead client quickly and release
-     * its locks.
+     * table would be compiled, at 30 ms each time.
      */
-    private static final String SESSION =
-            "-c jit=off -c tcp_keepalives_idle=10 -c tcp_keepalives_interval=5 -c tcp_keepalives_count=3";
+    private static final String SESSION = "-c jit=off";
 
     private PostgresAccess() {}
 
@@ -51,8 +48,6 @@ final class PostgresAccess {
         }
         // The name is unique to this process, so that another adapter can find and terminate its connections.
         properties.setProperty("ApplicationName", context.holder);
-        properties.setProperty("tcpKeepAlive", "true");
-        properties.setProperty("socketFactory", KeepAliveSocketFactory.class.getName());
         properties.setProperty("connectTimeout", Integer.toString(CONNECT_TIMEOUT_S));
         properties.setProperty("loginTimeout", Integer.toString(CONNECT_TIMEOUT_S));
         properties.setProperty("socketTimeout", Integer.toString(callTimeoutS));

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.decoin.funds.ScriptedExchange;
@@ -8,10 +10,12 @@ import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.testing.Slow;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,6 +24,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,6 +119,22 @@ class CustodianApiTest {
         assertThat(send("POST", "withdrawals/99", completed)).startsWith("404");
         assertThat(send("POST", "withdrawals/" + refused, "{\"status\":\"paid\"}"))
                 .startsWith("400");
+    }
+
+    @Test
+    @Slow
+    void shouldListNothingToPayThatTheStandbyMayLack() throws Exception {
+        try (TestPostgres primary = TestPostgres.own()) {
+            final Database database = new Database(primary.connections(primary.createDatabase()));
+            final CustodianService service = new CustodianService(exchange, database, Set.of(), Set.of(), 1_000);
+            primary.loseStandby();
+
+            final FutureTask<?> listing = new FutureTask<>(() -> service.withdrawals(0));
+            Daemons.start("custodian", listing);
+            await().until(() -> listing.isDone() || primary.cancelWaitsForStandby());
+
+            assertThatThrownBy(listing::get).hasMessageContaining("may not have reached a standby");
+        }
     }
 
     @Test

@@ -76,10 +76,12 @@ final class Database implements AutoCloseable {
         try (Connection connection = pool.getConnection()) {
             try {
                 final T result = work.run(connection);
-                connection.commit();
+                Sql.commit(connection);
                 return result;
             } catch (final SQLException | RuntimeException ex) {
-                connection.rollback();
+                if (!connection.isClosed()) {
+                    connection.rollback();
+                }
                 throw ex;
             }
         } catch (final SQLException ex) {

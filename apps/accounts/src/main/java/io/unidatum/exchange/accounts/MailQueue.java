@@ -23,7 +23,7 @@ final class MailQueue implements AutoCloseable {
 
     private static final int CAPACITY = 10_000;
     private static final long POLL_MS = TimeUnit.SECONDS.toMillis(1);
-    private static final long MAX_BACKOFF_MS = TimeUnit.SECONDS.toMillis(10);
+    private static final long MAX_BACKOFF_MS = TimeUnit.SECONDS.toMillis(2);
     private static final Duration INITIAL_RETRY_DELAY = Duration.ofSeconds(30);
     private static final int MAX_DOUBLINGS = 6;
     private static final Duration NOTIFICATION_LIFETIME = Duration.ofDays(3);

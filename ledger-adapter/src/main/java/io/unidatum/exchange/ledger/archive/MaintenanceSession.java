@@ -51,7 +51,7 @@ record MaintenanceSession(Connection connection) implements AutoCloseable {
         connection.setAutoCommit(false);
         try {
             work.run();
-            connection.commit();
+            Sql.commit(connection);
         } catch (final SQLException | IOException | RuntimeException | Error ex) {
             try {
                 connection.rollback();

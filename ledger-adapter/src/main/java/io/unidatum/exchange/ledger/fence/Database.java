@@ -1,5 +1,6 @@
 package io.unidatum.exchange.ledger.fence;
 
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -60,13 +61,15 @@ public final class Database {
             try {
                 term.begin(connection, begin);
                 final T result = work.run(connection);
-                connection.commit();
+                Sql.commit(connection);
                 return result;
             } catch (final SQLException | RuntimeException | Error ex) {
                 rollback(connection, ex);
                 throw ex;
             } finally {
-                connection.setAutoCommit(true);
+                if (!connection.isClosed()) {
+                    connection.setAutoCommit(true);
+                }
             }
         }
     }

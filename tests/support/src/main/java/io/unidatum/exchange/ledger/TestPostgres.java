@@ -115,6 +115,22 @@ public final class TestPostgres implements AutoCloseable {
         return result;
     }
 
+    /** Makes commits wait for a standby that does not exist. */
+    public void loseStandby() throws SQLException {
+        execute("postgres", "ALTER SYSTEM SET synchronous_standby_names = 'absent'");
+        execute("postgres", "SELECT pg_reload_conf()");
+        // The checkpointer publishes this setting, and reloads its configuration before it begins a checkpoint.
+        Awaitility.await()
+                .until(() -> query("postgres", "SHOW synchronous_standby_names").contains("absent"));
+        execute("postgres", "CHECKPOINT");
+    }
+
+    /** Cancels the commits that are waiting for a standby, and returns whether there were any. */
+    public boolean cancelWaitsForStandby() throws SQLException {
+        return !query("postgres", "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+                .isEmpty();
+    }
+
     /** Makes a replica the primary. */
     public void promote() throws SQLException {
         query("postgres", "SELECT pg_promote(true, 30)");

@@ -37,7 +37,7 @@ public final class AccountsCommand extends InstanceCommand implements ProcessCom
         final AccountsContext ctx = accounts.get();
         ctx.key = KeyFile.load(data.resolve(accounts.get().keyFile), "ACCOUNTS_KEY_FILE");
         network.fill(ctx, cluster, data, instance.name("accounts"));
-        ctx.database = postgres.connections(data, "exchange-accounts");
+        ctx.database = postgres.primaryConnections(data, "exchange-accounts");
         ctx.checks = checks.checks(data);
         return ctx;
     }

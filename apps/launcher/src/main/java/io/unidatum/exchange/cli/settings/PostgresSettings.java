@@ -52,13 +52,22 @@ public final class PostgresSettings extends SettingGroup {
 
     /** Returns a data source for another database on the same server. */
     public DataSource connections(final DataSettings data, final String name, final String other) {
+        return source(data, name, jdbcUrl(data, other));
+    }
+
+    /** Returns an unpooled data source that never falls back to a standby. */
+    public DataSource primaryConnections(final DataSettings data, final String name) {
+        return source(data, name, PostgresServers.primaryOnly(jdbcUrl(data)));
+    }
+
+    private DataSource source(final DataSettings data, final String name, final String url) {
         final Properties properties = new Properties();
         properties.setProperty("user", server.user);
         properties.setProperty("password", password(data));
         properties.setProperty("ApplicationName", name);
         properties.setProperty("connectTimeout", CONNECT_TIMEOUT_S);
         properties.setProperty("loginTimeout", CONNECT_TIMEOUT_S);
-        return new PostgresServers(jdbcUrl(data, other), properties);
+        return new PostgresServers(url, properties);
     }
 
     /** Returns a data source for the same database on other servers. */

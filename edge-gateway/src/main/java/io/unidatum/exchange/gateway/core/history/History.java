@@ -14,6 +14,7 @@ import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.PagePlans;
 import io.unidatum.exchange.runtime.postgres.PoolBuilder;
+import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -59,12 +60,16 @@ public final class History implements AutoCloseable {
     public History(final String url, final String user, final String password, final InstrumentDirectory instruments) {
         this.orderRows = new OrderRows(instruments);
         final DataSource direct = GatewayPostgres.connectTo(url, user, password, "edge-gateway");
-        this.dataSource = new PoolBuilder("gateway-history", direct, THREADS)
+        final PoolBuilder pool = new PoolBuilder("gateway-history", direct, THREADS)
                 .readOnly()
                 .sessionSql(PagePlans.SETTINGS)
                 // Time out before the health probe does, so that it reports the actual connection error.
-                .timeouts(1_000, 750)
-                .build();
+                .timeouts(1_000, 750);
+        if (PostgresServers.mayUseStandby(url)) {
+            // Return to the primary soon after a failover, because a standby may fall behind.
+            pool.maxLifetime(Duration.ofSeconds(30));
+        }
+        this.dataSource = pool.build();
         this.executor = Daemons.pool("gateway-history", THREADS, MAX_WAITING);
     }
 

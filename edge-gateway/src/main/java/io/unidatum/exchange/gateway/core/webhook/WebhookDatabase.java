@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.Migrations;
 import io.unidatum.exchange.runtime.postgres.PoolBuilder;
+import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,8 @@ public final class WebhookDatabase implements AutoCloseable {
      */
     public WebhookDatabase(final Neighbours where, final String name, final BooleanSupplier isHistoryLost) {
         this.isHistoryLost = isHistoryLost;
-        direct = GatewayPostgres.connectTo(where.postgresUrl, where.postgresUser, where.postgresPassword, name);
+        direct = GatewayPostgres.connectTo(
+                PostgresServers.primaryOnly(where.postgresUrl), where.postgresUser, where.postgresPassword, name);
         pool = new PoolBuilder(name, direct, THREADS)
                 .sessionSql("SET plan_cache_mode = force_custom_plan; SET statement_timeout = '3s'")
                 .build();

@@ -77,7 +77,7 @@ public final class Webhooks {
                     row -> Webhook.toJson(row).put("secret", secrets.text(Webhook.of(row))),
                     account,
                     requestId);
-            connection.commit();
+            Sql.commit(connection);
             if (webhook == null) {
                 throw new ApiException(
                         409, "TOO_MANY_WEBHOOKS", "an account can have " + MAX_PER_ACCOUNT + " webhooks: delete one");

@@ -2,6 +2,7 @@ package io.unidatum.exchange.runtime.postgres;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import java.time.Duration;
 import javax.sql.DataSource;
 
 /**
@@ -15,11 +16,12 @@ public final class PoolBuilder {
     private static final long VALIDATION_TIMEOUT_MS = 1_000;
 
     private final HikariConfig config = new HikariConfig();
+    private volatile HikariDataSource built;
 
     /** Describes a pool of at most {@code size} connections from an unpooled source, in auto-commit mode. */
     public PoolBuilder(final String name, final DataSource direct, final int size) {
         config.setPoolName(name);
-        config.setDataSource(direct);
+        config.setDataSource(new PoolConnector(direct, this::isAwaited));
         config.setMaximumPoolSize(size);
         config.setMinimumIdle(0);
         config.setInitializationFailTimeout(-1);
@@ -55,6 +57,12 @@ public final class PoolBuilder {
         return this;
     }
 
+    /** Replaces connections after this time, which must be at least 30 s. The default is 30 minutes. */
+    public PoolBuilder maxLifetime(final Duration lifetime) {
+        config.setMaxLifetime(lifetime.toMillis());
+        return this;
+    }
+
     /** Turns auto-commit off. */
     public PoolBuilder manualCommit() {
         config.setAutoCommit(false);
@@ -65,6 +73,11 @@ public final class PoolBuilder {
 
     /** Creates the pool without connecting. The caller must close it. */
     public HikariDataSource build() {
-        return new HikariDataSource(config);
+        built = new HikariDataSource(config);
+        return built;
+    }
+
+    private boolean isAwaited() {
+        return built != null && !built.isClosed() && built.getHikariPoolMXBean().getThreadsAwaitingConnection() > 0;
     }
 }

@@ -1,41 +1,61 @@
 package io.unidatum.exchange.runtime.postgres;
 
-import java.io.PrintWriter;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
-import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 
 /**
  * Connects to one of several PostgreSQL servers: the primary or, if the URL allows it and there is no primary, a
  * standby. Each server gets its own timeouts. Given the whole list, the JDBC driver would share one timeout among them,
  * so an unreachable first server would leave only 1 ms for the next. Thread safe.
  */
-public final class PostgresServers implements DataSource {
+public final class PostgresServers extends ConnectionSource {
     private static final String SCHEME = "jdbc:postgresql://";
     /** The SQLSTATE class for connection exceptions. */
     private static final String UNREACHABLE = "08";
 
     private static final String PREFER_PRIMARY = "targetServerType=preferPrimary";
 
-    private final Properties properties;
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
+
     private final List<Candidates> candidates;
 
     /** Creates the data source without connecting. Timeouts in the properties apply to each server separately. */
     public PostgresServers(final String url, final Properties properties) {
-        this.properties = new Properties();
-        this.properties.putAll(properties);
+        this(url, properties, WATCH_INTERVAL);
+    }
+
+    PostgresServers(final String url, final Properties properties, final Duration watchInterval) {
         final List<String> urls = split(url);
-        candidates = urls.size() > 1 && url.contains(PREFER_PRIMARY)
-                ? List.of(new Candidates(withServerType(urls, "primary")), new Candidates(withServerType(urls, "any")))
-                : List.of(new Candidates(urls));
+        final List<List<String>> groups = mayUseStandby(url)
+                ? List.of(withServerType(urls, "primary"), withServerType(urls, "any"))
+                : List.of(urls);
+        candidates = groups.stream()
+                .map(group -> new Candidates(group, properties, watchInterval))
+                .toList();
+    }
+
+    /** Whether the URL falls back to a standby while there is no primary. */
+    public static boolean mayUseStandby(final String url) {
+        return url.contains(PREFER_PRIMARY) && split(url).size() > 1;
+    }
+
+    /**
+     * Removes the fallback to a standby from a URL. A pool that writes needs this, or it would keep the read-only
+     * connections that it opened during a failover.
+     */
+    public static String primaryOnly(final String url) {
+        return url.replace(PREFER_PRIMARY, "targetServerType=primary");
+    }
+
+    static boolean isUnreachable(final SQLException failure) {
+        return String.valueOf(failure.getSQLState()).startsWith(UNREACHABLE);
     }
 
     private static List<String> split(final String url) {
@@ -58,7 +78,7 @@ public final class PostgresServers implements DataSource {
     public Connection getConnection() throws SQLException {
         final List<SQLException> failures = new ArrayList<>();
         for (final Candidates some : candidates) {
-            final Connection connection = some.connect(properties, failures);
+            final Connection connection = some.connect(failures);
             if (connection != null) {
                 return connection;
             }
@@ -69,76 +89,48 @@ public final class PostgresServers implements DataSource {
         final String all = failures.stream().map(SQLException::getMessage).collect(Collectors.joining("; "));
         // Prefer an error that a server reported, which is more informative than a connection failure.
         final SQLException cause = failures.stream()
-                .filter(failure -> !String.valueOf(failure.getSQLState()).startsWith(UNREACHABLE))
+                .filter(failure -> !isUnreachable(failure))
                 .findFirst()
                 .orElse(failures.get(0));
         throw new SQLException("no PostgreSQL server can be used: " + all, cause.getSQLState(), cause);
     }
 
-    @Override
-    public Connection getConnection(final String user, final String password) throws SQLException {
-        throw new SQLFeatureNotSupportedException("user and password are among the properties");
-    }
-
-    @Override
-    public PrintWriter getLogWriter() {
-        return null;
-    }
-
-    @Override
-    public void setLogWriter(final PrintWriter out) {}
-
-    /** Does nothing, because timeouts are set through the connection properties. */
-    @Override
-    public void setLoginTimeout(final int seconds) {}
-
-    @Override
-    public int getLoginTimeout() {
-        return 0;
-    }
-
-    @Override
-    public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-        throw new SQLFeatureNotSupportedException();
-    }
-
-    @Override
-    public <T> T unwrap(final Class<T> type) throws SQLException {
-        throw new SQLException("this does not wrap " + type.getName());
-    }
-
-    @Override
-    public boolean isWrapperFor(final Class<?> type) {
-        return false;
-    }
-
-    /** Servers that are tried in turn, starting with the last one that accepted a connection. */
+    /** Servers that are tried in turn: first the last one that accepted a connection, and silent ones at the end. */
     private static final class Candidates {
-        private final List<String> urls;
+        private final List<ServerConnector> servers;
         private volatile int first;
 
-        Candidates(final List<String> urls) {
-            this.urls = urls;
+        Candidates(final List<String> urls, final Properties properties, final Duration watchInterval) {
+            servers = urls.stream()
+                    .map(url -> new ServerConnector(addressOf(url), url, properties, watchInterval))
+                    .toList();
         }
 
-        Connection connect(final Properties properties, final List<SQLException> failures) {
-            final int start = first;
-            for (int i = 0; i < urls.size(); i++) {
-                final int index = (start + i) % urls.size();
+        Connection connect(final List<SQLException> failures) {
+            final List<ServerConnector> order = new ArrayList<>(servers);
+            Collections.rotate(order, -first);
+            final List<ServerConnector> silent =
+                    order.stream().filter(ServerConnector::isSilent).toList();
+            order.removeAll(silent);
+            order.addAll(silent);
+            for (final ServerConnector server : order) {
                 try {
-                    final Connection connection = DriverManager.getConnection(urls.get(index), properties);
-                    first = index;
+                    final Connection connection = server.connect();
+                    first = servers.indexOf(server);
                     return connection;
                 } catch (final SQLException ex) {
-                    failures.add(urls.size() == 1 ? ex : named(urls.get(index), ex));
+                    failures.add(servers.size() == 1 ? ex : named(server, ex));
                 }
             }
             return null;
         }
 
-        private static SQLException named(final String url, final SQLException failure) {
-            final String host = url.substring(SCHEME.length(), url.indexOf('/', SCHEME.length()));
-            return new SQLException(host + ": " + failure.getMessage(), failure.getSQLState(), failure);
+        private static String addressOf(final String url) {
+            return url.replace(SCHEME, "").replaceFirst("[/?].*", "");
+        }
+
+        private static SQLException named(final ServerConnector server, final SQLException failure) {
+            return new SQLException(server.address() + ": " + failure.getMessage(), failure.getSQLState(), failure);
         }
     }
 }

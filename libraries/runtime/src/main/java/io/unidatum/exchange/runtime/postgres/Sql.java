@@ -4,12 +4,14 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.postgresql.util.PSQLWarning;
 
 /**
  * Helpers that prepare, bind and execute a statement in one call. A parameter may be an {@link Instant} or any type
@@ -17,6 +19,8 @@ import java.util.function.Function;
  * {@code String[]}. If an array is the only parameter, cast it to {@code Object} to prevent varargs expansion.
  */
 public final class Sql {
+    private static final String TRANSACTION_RESOLUTION_UNKNOWN = "08007";
+
     private Sql() {}
 
     /** Maps a row to a value. */
@@ -37,7 +41,9 @@ public final class Sql {
     public static int change(final Connection connection, final String sql, final Object... values)
             throws SQLException {
         try (PreparedStatement statement = prepare(connection, sql, values)) {
-            return statement.executeUpdate();
+            final int rows = statement.executeUpdate();
+            requireReplicated(statement.getWarnings());
+            return rows;
         }
     }
 
@@ -46,6 +52,7 @@ public final class Sql {
             throws SQLException {
         try (PreparedStatement statement = prepare(connection, sql, values)) {
             statement.execute();
+            requireReplicated(statement.getWarnings());
         }
     }
 
@@ -59,6 +66,7 @@ public final class Sql {
                 statement.addBatch();
             }
             statement.executeBatch();
+            requireReplicated(statement.getWarnings());
         }
     }
 
@@ -68,6 +76,7 @@ public final class Sql {
             throws SQLException {
         try (PreparedStatement statement = prepare(connection, sql, values);
                 ResultSet row = statement.executeQuery()) {
+            requireReplicated(statement.getWarnings());
             while (row.next()) {
                 consumer.accept(row);
             }
@@ -101,6 +110,27 @@ public final class Sql {
     public static boolean is(final Connection connection, final String sql, final Object... values)
             throws SQLException {
         return find(connection, sql, row -> row.getBoolean(1), values);
+    }
+
+    /** Commits a transaction, and fails unless it is as durable as the server's configuration promises. */
+    public static void commit(final Connection connection) throws SQLException {
+        connection.clearWarnings();
+        connection.commit();
+        requireReplicated(connection.getWarnings());
+    }
+
+    /**
+     * If the wait for a synchronous standby is cancelled, PostgreSQL reports success with a mere warning, although a
+     * failover can lose the transaction. The warning is recognised by its origin, because its text may be translated.
+     */
+    private static void requireReplicated(final SQLWarning first) throws SQLException {
+        for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
+            if (warning instanceof PSQLWarning notice
+                    && "SyncRepWaitForLSN".equals(notice.getServerErrorMessage().getRoutine())) {
+                throw new SQLException(
+                        "the commit may not have reached a standby", TRANSACTION_RESOLUTION_UNKNOWN, warning);
+            }
+        }
     }
 
     private static PreparedStatement prepare(final Connection connection, final String sql, final Object... values)

@@ -70,6 +70,14 @@ public final class FixOrders implements FixService {
     }
 
     @Override
+    public void onTick(final FixClient client) {
+        final OrderSession session = sessions.get(client);
+        if (session != null) {
+            session.unreported().onTick();
+        }
+    }
+
+    @Override
     public void onLogout(final FixClient client) {
         final OrderSession session = sessions.remove(client);
         if (session != null) {

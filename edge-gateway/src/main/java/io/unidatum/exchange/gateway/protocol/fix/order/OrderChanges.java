@@ -159,6 +159,10 @@ record OrderChanges(Core core) {
             OrderParser.checkClientOrderId(name);
             return session.lookUp(requireMatch(session, message, target), known -> {
                 requireSame(message, known);
+                if (Repetition.of(message) == Repetition.NONE) {
+                    // A repeated request may already have been executed, so refusing it could be untrue.
+                    session.requireReporting();
+                }
                 return core.entry().amend(session.origin("change", name), target, terms);
             });
         });

@@ -5,7 +5,12 @@ import io.unidatum.exchange.gateway.core.account.Executions;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.vertx.core.Context;
 import java.util.function.Supplier;
+import org.agrona.concurrent.NanoClock;
 
 /** Dependencies of FIX order entry. */
 public record OrderParts(
-        Core core, Executions executions, LogicalConnections connections, Supplier<Context> connectionsLoop) {}
+        Core core,
+        Executions executions,
+        LogicalConnections connections,
+        Supplier<Context> connectionsLoop,
+        NanoClock clock) {}

@@ -35,6 +35,10 @@ final class OrderSession {
 
     private static final String ORDER = "order ";
     private static final int MAX_LOOKUPS = 16;
+    private static final ApiError CANNOT_REPORT = new ApiError(
+            503,
+            "UNAVAILABLE",
+            "the exchange could not store reports, so this request was not executed: send a new one");
 
     private final FixClient client;
     private final OrderParts parts;
@@ -43,6 +47,7 @@ final class OrderSession {
     private final OpenLists lists;
     private final Changes changes = new Changes();
     private final ConnectionWatch watch;
+    private final UnreportedOrders unreported;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     /** Recent lookups of earlier orders. Each future completes only after all previous ones. */
     private final Deque<CompletableFuture<?>> lookups = new ArrayDeque<>();
@@ -58,6 +63,7 @@ final class OrderSession {
         this.names = new ClOrdIdAliases(client, ORDER);
         this.lists = new OpenLists(client);
         this.watch = new ConnectionWatch(client, parts);
+        this.unreported = new UnreportedOrders(this, parts);
     }
 
     FixClient client() {
@@ -85,6 +91,17 @@ final class OrderSession {
         return ReportWriter.ofStatus(order, nameOf(order));
     }
 
+    UnreportedOrders unreported() {
+        return unreported;
+    }
+
+    /** Refuses a request whose effect could not be reported. Thread safe. */
+    void requireReporting() {
+        if (!client.canReport()) {
+            throw CANNOT_REPORT.exception();
+        }
+    }
+
     OpenLists lists() {
         return lists;
     }
@@ -95,6 +112,7 @@ final class OrderSession {
 
     /** Starts the session. With cancel on disconnect, requests are queued until the logical connection is open. */
     void start() {
+        client.whenStoreLost(unreported::cancelAll);
         watch.open(this::proceed);
     }
 
@@ -236,6 +254,7 @@ final class OrderSession {
                         ? ReportWriter.of(execution, before, null)
                         : ReportWriter.of(execution, change.name(), before),
                 execution.position());
+        unreported.onReported(order);
         if (!order.isOpen() && order.list().id() != 0) {
             final String ended = lists.onClosed(order.list(), order.orderId());
             if (ended != null) {

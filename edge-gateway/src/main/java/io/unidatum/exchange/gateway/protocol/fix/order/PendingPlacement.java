@@ -50,6 +50,7 @@ final class PendingPlacement {
     private final Placement placement;
     private final Handler handler;
     private final long receivedNs;
+    private volatile boolean isSent;
 
     /**
      * The behaviour specific to single orders or lists. Exactly one result callback runs per message, on the
@@ -87,7 +88,13 @@ final class PendingPlacement {
 
     void start(final int number) {
         final CompletableFuture<Lookup> ahead = repetition == Repetition.NONE ? null : session.findAhead(this::lookUp);
-        session.submit(number, () -> execute(ahead), this::onOutcome);
+        session.submit(number, () -> track(execute(ahead)), this::onOutcome);
+    }
+
+    private CompletableFuture<IdempotentOrders.Outcome> track(
+            final CompletableFuture<IdempotentOrders.Outcome> outcome) {
+        session.unreported().add(placement, outcome, () -> isSent);
+        return outcome;
     }
 
     private CompletableFuture<IdempotentOrders.Outcome> execute(final CompletableFuture<Lookup> ahead) {
@@ -97,7 +104,7 @@ final class PendingPlacement {
         if (handler.mayBeDelayed()) {
             return session.lookUp(existing.thenCompose(this::sendUnless), CompletableFuture::completedFuture);
         }
-        return ahead == null ? handler.send() : session.lookUp(existing, this::sendUnless);
+        return ahead == null ? send() : session.lookUp(existing, this::sendUnless);
     }
 
     private CompletableFuture<Lookup> lookUp() {
@@ -121,6 +128,12 @@ final class PendingPlacement {
         if (repetition == Repetition.POSSIBLE_DUPLICATE && isTooLate()) {
             throw TOO_LATE.exception();
         }
+        return send();
+    }
+
+    private CompletableFuture<IdempotentOrders.Outcome> send() {
+        session.requireReporting();
+        isSent = true;
         return handler.send();
     }
 
@@ -163,8 +176,10 @@ final class PendingPlacement {
                     if (failure != null) {
                         resolveLater();
                     } else if (orders.isEmpty() || isEarlierUseOfId(orders.get(0))) {
+                        session.unreported().remove(placement);
                         handler.onRejected(LOST);
                     } else {
+                        session.unreported().remove(placement);
                         handler.onResolved(orders);
                     }
                 }));

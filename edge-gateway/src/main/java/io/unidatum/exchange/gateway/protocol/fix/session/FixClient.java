@@ -3,6 +3,8 @@ package io.unidatum.exchange.gateway.protocol.fix.session;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import quickfix.Message;
 import quickfix.SessionID;
 
@@ -36,6 +38,18 @@ public interface FixClient {
 
     /** Whether the client is keeping up. Senders should pause while this is false. */
     boolean hasRoom();
+
+    /** Returns false while messages cannot be stored, and therefore not sent. Orders must be refused meanwhile. */
+    boolean canReport();
+
+    /** Returns a test of whether the messages sent so far are stored. Call only on the connection's event loop. */
+    BooleanSupplier receipt();
+
+    /**
+     * Sets the handler that runs when the gateway gives up storing messages, even after the client has disconnected.
+     * Its result is appended to the Logout's text. Call only on the connection's event loop.
+     */
+    void whenStoreLost(Supplier<String> handler);
 
     /**
      * Runs a short task on the connection's event loop, serialised with the {@link FixService} callbacks. The task is

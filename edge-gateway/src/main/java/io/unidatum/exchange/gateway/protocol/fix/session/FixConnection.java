@@ -15,6 +15,8 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quickfix.InvalidMessage;
@@ -56,9 +58,12 @@ final class FixConnection implements FixClient, Responder {
     private Session session;
     private SessionStore store;
     private DictionaryDetector fields;
+    private OrderGate gate;
+    private Supplier<String> storeLostHandler = () -> "";
     private boolean isBusy;
     private boolean isCaughtUp;
     private boolean isEnded;
+    private boolean isSocketClosed;
     private volatile boolean hasRoom = true;
     private volatile boolean isStoreLost;
 
@@ -84,7 +89,7 @@ final class FixConnection implements FixClient, Responder {
             end(null);
             return;
         }
-        proceed();
+        drain(true);
     }
 
     ClientChannel channel() {
@@ -127,14 +132,36 @@ final class FixConnection implements FixClient, Responder {
     }
 
     void proceed() {
+        resume();
+        drain(true);
+    }
+
+    private void resume() {
         if (isBusy && !isEnded) {
             isBusy = false;
             socket.resume();
         }
+    }
+
+    private void pollGate() {
+        if (gate.poll()) {
+            resume();
+            // The probe's result applies to every message that has waited for it.
+            drain(false);
+            if (isSocketClosed) {
+                onClosed();
+            }
+        }
+    }
+
+    private void drain(final boolean isGated) {
         while (!isBusy && !isEnded && !received.isEmpty()) {
             final String text = received.poll();
             if (session == null) {
                 port.logons().onFirst(this, text);
+            } else if (isGated && key.purpose() == FixPurpose.ORDERS && gate.holds(text)) {
+                received.addFirst(text);
+                pause();
             } else {
                 onMessage(text);
             }
@@ -153,6 +180,7 @@ final class FixConnection implements FixClient, Responder {
     void begin(final Session begun, final SessionStore kept) {
         session = begun;
         store = kept;
+        gate = port.sessions().gateFor(kept);
         fields = new DictionaryDetector(this, port.sessions());
         session.setResponder(this);
         process(logon);
@@ -164,6 +192,15 @@ final class FixConnection implements FixClient, Responder {
 
     void onTick() {
         if (session == null || isEnded) {
+            return;
+        }
+        pollGate();
+        port.service().onTick(this);
+        runSessionTimers();
+    }
+
+    private void runSessionTimers() {
+        if (isEnded) {
             return;
         }
         try {
@@ -304,6 +341,21 @@ final class FixConnection implements FixClient, Responder {
     }
 
     @Override
+    public boolean canReport() {
+        return !isStoreLost && !gate.isRefusing();
+    }
+
+    @Override
+    public BooleanSupplier receipt() {
+        return store.last().isStored()::get;
+    }
+
+    @Override
+    public void whenStoreLost(final Supplier<String> handler) {
+        storeLostHandler = handler;
+    }
+
+    @Override
     public void markPending(final int request) {
         store.requests().markPending(request);
     }
@@ -358,12 +410,15 @@ final class FixConnection implements FixClient, Responder {
             LOGGER.info("event=fix_logout session={} reason=\"{}\"", key, printable(reason));
             session.logout(reason);
         }
-        onTick();
+        runSessionTimers();
     }
 
     /** Called from any thread when outbound messages have been stored. */
     void onStored() {
-        loop.runOnContext(turn -> outbox.release());
+        loop.runOnContext(turn -> {
+            pollGate();
+            outbox.release();
+        });
     }
 
     /** Called from any thread when another connection has taken over the session. */
@@ -383,8 +438,11 @@ final class FixConnection implements FixClient, Responder {
     void onStoreLost() {
         isStoreLost = true;
         loop.runOnContext(turn -> {
+            // Cancels may be waiting behind an order.
+            pollGate();
+            final String consequences = storeLostHandler.get();
             outbox.clear();
-            end("the exchange cannot store your messages right now: log on again in a moment");
+            end("the exchange cannot store your messages right now: log on again in a moment" + consequences);
         });
     }
 
@@ -412,8 +470,12 @@ final class FixConnection implements FixClient, Responder {
 
     /** Called when either side has closed the socket. */
     void onClosed() {
-        finish();
-        port.forget(this);
+        isSocketClosed = true;
+        // Messages that wait at the gate were received before the close, and may include cancels and a Logout.
+        if (isEnded || gate == null || !gate.isHolding()) {
+            finish();
+            port.forget(this);
+        }
     }
 
     private void finish() {
@@ -432,6 +494,9 @@ final class FixConnection implements FixClient, Responder {
             store.storeNumbers();
         }
         outbox.close();
+        if (isSocketClosed) {
+            port.forget(this);
+        }
     }
 
     @Override

@@ -16,6 +16,9 @@ public interface FixService {
     /** Called once the client has resent all messages from before its logon, or the wait for them has timed out. */
     default void onCaughtUp(final FixClient client) {}
 
+    /** Called several times a second, also shortly before logon and after logout. */
+    default void onTick(final FixClient client) {}
+
     /**
      * Handles an application message. An exception produces a reject that names the field.
      *

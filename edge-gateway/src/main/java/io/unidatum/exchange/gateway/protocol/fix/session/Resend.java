@@ -62,7 +62,6 @@ final class Resend {
         }
         if (last < next) {
             connection.process(request);
-            connection.proceed();
             return;
         }
         connection.pause();

@@ -25,9 +25,14 @@ final class SessionDatabase implements AutoCloseable {
     private static final String SCHEMA = "fix";
     private static final int CONNECTIONS = 3;
 
+    /**
+     * A commit that waits for an absent standby occupies its backend even after the client has given up. The lock makes
+     * later logons queue behind it, where they do end with their connections, so they cannot exhaust the server's.
+     */
     private static final String TAKE_OVER = """
             UPDATE fix.session SET term = term + 1, used_at = now()
             WHERE service = ? AND account_id = ? AND comp_id = ?
+                AND (SELECT pg_advisory_xact_lock(hashtext('fix logon'), 0)) IS NOT NULL
             RETURNING session_id, term, epoch, next_out, next_in, open_requests, journal_position""";
 
     private static final String BEGIN = """

@@ -94,6 +94,12 @@ final class SessionStore implements MessageStore {
         return sessionId;
     }
 
+    /** Stores the session's state even if it is unchanged, to find out whether PostgreSQL commits. */
+    SessionWrite probe() {
+        write(0, null);
+        return last;
+    }
+
     /** Stores the sequence numbers and notes without a message, if they have changed. */
     void storeNumbers() {
         if (isChanged || !newNotes.isEmpty()) {

@@ -26,7 +26,7 @@ final class SessionWriter implements AutoCloseable {
     private static final int MAX_BATCH = 1_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long FIRST_PAUSE_MS = 100;
-    private static final long MAX_PAUSE_MS = 2_000;
+    private static final long MAX_PAUSE_MS = 500;
 
     /**
      * Maximum delay for collecting a batch. Commits dominate the cost, so if writes arrived during a commit, the next
@@ -40,6 +40,9 @@ final class SessionWriter implements AutoCloseable {
     private static final long CLEANING_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long CLOSE_MS = 5_000;
 
+    /** For how long a commit counts as evidence that PostgreSQL is available. */
+    private static final long RECENT_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final BlockingQueue<SessionWrite> queue = new ArrayBlockingQueue<>(CAPACITY);
     private final SessionDatabase database;
     private final NanoClock clock;
@@ -50,6 +53,7 @@ final class SessionWriter implements AutoCloseable {
     private long settled = -1;
 
     private volatile boolean isClosing;
+    private volatile long committedNs;
     private boolean isFailing;
     private long failingSinceNs;
     private long pauseMs;
@@ -60,6 +64,7 @@ final class SessionWriter implements AutoCloseable {
         this.database = database;
         this.clock = clock;
         this.cleaning = cleaning;
+        committedNs = clock.nanoTime() - RECENT_NS;
         thread = Daemons.start("fix-sessions", this::run);
     }
 
@@ -76,6 +81,10 @@ final class SessionWriter implements AutoCloseable {
     private synchronized void settle(final int count) {
         settled += count;
         notifyAll();
+    }
+
+    boolean hasJustCommitted() {
+        return clock.nanoTime() - committedNs < RECENT_NS;
     }
 
     /** Queues a write. Its connection is notified of the result. */
@@ -145,6 +154,7 @@ final class SessionWriter implements AutoCloseable {
         while (!isDone) {
             try {
                 database.write(batch);
+                committedNs = clock.nanoTime();
                 isFailing = false;
                 isDone = true;
             } catch (final SQLException | RuntimeException ex) {

@@ -34,6 +34,7 @@ public final class Sessions implements AutoCloseable {
 
     private final SessionDatabase database;
     private final SessionWriter writer;
+    private final NanoClock clock;
     private final Supplier<CompletableFuture<Long>> present;
     private final ThreadPoolExecutor executor;
 
@@ -41,6 +42,7 @@ public final class Sessions implements AutoCloseable {
     public Sessions(final DataSource source, final NanoClock clock, final Supplier<CompletableFuture<Long>> present) {
         this.database = new SessionDatabase(source);
         this.present = present;
+        this.clock = clock;
         this.executor = Daemons.pool("fix-log-ons", THREADS, MAX_WAITING);
         this.writer = new SessionWriter(database, clock, () -> run(() -> database.forget(MAX_MESSAGES, MAX_DAYS)));
     }
@@ -68,6 +70,10 @@ public final class Sessions implements AutoCloseable {
 
     CompletableFuture<Boolean> isNoted(final SessionState.Key one, final String name, final String value) {
         return run(() -> database.isNoted(one, name, value));
+    }
+
+    OrderGate gateFor(final SessionStore store) {
+        return new OrderGate(store, writer::hasJustCommitted, clock);
     }
 
     void write(final SessionWrite write) {

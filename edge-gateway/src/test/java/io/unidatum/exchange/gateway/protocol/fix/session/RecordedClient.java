@@ -6,6 +6,8 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import quickfix.ConfigError;
 import quickfix.DataDictionary;
 import quickfix.Message;
@@ -91,6 +93,19 @@ public final class RecordedClient implements FixClient {
     public void execute(final Runnable task) {
         task.run();
     }
+
+    @Override
+    public boolean canReport() {
+        return true;
+    }
+
+    @Override
+    public BooleanSupplier receipt() {
+        return () -> true;
+    }
+
+    @Override
+    public void whenStoreLost(final Supplier<String> handler) {}
 
     @Override
     public void markPending(final int request) {}

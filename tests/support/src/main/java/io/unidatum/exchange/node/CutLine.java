@@ -1,8 +1,7 @@
-package io.unidatum.exchange.gateway;
+package io.unidatum.exchange.node;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -12,37 +11,52 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A TCP proxy to a local server. Cutting it closes existing connections and makes new ones fail. */
-final class CutLine implements AutoCloseable {
+public final class CutLine implements AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final ServerSocket server;
-    private final int target;
+    private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
+    private volatile int target;
+    private volatile boolean isSilent;
     private volatile boolean isCut;
 
-    CutLine(final int target) throws IOException {
+    public CutLine(final int target) throws IOException {
         this.target = target;
         server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         start(this::accept);
     }
 
-    static CutLine toDatabase(final String jdbcUrl) throws IOException {
+    public static CutLine toDatabase(final String jdbcUrl) throws IOException {
         return new CutLine(URI.create(jdbcUrl.substring("jdbc:".length())).getPort());
     }
 
     /** Rewrites a URL of the server to go through this proxy. */
-    String reroute(final String url) {
+    public String reroute(final String url) {
         return url.replace(":" + target + "/", ":" + port() + "/");
     }
 
-    int port() {
+    public int port() {
         return server.getLocalPort();
     }
 
-    void cut() {
+    public void cut() {
         isCut = true;
         sockets.forEach(CutLine::close);
     }
 
-    void mend() {
+    /** Acts like a host that has lost power: no connection is closed, and none ever carries data again. */
+    public void silence() {
+        isSilent = true;
+        silenced.addAll(sockets);
+    }
+
+    /** Sends new connections to another port. */
+    public void redirect(final int port) {
+        target = port;
+        mend();
+    }
+
+    public void mend() {
+        isSilent = false;
         isCut = false;
     }
 
@@ -52,6 +66,10 @@ final class CutLine implements AutoCloseable {
                 final Socket client = server.accept();
                 if (isCut) {
                     client.close();
+                    continue;
+                }
+                if (isSilent) {
+                    sockets.add(client);
                     continue;
                 }
                 final Socket there = new Socket(InetAddress.getLoopbackAddress(), target);
@@ -72,13 +90,18 @@ final class CutLine implements AutoCloseable {
     }
 
     private void copy(final Socket from, final Socket to) {
-        try (InputStream in = from.getInputStream();
-                OutputStream out = to.getOutputStream()) {
-            in.transferTo(out);
+        try {
+            final InputStream in = from.getInputStream();
+            final byte[] bytes = new byte[8_192];
+            for (int length = in.read(bytes); length >= 0 && !silenced.contains(from); length = in.read(bytes)) {
+                to.getOutputStream().write(bytes, 0, length);
+            }
         } catch (final IOException ex) {
             // One side has disconnected; the other is closed below.
-        } finally {
+        }
+        if (!silenced.contains(from)) {
             sockets.remove(from);
+            close(from);
             close(to);
         }
     }

@@ -1,0 +1,70 @@
+package io.unidatum.exchange.gateway.protocol.fix.session;
+
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.NanoClock;
+import quickfix.field.MsgType;
+
+/**
+ * Holds a session's orders back until PostgreSQL has shown that it commits, because their reports cannot be sent
+ * otherwise. A busy gateway commits all the time, so only an order that follows a quiet period waits for a probe.
+ * Confined to the connection's event loop, except for {@link #isRefusing}.
+ */
+final class OrderGate {
+    /** After this time, orders are refused, so that they neither execute late nor hold up the cancels behind them. */
+    private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final Set<String> GATED =
+            Set.of(MsgType.ORDER_SINGLE, MsgType.ORDER_LIST, MsgType.ORDER_CANCEL_REPLACE_REQUEST);
+
+    private final SessionStore store;
+    private final BooleanSupplier hasJustCommitted;
+    private final NanoClock clock;
+    private SessionWrite probe;
+    private long probedNs;
+    private volatile boolean isRefusing;
+
+    OrderGate(final SessionStore store, final BooleanSupplier hasJustCommitted, final NanoClock clock) {
+        this.store = store;
+        this.hasJustCommitted = hasJustCommitted;
+        this.clock = clock;
+    }
+
+    /** Returns whether an inbound message must wait until {@link #poll} returns true. */
+    boolean holds(final String message) {
+        if (isRefusing || hasJustCommitted.getAsBoolean() || !isGated(message)) {
+            return false;
+        }
+        probedNs = clock.nanoTime();
+        probe = store.probe();
+        return true;
+    }
+
+    /** Checks the probe, and returns true once when the wait is over, whether orders are then accepted or refused. */
+    boolean poll() {
+        if (probe == null) {
+            return false;
+        }
+        final boolean wasHolding = !isRefusing;
+        if (probe.isStored().get()) {
+            probe = null;
+            isRefusing = false;
+            return wasHolding;
+        }
+        isRefusing = probe.connection().isStoreLost() || clock.nanoTime() - probedNs >= MAX_WAIT_NS;
+        return wasHolding && isRefusing;
+    }
+
+    boolean isHolding() {
+        return probe != null && !isRefusing;
+    }
+
+    boolean isRefusing() {
+        return isRefusing;
+    }
+
+    private static boolean isGated(final String message) {
+        return GATED.stream().anyMatch(type -> message.contains("\u000135=" + type + "\u0001"));
+    }
+}

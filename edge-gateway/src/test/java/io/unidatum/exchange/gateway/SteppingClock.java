@@ -1,0 +1,25 @@
+package io.unidatum.exchange.gateway;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.NanoClock;
+
+/** A gateway's clock that either stands still, or advances each time that it is read. Thread safe. */
+final class SteppingClock implements NanoClock {
+    private final AtomicLong nowNs = new AtomicLong();
+    private volatile long stepNs;
+
+    /** From now on, no commit counts as recent, and every timeout expires after a few checks. */
+    void race() {
+        stepNs = TimeUnit.SECONDS.toNanos(3);
+    }
+
+    void stop() {
+        stepNs = 0;
+    }
+
+    @Override
+    public long nanoTime() {
+        return nowNs.addAndGet(stepNs);
+    }
+}
