@@ -8,24 +8,44 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** A client of the gateway's {@code /webhook-sender} API. Calls block for a bounded time. Thread safe. */
 final class GatewayClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
     private static final int CONNECTIONS = 16;
-    private static final int REPORT_ATTEMPTS = 3;
+    private static final int CONNECT_TIMEOUT_MS = 2_000;
+
+    /** Reports outlast a failover of PostgreSQL, because an unreported message is delivered again. */
+    private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(40);
+
+    private static final int ATTEMPTS_WHEN_CLOSING = 3;
+    private static final long MAX_RETRY_MS = 1_000;
     private static final long RETRY_MS = 500;
 
     private final SenderContext ctx;
     private final BoundedVertxClient http;
+    private final BooleanSupplier isClosing;
 
-    GatewayClient(final SenderContext ctx, final Vertx vertx) {
+    /** Selects one of the addresses of the gateways' name. It advances when that address fails. */
+    private final AtomicInteger turn = new AtomicInteger();
+
+    GatewayClient(final SenderContext ctx, final Vertx vertx, final BooleanSupplier isClosing) {
+        this.isClosing = isClosing;
         this.ctx = ctx;
-        final HttpClientOptions options = new HttpClientOptions().setForceSni(true);
+        final HttpClientOptions options =
+                new HttpClientOptions().setForceSni(true).setConnectTimeout(CONNECT_TIMEOUT_MS);
         if (ctx.gatewayCaFile != null) {
             options.setTrustOptions(new PemTrustOptions().addCertPath(ctx.gatewayCaFile.toString()));
         }
@@ -41,14 +61,16 @@ final class GatewayClient {
     /** Reports progress on a lease, and returns whether the lease is still held. Reports are idempotent. */
     boolean report(final JsonObject lease, final JsonObject report) throws IOException, InterruptedException {
         report.put("webhook_id", lease.getLong("webhook_id")).put("lease", lease.getLong("lease"));
+        final long startNs = System.nanoTime();
         for (int attempt = 1; ; attempt++) {
             try {
                 return post("report", report).getBoolean("leased");
             } catch (final IOException ex) {
-                if (attempt == REPORT_ATTEMPTS) {
+                if (System.nanoTime() - startNs > REPORT_NS
+                        || attempt >= ATTEMPTS_WHEN_CLOSING && isClosing.getAsBoolean()) {
                     throw ex;
                 }
-                TimeUnit.MILLISECONDS.sleep(attempt * RETRY_MS);
+                TimeUnit.MILLISECONDS.sleep(Math.min(attempt * RETRY_MS, MAX_RETRY_MS));
             }
         }
     }
@@ -62,8 +84,7 @@ final class GatewayClient {
                 .putHeader("Content-Type", "application/json");
         final JsonObject result;
         try {
-            final BoundedVertxClient.Response response =
-                    http.send(options, body.encode(), TIMEOUT).await();
+            final BoundedVertxClient.Response response = send(options, body.encode());
             result = response.body().toString().startsWith("{")
                     ? response.body().toJsonObject()
                     : JsonObject.of("error", JsonObject.of("message", "HTTP " + response.status()));
@@ -74,5 +95,24 @@ final class GatewayClient {
             throw new IOException(ctx.gatewayUrl + " answers: " + error.getString("message"));
         }
         return result;
+    }
+
+    /** Chooses the address here, because Vert.x would always connect to the first one, even if its host is lost. */
+    private BoundedVertxClient.Response send(final RequestOptions options, final String body) throws IOException {
+        // Name servers rotate their responses, so the addresses need a stable order.
+        final List<InetAddress> addresses = Stream.of(ctx.resolver.resolve(ctx.gatewayUrl.getHost()))
+                .sorted(Comparator.comparing((InetAddress address) -> address.getAddress().length)
+                        .thenComparing(InetAddress::getHostAddress))
+                .toList();
+        final int current = turn.get();
+        final InetAddress address = addresses.get(Math.floorMod(current, addresses.size()));
+        options.setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(address, options.getPort())));
+        return http.send(options, body, TIMEOUT)
+                .andThen(result -> {
+                    if (result.failed() || result.result().status() >= 500) {
+                        turn.compareAndSet(current, current + 1);
+                    }
+                })
+                .await();
     }
 }

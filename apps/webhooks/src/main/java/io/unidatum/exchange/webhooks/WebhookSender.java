@@ -34,7 +34,7 @@ public final class WebhookSender implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(WebhookSender.class);
     private static final String COMPONENT = "webhooks";
     private static final long POLL_MS = 500;
-    private static final long LEASE_MARGIN_MS = 5_000;
+    private static final long LEASE_MARGIN_MS = 2_000;
 
     private final SenderContext ctx;
     private final Vertx vertx = Vertx.vertx(new VertxOptions()
@@ -75,7 +75,7 @@ public final class WebhookSender implements AutoCloseable {
     }
 
     private void start() throws IOException {
-        gateway = new GatewayClient(ctx, vertx);
+        gateway = new GatewayClient(ctx, vertx, () -> isClosed);
         // Customers who share a host must not wait for each other's connections.
         final BoundedVertxClient http = new BoundedVertxClient(
                 vertx,

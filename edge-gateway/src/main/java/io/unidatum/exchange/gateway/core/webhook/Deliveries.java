@@ -21,7 +21,9 @@ import java.util.function.Supplier;
  * all gateways, and leases expire by PostgreSQL's clock. Reports that refer to a stale lease are ignored. Thread safe.
  */
 public final class Deliveries {
-    private static final long LEASE_MS = 30_000;
+    /** Covers a delivery of 15 s, and is also how long the endpoints of a lost sender wait. */
+    private static final long LEASE_MS = 25_000;
+
     private static final int MAX_LEASES = 16;
     /**
      * The pause after a poll without events. A market maker's orders change its balances constantly, which would
