@@ -58,7 +58,8 @@ final class RestApi {
         this.parts = parts;
         this.monitor = monitor;
         pages = new Pages(ctx.brand);
-        accounts = new AccountsClient(vertx, ctx.neighbours.accounts, monitor::isLedgerHistoryLost);
+        accounts = new AccountsClient(
+                vertx, ctx.neighbours.accounts, monitor::isAccountsInstanceUp, monitor::isLedgerHistoryLost);
         requests = new RequestMetrics(metrics);
         final Neighbours near = ctx.neighbours;
         status = parts.keep(new PublicStatus(

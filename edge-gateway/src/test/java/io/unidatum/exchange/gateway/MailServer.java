@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 
 /** A minimal SMTP server that collects messages. */
 final class MailServer implements AutoCloseable {
-    private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    private final ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
 
     MailServer() throws IOException {
         server.setSoTimeout(30_000);

@@ -89,19 +89,25 @@ abstract class PeopleExchange {
     }
 
     private static void startAccounts(final String mailServer, final DataSource source) throws IOException {
+        accounts = launchAccounts(mailServer, source, PORT + 1);
+    }
+
+    static AccountsService launchAccounts(final String mailServer, final DataSource source, final int port)
+            throws IOException {
         final AccountsContext ctx = new AccountsContext();
         ctx.members = exchange.cluster().members();
         ctx.key = accountsKey;
         ctx.database = source;
-        ctx.port = PORT + 1;
+        ctx.port = port;
         ctx.signUpOpen = true;
         ctx.passwordMemoryKb = 64;
         ctx.addressWait = Duration.ofHours(2);
         ctx.publicUrl = URI.create("http://localhost:" + PORT);
         ctx.mailServer = new Secret(mailServer);
         ctx.mailSender = "exchange@example.com";
-        accounts = AccountsService.launch(ctx);
-        await().until(() -> new RestClient(ctx.port).get("/health").text("status"), "UP"::equals);
+        final AccountsService service = AccountsService.launch(ctx);
+        await().until(() -> new RestClient(service.port()).get("/health").text("status"), "UP"::equals);
+        return service;
     }
 
     static EdgeGateway gateway(final Consumer<GatewayContext> settings) {

@@ -69,4 +69,7 @@ class PeopleTest {
 
     @Nested
     class Webhooks extends PeopleWebhookCases {}
+
+    @Nested
+    class TwoInstances extends PeopleRedundancyCases {}
 }

@@ -18,12 +18,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * HTTP client for the accounts service. It prefers the instance that responded last, and fails over to the next
- * reachable one. Thread safe.
+ * HTTP client for the accounts service. It stays with one instance until that fails a request or its health check.
+ * Thread safe.
  */
 public final class AccountsClient {
     private static final Logger LOGGER = LoggerFactory.getLogger(AccountsClient.class);
@@ -37,6 +39,7 @@ public final class AccountsClient {
 
     private final BoundedVertxClient client;
     private final List<String> addresses;
+    private final IntPredicate isUp;
     private final BooleanSupplier isHistoryLost;
     private volatile int preferred;
 
@@ -44,7 +47,12 @@ public final class AccountsClient {
      * Creates a client without connecting. Each address is the host:port of an instance; the list is empty if there is
      * no accounts service.
      */
-    public AccountsClient(final Vertx vertx, final List<String> addresses, final BooleanSupplier isHistoryLost) {
+    public AccountsClient(
+            final Vertx vertx,
+            final List<String> addresses,
+            final IntPredicate isUp,
+            final BooleanSupplier isHistoryLost) {
+        this.isUp = isUp;
         this.isHistoryLost = isHistoryLost;
         this.addresses = List.copyOf(addresses);
         client = new BoundedVertxClient(
@@ -73,22 +81,34 @@ public final class AccountsClient {
             return Future.failedFuture(ApiError.historyLost());
         }
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
-        return send(Json.text(request), preferred, addresses.size(), deadlineNs)
-                .map(response -> read(response.body()))
+        return send(Json.text(request), choose(), addresses.size(), deadlineNs)
                 .recover(failure -> Future.failedFuture(translated(failure)));
     }
 
+    /** A pooled connection to a lost host still accepts requests, so only the health check reveals the loss in time. */
+    private int choose() {
+        final int first = preferred;
+        return IntStream.range(first, first + addresses.size())
+                .map(index -> index % addresses.size())
+                .filter(isUp)
+                .findFirst()
+                .orElse(first);
+    }
+
     /** Fails over only if the request was not sent, because a sent request may have been executed. */
-    private Future<BoundedVertxClient.Response> send(
-            final String body, final int instance, final int left, final long deadlineNs) {
+    private Future<ObjectNode> send(final String body, final int instance, final int left, final long deadlineNs) {
         final RequestOptions request = new RequestOptions()
                 .setMethod(HttpMethod.POST)
                 .setAbsoluteURI("http://" + addresses.get(instance) + PATH);
+        final int next = (instance + 1) % addresses.size();
         return client.send(request, body, Duration.ofNanos(deadlineNs - System.nanoTime()))
-                .onSuccess(response -> preferred = instance)
+                .map(response -> read(response.body()))
+                // An instance that responds may still be cut off from PostgreSQL or from the cluster.
+                .onSuccess(envelope -> preferred = envelope.path("status").asInt() == 503 ? next : instance)
+                .onFailure(failure -> preferred = next)
                 .recover(
                         failure -> left > 1 && failure instanceof NotSentException && System.nanoTime() - deadlineNs < 0
-                                ? send(body, (instance + 1) % addresses.size(), left - 1, deadlineNs)
+                                ? send(body, next, left - 1, deadlineNs)
                                 : Future.failedFuture(failure));
     }
 

@@ -133,6 +133,11 @@ public final class HealthMonitor {
         return probes.accounts().result().isConfigured();
     }
 
+    /** Whether the instance at this index in the list of accounts services is healthy. */
+    public boolean isAccountsInstanceUp(final int instance) {
+        return probes.accounts().isUp(instance);
+    }
+
     /** Whether an instance of the accounts service is healthy, and this gateway passes requests to it. */
     public boolean isAccountsServiceUp() {
         return probes.accounts().result().isUp() && !isLedgerHistoryLost();

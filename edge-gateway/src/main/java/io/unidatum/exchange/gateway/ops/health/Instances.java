@@ -23,6 +23,11 @@ final class Instances<T extends InstanceHealth> {
         probes.forEach(Probe::poll);
     }
 
+    /** Whether the instance at this index passed its latest check. */
+    boolean isUp(final int instance) {
+        return probes.get(instance).result().isUp();
+    }
+
     /** Returns the latest result of the best instance. */
     ProbeResult<T> result() {
         ProbeResult<T> best = probes.get(0).result();
