@@ -9,7 +9,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Checks and stores a webhook's messages. A message may be delivered again, but only under the same id. Thread safe. */
+/** Checks and stores a webhook's messages. A message may arrive again, but only under the same id. Thread safe. */
 final class WebhookInbox {
     private final TreeMap<Long, String> events = new TreeMap<>();
     private final List<String> violations = new ArrayList<>();
