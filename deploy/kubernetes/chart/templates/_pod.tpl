@@ -5,18 +5,8 @@
 {{- $process := get (include "exchange.processes" $ | fromYaml) $name -}}
 {{- $full := printf "%s-%s" $.Release.Name $name -}}
 {{ include "exchange.confinedPod" (list $ 10001) }}
-{{ include "exchange.spread" (list $ $name) }}
 nodeSelector: {{ toJson ($process.nodeSelector | default dict) }}
 tolerations: {{ toJson ($process.tolerations | default list) }}
-{{- if eq $name "node" }}
-# Two nodes on one machine would be lost together, and the exchange with them.
-affinity:
-  podAntiAffinity:
-    requiredDuringSchedulingIgnoredDuringExecution:
-      - topologyKey: kubernetes.io/hostname
-        labelSelector:
-          matchLabels: {{ include "exchange.labels" (list $ $name) | fromYaml | toJson }}
-{{- end }}
 containers:
   - name: {{ $name }}
     image: {{ required "image.repository: name the exchange's image" $.Values.image.repository }}:{{ $.Values.image.tag | default $.Chart.AppVersion }}
@@ -30,16 +20,25 @@ containers:
       {{- if eq $name "node" }}
       - {name: CLUSTER_MEMBER_ID, valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}}
       {{- end }}
+      {{- if and (eq $name "backups") (include "exchange.hasBucket" $) }}
+      {{- include "exchange.repositoryVariables" $ | nindent 6 }}
+      {{- end }}
       {{- range $setting, $value := include "exchange.settings" (list $ $name) | fromYaml }}
-      {{- /* Helm reads every number as a float, and would print a million as 1e+06. */}}
-      - {name: {{ $setting }}, value: {{ kindIs "float64" $value | ternary (toJson $value) (toString $value) | quote }}}
+      - {name: {{ $setting }}, value: {{ include "exchange.quote" $value }}}
       {{- end }}
     {{- /* A process is restarted only if it does not listen: without a leader all say 503, and a restart helps none. */}}
-    {{- if eq $name "node" }}
+    {{- if eq (include "exchange.state" .) "idle" }}
+    {{- else if eq $name "node" }}
     readinessProbe: {exec: {command: [sh, -c, 'healthy "$OWN_HOST" "90${CLUSTER_MEMBER_ID}6"']}, periodSeconds: 5, timeoutSeconds: 6}
     {{- $listens := dict "command" (list "bash" "-c" `exec 3<>"/dev/tcp/$OWN_HOST/90${CLUSTER_MEMBER_ID}6"`) | toJson }}
     startupProbe: {exec: {{ $listens }}, periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 720}
     livenessProbe: {exec: {{ $listens }}, timeoutSeconds: 5, failureThreshold: 6}
+    {{- else if eq $name "desk" }}
+    {{- /* It listens on the loopback address, which the kubelet cannot reach, and responds with 200 without a leader. */}}
+    {{- $port := (include "exchange.settings" . | fromYaml).DESK_PORT | default 9091 | toString }}
+    {{- $responds := dict "command" (list "healthy" "127.0.0.1" $port) | toJson }}
+    startupProbe: {exec: {{ $responds }}, periodSeconds: 5, timeoutSeconds: 6, failureThreshold: 120}
+    livenessProbe: {exec: {{ $responds }}, timeoutSeconds: 6, failureThreshold: 6}
     {{- else if $process.port }}
     readinessProbe: {httpGet: {path: /health, port: {{ $process.port }}}, periodSeconds: 5, timeoutSeconds: 5}
     startupProbe: {tcpSocket: {port: {{ $process.port }}}, periodSeconds: 5, failureThreshold: 120}
@@ -53,6 +52,9 @@ containers:
       {{- if $process.postgres }}
       - {name: postgres, mountPath: /postgres, readOnly: true}
       {{- end }}
+      {{- if and $process.networks $.Values.networks }}
+      - {name: networks, mountPath: /networks, readOnly: true}
+      {{- end }}
 volumes:
   {{- if not $process.storage }}
   - {name: data, emptyDir: {}}
@@ -60,6 +62,9 @@ volumes:
   - {name: secrets, secret: {secretName: {{ $full }}, defaultMode: 288}}
   - {name: shm, emptyDir: {medium: Memory}}
   - {name: tmp, emptyDir: {}}
+  {{- if and $process.networks $.Values.networks }}
+  - {name: networks, secret: {secretName: {{ $.Release.Name }}-networks, defaultMode: 288}}
+  {{- end }}
   {{- if $process.postgres }}
   {{- $authority := printf "%s-postgres-ca" $.Release.Name }}
   {{- if $.Values.postgres.host }}

@@ -13,7 +13,13 @@
 {{- if $process.redis -}}
   {{- $_ := set $settings "REDIS_HOST" (printf "%s-redis" $.Release.Name) -}}
 {{- end -}}
-{{- if has $name (list "gateway" "operator") -}}
+{{- if and $process.networks $.Values.networks -}}
+  {{- $_ := set $settings "NETWORKS_FILE" "/networks/networks.json" -}}
+{{- end -}}
+{{- if and (has $name (list "ledger" "operator")) $processes.vault.replicas -}}
+  {{- $_ := set $settings "VAULT_URL" (printf "http://%s" (include "exchange.addresses" (list $ "vault" $processes.vault.port))) -}}
+{{- end -}}
+{{- if has $name (list "gateway" "operator" "desk") -}}
   {{- $settings = merge $settings (dict
       "TLS_BY_PROXY" true "BINARY_TLS_BY_PROXY" true "FIX_TLS_BY_PROXY" true
       "MARKET_DATA_FEED" (include "exchange.addresses" (list $ "market-data" 9050))
@@ -21,12 +27,14 @@
       "LEDGER_STATUS" (include "exchange.addresses" (list $ "ledger" $processes.ledger.port))
       "ACCOUNTS_STATUS" (include "exchange.addresses" (list $ "accounts" $processes.accounts.port))) -}}
 {{- end -}}
-{{- if eq $name "operator" -}}
+{{- if has $name (list "operator" "desk") -}}
   {{- $_ := set $settings "GATEWAY_STATUS" (include "exchange.addresses" (list $ "gateway" $processes.gateway.port)) -}}
 {{- else if and (eq $name "ledger") (get $processes "decoin-gate").replicas -}}
   {{- $_ := set $settings "DECOIN_GATE_URL" (printf "http://%s" (include "exchange.addresses" (list $ "decoin-gate" 11081))) -}}
 {{- else if eq $name "accounts" -}}
   {{- $_ := set $settings "PUBLIC_URL" $public -}}
+{{- else if and (eq $name "backups") (include "exchange.hasBucket" $) -}}
+  {{- $_ := set $settings "BACKUP_POSTGRES" "external" -}}
 {{- end -}}
 {{- $settings = mergeOverwrite $settings $.Values.settings -}}
 {{- /* It learns nothing of the internal network. */ -}}
@@ -38,4 +46,9 @@
 {{- $_ := set $settings "EXCHANGE_JAVA_OPTS" (trim (printf "-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1 %s"
     ($settings.EXCHANGE_JAVA_OPTS | default ""))) -}}
 {{- toYaml $settings -}}
+{{- end -}}
+
+{{/* A value as a quoted string. Helm reads every number as a float, and would print a million as 1e+06. */}}
+{{- define "exchange.quote" -}}
+{{ kindIs "float64" . | ternary (toJson .) (toString .) | quote }}
 {{- end -}}

@@ -6,6 +6,8 @@ metadata:
   name: {{ $name }}
 data:
   start.sh: {{ .Files.Get "files/start.sh" | quote }}
+  load-certificate.sh: {{ .Files.Get "files/load-certificate.sh" | quote }}
+  blackbox.yml: {{ .Files.Get "files/blackbox.yml" | quote }}
   haproxy.cfg: {{ printf "%s\n" (include "exchange.haproxy" .) | quote }}
 ---
 apiVersion: apps/v1
@@ -20,9 +22,12 @@ spec:
   template:
     metadata:
       labels: {{ $labels }}
+      # These two files are read only at start.
+      annotations: {exchange/files: {{ print (.Files.Get "files/start.sh") (.Files.Get "files/blackbox.yml") | sha256sum | quote }}}
     spec:
       {{- include "exchange.confinedPod" (list . 99) | nindent 6 }}
-      {{- include "exchange.spread" (list . "balancer") | nindent 6 }}
+      {{- include "exchange.spread" (list . "balancer" .Values.balancer.replicas) | nindent 6 }}
+      {{- include "exchange.quickReplacement" . | nindent 6 }}
       containers:
         - name: haproxy
           image: {{ .Values.balancer.image }}
@@ -33,6 +38,7 @@ spec:
             - {name: TLS, value: ssl crt /tls/public.pem}
             - {name: CONNECTIONS_PER_ADDRESS, value: {{ int .Values.balancer.connectionsPerAddress | quote }}}
             - {name: BALANCER_MAX_CONNECTIONS, value: {{ .Values.balancer.maxConnections | default 50000 | int | quote }}}
+          ports: [{name: metrics, containerPort: 8405}]
           readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}
           livenessProbe: {tcpSocket: {port: 8000}, failureThreshold: 6}
           # Until the Service sends no more clients here.
@@ -40,6 +46,16 @@ spec:
           volumeMounts:
             - {name: balancer, mountPath: /balancer, readOnly: true}
             - {name: tls, mountPath: /tls, readOnly: true}
+        {{- if .Values.monitoring.namespace }}
+        # Reports the expiry of the certificate that this pod really serves.
+        - name: blackbox-exporter
+          image: {{ .Values.monitoring.blackboxImage | default "prom/blackbox-exporter:v0.25.0" }}
+          args: [--config.file=/balancer/blackbox.yml]
+          {{ include "exchange.confinedContainer" . }}
+          resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 128Mi}}
+          ports: [{name: blackbox, containerPort: 9115}]
+          volumeMounts: [{name: balancer, mountPath: /balancer, readOnly: true}]
+        {{- end }}
       volumes:
         - {name: balancer, configMap: {name: {{ $name }}}}
         - name: tls

@@ -16,11 +16,12 @@ spec:
 {{- $postgres := list "setup" }}
 {{- $world := list }}
 {{- range $name, $process := include "exchange.processes" . | fromYaml }}
-{{- if ne $name "webhooks" }}{{ $inner = append $inner $name }}{{ end }}
+{{- if not (has $name (list "webhooks" "vault")) }}{{ $inner = append $inner $name }}{{ end }}
 {{- if $process.postgres }}{{ $postgres = append $postgres $name }}{{ end }}
 {{- if $process.world }}{{ $world = append $world $name }}{{ end }}
 {{- end }}
 {{- $inner = include "exchange.pods" (list . (append $inner "redis")) }}
+{{- $vault := include "exchange.pods" (list . (list "vault")) }}
 {{- $balancers := include "exchange.pods" (list . (list "balancer")) }}
 {{- $gateways := include "exchange.pods" (list . (list "gateway")) }}
 {{- $public := "[{port: 8000}, {port: 8765}, {port: 8100}, {port: 8200}, {port: 8201}, {port: 8202}]" }}
@@ -34,8 +35,29 @@ spec:
 {{ include "exchange.policy" (list . "internal") }}
   podSelector: {{ $inner }}
   policyTypes: [Ingress, Egress]
-  ingress: [{from: [{podSelector: {{ $inner }}}]}]
-  egress: [{to: [{podSelector: {{ $inner }}}]}]
+  ingress: [{from: [{podSelector: {{ $inner }}}, {podSelector: {{ $vault }}}]}]
+  egress: [{to: [{podSelector: {{ $inner }}}, {podSelector: {{ $vault }}}]}]
+{{ include "exchange.policy" (list . "vault") }}
+  # The nodes send it the journal, and the ledger adapters request signatures.
+  podSelector: {{ $vault }}
+  policyTypes: [Ingress]
+  ingress:
+    - {from: [{podSelector: {{ include "exchange.pods" (list . (list "node")) }}}], ports: [{protocol: UDP}]}
+    - {from: [{podSelector: {{ include "exchange.pods" (list . (list "ledger" "operator")) }}}], ports: [{port: 9091}]}
+{{- with (.Values.peers).internal }}
+{{ include "exchange.policy" (list $ "internal-peers") }}
+  # In both directions, because Aeron responds to a port that its client chooses.
+  podSelector: {{ $inner }}
+  policyTypes: [Ingress, Egress]
+  ingress: [{from: {{ toJson . }}}]
+  egress: [{to: {{ toJson . }}}]
+{{- end }}
+{{- with (.Values.peers).custodian }}
+{{ include "exchange.policy" (list $ "custodian") }}
+  podSelector: {{ include "exchange.pods" (list $ (list "ledger")) }}
+  policyTypes: [Ingress]
+  ingress: [{from: {{ toJson . }}, ports: [{port: 9061}]}]
+{{- end }}
 {{ include "exchange.policy" (list . "balancer") }}
   podSelector: {{ $balancers }}
   policyTypes: [Ingress, Egress]
@@ -46,7 +68,7 @@ spec:
   policyTypes: [Ingress]
   ingress: [{from: [{podSelector: {{ $balancers }}}], ports: {{ $public }}}]
 {{ include "exchange.policy" (list . "world") }}
-  # To the DeCoin node, the vault, the mail server and the backups' repository; not to a cloud's metadata.
+  # To the blockchains' nodes, Prometheus, the mail server and the backups' repository; not to a cloud's metadata.
   podSelector: {{ include "exchange.pods" (list . $world) }}
   policyTypes: [Egress]
   egress:
@@ -75,6 +97,12 @@ spec:
   ingress:
     - from: [{podSelector: {{ $database }}}, {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: {{ .Values.postgres.operatorNamespace }}}}}]
     - {from: [{podSelector: {{ include "exchange.pods" (list . $postgres) }}}], ports: [{port: 5432}]}
+    {{- with (.Values.peers).postgres }}
+    - {from: {{ toJson . }}, ports: [{port: 5432}]}
+    {{- end }}
+    {{- with .Values.monitoring.namespace }}
+    - {from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: {{ . }}}}}], ports: [{port: 9187}]}
+    {{- end }}
       {{- end }}
 {{- with .Values.monitoring.namespace }}
 {{ include "exchange.policy" (list $ "monitoring") }}
@@ -83,6 +111,8 @@ spec:
   ingress:
     - from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: {{ . }}}}}]
       ports:
+        - {port: 8405}
+        - {port: 9115}
         - {port: 9006}
         - {port: 9016}
         - {port: 9026}

@@ -16,11 +16,42 @@ spec:
     {{- with .Values.storageClass }}
     storageClass: {{ . }}
     {{- end }}
-  affinity: {podAntiAffinityType: required}
+  affinity: {podAntiAffinityType: {{ if .Values.oneMachine }}preferred{{ else }}required{{ end }}}
+  # The processes keep their connections open, so waiting for them would only delay the failover of a deleted pod.
+  smartShutdownTimeout: 5
   postgresql:
     # Settlement must never know more than the database that takes over.
-    synchronous: {method: any, number: 1}
-    parameters: {shared_buffers: 1GB, max_wal_size: 8GB, min_wal_size: 2GB, checkpoint_timeout: 15min, jit: "off"}
+    synchronous:
+      method: any
+      number: 1
+      {{- if .Values.postgres.failoverQuorum }}
+      # A commit may be on one replica only, so none is promoted unless both can be compared.
+      failoverQuorum: true
+      {{- end }}
+    parameters:
+      {{- /* Without max_slot_wal_keep_size, the slot of an absent replica would fill the primary's disk. */}}
+      {{- $defaults := dict "shared_buffers" "1GB" "max_wal_size" "8GB" "min_wal_size" "2GB" "checkpoint_timeout" "15min"
+          "jit" "off" "max_slot_wal_keep_size" "16GB" "archive_timeout" "60s" }}
+      {{- range $parameter, $value := mergeOverwrite $defaults (.Values.postgres.parameters | default dict) }}
+      {{ $parameter }}: {{ include "exchange.quote" $value }}
+      {{- end }}
+  {{- $archive := dict "name" "pgbackrest.cnpg.opera.com" "parameters" (dict "pgbackrestObjectName" $name) | toJson }}
+  {{- if include "exchange.hasBucket" . }}
+  plugins: [{{ $archive }}]
+  {{- end }}
+  {{- if (.Values.postgres.recovery).enabled }}
+  {{- $_ := required "postgres.recovery needs postgres.backup.bucket" (include "exchange.hasBucket" .) }}
+  externalClusters: [{name: archive, plugin: {{ $archive }}}]
+  bootstrap:
+    recovery:
+      source: archive
+      database: exchange
+      owner: owner
+      secret: {name: {{ $name }}-owner}
+      {{- with .Values.postgres.recovery.target }}
+      recoveryTarget: {{ toJson . }}
+      {{- end }}
+  {{- else }}
   bootstrap:
     initdb:
       database: exchange
@@ -34,6 +65,7 @@ spec:
         - CREATE SCHEMA webhooks AUTHORIZATION gateway
         - GRANT USAGE ON SCHEMA public TO gateway
         - ALTER DEFAULT PRIVILEGES FOR ROLE owner IN SCHEMA public GRANT SELECT ON TABLES TO gateway
+  {{- end }}
   managed:
     roles:
       - {name: gateway, login: true, passwordSecret: {name: {{ $name }}-gateway}}

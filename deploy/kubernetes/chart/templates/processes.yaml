@@ -2,6 +2,10 @@
 {{- if $process.replicas }}
 {{- $full := printf "%s-%s" $.Release.Name $name }}
 {{- $labels := include "exchange.labels" (list $ $name) | fromYaml | toJson }}
+{{- $state := include "exchange.state" (list $ $name) }}
+{{- /* Without the guard, a rolling update could take a second node down. */}}
+{{- $isUnsafe := and (eq $name "node") (not (include "exchange.isGuarded" $)) }}
+{{- $strategy := $process.updateStrategy | default (ternary "OnDelete" "RollingUpdate" $isUnsafe) }}
 ---
 # Aeron answers to a pod's own address, on ports that it chooses: there is no Service address in between.
 apiVersion: v1
@@ -21,27 +25,37 @@ metadata:
   labels: {{ $labels }}
 spec:
   serviceName: {{ $full }}
-  replicas: {{ $process.replicas }}
-  # A new cluster forms only once all its nodes run. Updates still take one pod at a time.
+  replicas: {{ eq $state "stopped" | ternary 0 $process.replicas }}
+  # A new cluster forms only once all its nodes run, and a pod on a lost machine must not hold up the others.
   podManagementPolicy: Parallel
-  updateStrategy: {type: {{ $process.updateStrategy | default "RollingUpdate" }}}
+  updateStrategy:
+    type: {{ $strategy }}
+    {{- if eq $strategy "RollingUpdate" }}
+    # With a partition, a pod that is deleted out of turn returns with the new revision.
+    rollingUpdate: {partition: 0}
+    {{- end }}
   # Time to catch up, and for the load balancers to find the new address.
-  minReadySeconds: 15
+  minReadySeconds: {{ eq $state "idle" | ternary 0 15 }}
   selector:
     matchLabels: {{ $labels }}
   template:
     metadata:
       labels: {{ $labels }}
-      annotations: {exchange/secrets: {{ $process.secrets | default "" | quote }}}
+      annotations:
+        exchange/secrets: {{ $process.secrets | default "" | quote }}
+        {{- if and $process.networks $.Values.networks }}
+        exchange/networks: {{ quote $.Values.networks }}
+        {{- end }}
     spec:
-      {{- $command := eq $name "operator" | ternary (list "bash" "-c" "trap exit TERM; sleep infinity & wait") (list "start" $name) }}
+      {{- include "exchange.spread" (list $ $name $process.replicas) | nindent 6 }}
+      {{- $command := eq $state "idle" | ternary (list "bash" "-c" "trap exit TERM; sleep infinity & wait") (list "start" $name) }}
       {{- include "exchange.pod" (list $ $name $command) | nindent 6 }}
   {{- if $process.storage }}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:
         accessModes: [ReadWriteOnce]
-        {{- with $.Values.storageClass }}
+        {{- with $process.storageClass | default $.Values.storageClass }}
         storageClassName: {{ . }}
         {{- end }}
         resources: {requests: {storage: {{ $process.storage }}}}

@@ -17,6 +17,7 @@ spec:
       annotations: {exchange/secrets: {{ (get .Values.processes "market-data").secrets | default "" | quote }}}
     spec:
       {{- include "exchange.confinedPod" (list . 999) | nindent 6 }}
+      {{- include "exchange.quickReplacement" . | nindent 6 }}
       containers:
         - name: redis
           image: {{ .Values.redis.image }}
