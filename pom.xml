@@ -1025,8 +1025,7 @@
                 <include>deploy/packages/boot-host</include>
                 <include>deploy/packages/test*</include>
                 <include>deploy/image/bin/*</include>
-                <include>deploy/kubernetes/check</include>
-                <include>deploy/kubernetes/install</include>
+                <include>deploy/kubernetes/*</include>
                 <include>deploy/provision/provision</include>
                 <include>deploy/provision/files/*</include>
                 <include>apps/launcher/src/main/distribution/bin/*</include>

@@ -1,0 +1,38 @@
+# shellcheck shell=bash disable=SC2034
+# Shared by the scripts in this folder. They use kubectl's current context.
+
+release=exchange
+namespace=${NAMESPACE:-exchange}
+patience=${START_TIMEOUT_S:-900}
+own=app.kubernetes.io/instance=$release
+component=app.kubernetes.io/component
+nodes=("$release"-node-{0,1,2})
+
+fail() {
+    echo "${0##*/}: $*" >&2
+    exit 1
+}
+
+kube() { kubectl --namespace "$namespace" "$@"; }
+
+# field OBJECT PATH: prints one field, or nothing if the object does not exist.
+field() { kube get "$1" --ignore-not-found --output "jsonpath={$2}"; }
+
+# await PROBLEM COMMAND...: repeats the command until it succeeds, or fails with PROBLEM once the time is up.
+await() {
+    local problem=$1 end=$((SECONDS + patience))
+    shift
+    until "$@"; do
+        ((SECONDS < end)) || fail "$problem"
+        sleep 2
+    done
+}
+
+# node_health POD: prints the node's /health, and fails unless it is UP. The variables are the container's.
+node_health() {
+    # shellcheck disable=SC2016
+    kube exec "$1" -- timeout 10 bash -c 'exec 3<>"/dev/tcp/$OWN_HOST/90${CLUSTER_MEMBER_ID}6"
+        printf "GET /health HTTP/1.0\r\n\r\n" >&3; cat <&3' 2>/dev/null | grep '"status":"UP"'
+}
+
+is_leader() { [[ $(node_health "$1") == *'"role":"LEADER"'* ]]; }
