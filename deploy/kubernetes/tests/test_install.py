@@ -13,20 +13,27 @@ HERE = Path(__file__).parent
 KUBECTL = """#!/bin/bash
 shift 2
 case "$*" in
-    "get secret "*) cat "$CLUSTER/seed" ;;
-    "get pod "*) if grep -q "delete pod $3" "$CLUSTER/log"; then echo new; else echo old; fi ;;
+    "get secret "*) cat "$CLUSTER/$3" 2>/dev/null || true ;;
+    explain*) cat "$CLUSTER/fields" ;;
+    "patch --local "*) cat >/dev/null; echo exchange-node 100Gi ;;
+    *volumeClaimTemplates*) cat "$CLUSTER/size" ;;
+    "get persistentvolumeclaims "*) echo claim/0 claim/1 ;;
+    patch*--dry-run=server) ! grep -q "$2" "$CLUSTER/breaks" ;;
+    *.replicas*) echo 2 ;;
+    "get pod/"*) if grep -q "delete pod ${2#pod/}" "$CLUSTER/log"; then echo new; else echo old; fi ;;
     *updateRevision*) echo new ;;
     "get statefulsets,"*) echo statefulset/exchange-gateway ;;
     "exec exchange-node-1 "*) echo '{"status":"UP","role":"LEADER","lastSequence":7}' ;;
     "exec exchange-node-"*) grep -q "$2" "$CLUSTER/breaks" && grep -q "delete pod $2" "$CLUSTER/log" \\
         || echo '{"status":"UP","role":"FOLLOWER","lastSequence":7}' ;;
     apply* | label*) cat >/dev/null ;;
-    delete* | rollout*) echo "$1 $2 $3" >>"$CLUSTER/log" ;;
+    patch* | delete* | rollout*) echo "$1 $2 $3" >>"$CLUSTER/log" ;;
 esac
 """
 HELM = f"""#!/bin/bash
 [ "$1" = upgrade ] || exec {shutil.which("helm")} "$@"
-{shutil.which("helm")} template "${{@:3}}" | grep -c OnDelete | sed 's/^/upgrade /' >>"$CLUSTER/log"
+{shutil.which("helm")} template "${{@:3}}" | tee "$CLUSTER/manifests" \\
+    | grep -c OnDelete | sed 's/^/upgrade /' >>"$CLUSTER/log"
 """
 
 
@@ -34,7 +41,12 @@ class InstallTest(unittest.TestCase):
     def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copy(HERE / "everything.yaml", self.folder / "values.yaml")
-        for name, text in {"kubectl": KUBECTL, "helm": HELM, "log": "", "seed": "", "breaks": ""}.items():
+        self.secrets = self.folder / "secrets"
+        (self.secrets / "bucket").mkdir(parents=True)
+        for name in ("access-key-id", "secret-access-key"):
+            (self.secrets / "bucket" / name).write_text("credential\n")
+        state = {"log": "", "breaks": "", "size": "100Gi", "fields": "failoverQuorum"}
+        for name, text in {"kubectl": KUBECTL, "helm": HELM, **state}.items():
             (self.folder / name).write_text(text)
             (self.folder / name).chmod(0o700)
 
@@ -50,6 +62,7 @@ class InstallTest(unittest.TestCase):
         nodes = [f"delete pod exchange-node-{i}" for i in (0, 2, 1)]
         self.assertEqual(self.install(), ("", ["upgrade 1", "rollout status statefulset/exchange-gateway", *nodes]))
         self.assertTrue((self.folder / "secrets/webhooks/webhooks.secret").exists())
+        self.assertIn("failoverQuorum: true", (self.folder / "manifests").read_text())
 
     def test_stops_at_a_node_that_does_not_come_back(self) -> None:
         (self.folder / "breaks").write_text("exchange-node-0")
@@ -58,7 +71,49 @@ class InstallTest(unittest.TestCase):
         self.assertEqual(done[2:], ["delete pod exchange-node-0"])
 
     def test_never_replaces_the_seed_of_a_running_exchange(self) -> None:
-        (self.folder / "seed").write_bytes(base64.b64encode(b"0123abcd\n"))
+        for process in ("ledger", "vault", "backups"):
+            with self.subTest(process):
+                secret = self.folder / f"exchange-{process}"
+                secret.write_bytes(base64.b64encode(b"0123abcd\n"))
+                problem, done = self.install()
+                secret.unlink()
+                self.assertIn(f"{process}: bring its folder back", problem)
+                self.assertEqual(done, [])
+
+    def test_gives_the_vault_and_the_page_keys_of_their_own_once(self) -> None:
+        def files() -> dict[str, bytes]:
+            return {str(file.relative_to(self.secrets)): file.read_bytes() for file in self.secrets.glob("*/*")}
+
+        self.assertEqual(self.install()[0], "")
+        first = files()
+        self.assertEqual(first["vault/vault.secret"], first["ledger/vault.secret"])
+        self.assertNotEqual(first["desk/operator.key"], first["operator/operator.key"])
+        self.assertIn("payout_key", (self.folder / "vault-keys.txt").read_text())
+        self.assertEqual(self.install()[0], "")
+        self.assertEqual(files(), first)
+
+    def test_grows_the_claims_before_it_upgrades(self) -> None:
+        (self.folder / "size").write_text("50Gi")
         problem, done = self.install()
-        self.assertIn("bring its folder back", problem)
+        growth = ["patch claim/0 --patch", "patch claim/1 --patch", "delete statefulset exchange-node"]
+        self.assertEqual((problem, done[:4]), ("", [*growth, "upgrade 1"]))
+
+    def test_changes_nothing_if_one_claim_cannot_grow(self) -> None:
+        (self.folder / "size").write_text("50Gi")
+        (self.folder / "breaks").write_text("claim/1")
+        problem, done = self.install()
+        self.assertIn("claim/1 cannot be resized to 100Gi", problem)
         self.assertEqual(done, [])
+
+    def test_upgrades_under_an_operator_without_failover_quorum(self) -> None:
+        (self.folder / "fields").write_text("method number")
+        self.assertEqual(self.install()[0], "")
+        self.assertNotIn("failoverQuorum", (self.folder / "manifests").read_text())
+
+    def test_cluster_test_refuses_to_run_without_a_context(self) -> None:
+        (self.folder / "kubectl").write_text(f"#!/bin/sh\necho called >>{self.folder}/log")
+        env = {"PATH": f"{self.folder}:{os.environ['PATH']}", "IMAGE": "exchange:test", "HOST_ADDRESS": "127.0.0.1"}
+        result = subprocess.run([HERE / "../test-cluster"], env=env, capture_output=True, text=True, timeout=120)
+        self.assertEqual(result.returncode, 1)
+        self.assertIn("CONTEXT=", result.stderr)
+        self.assertEqual((self.folder / "log").read_text(), "")
