@@ -14,6 +14,7 @@ import java.util.Map;
 final class Upgrade {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LEADER_DOWN = Duration.ofSeconds(2);
+    private static final List<String> SERVICES = List.of("accounts", "decoin-gate", "vault");
 
     private final DrillSession session;
     private final RunningExchange exchange;
@@ -45,8 +46,11 @@ final class Upgrade {
             forward("the DeCoin node of development", "decoin-devnet");
         }
         for (final String part : parts(exchange)) {
-            if (!RunningExchange.NODES.contains(part)) {
-                forward("a reader of the journal", part);
+            // Older builds lack some of the services.
+            final boolean isAbsent =
+                    SERVICES.contains(part) && !exchange.processes().all().containsKey(part);
+            if (!RunningExchange.NODES.contains(part) && !isAbsent) {
+                forward(SERVICES.contains(part) ? "a service" : "a reader of the journal", part);
             }
         }
         final String leader = targets.leader();
@@ -123,6 +127,7 @@ final class Upgrade {
     /** Returns the processes of a rolling upgrade. Ledgers come first, because new gateways need their new tables. */
     static List<String> parts(final RunningExchange exchange) {
         final List<String> parts = new ArrayList<>(RunningExchange.NODES);
+        parts.addAll(SERVICES);
         Map.of("gateway", "GATEWAYS", "market-data", "MARKET_DATA_PUBLISHERS", "ledger", "LEDGERS")
                 .forEach((name, setting) -> {
                     for (int copy = 0; copy < exchange.copies(setting); copy++) {
