@@ -87,7 +87,7 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
             state.positions.of(taker).position.fill(taker.isBuy(), quantity, notional);
             state.positions.recount(maker.position);
             state.positions.recount(taker.position);
-            if (maker.position.protection != null && !auction && maker.isQuote()) {
+            if (maker.position.protection != null && !auction && wasQuote(maker, makersStop)) {
                 execution.protections().onFill(maker.position.protection, quantity);
             }
         }
@@ -115,6 +115,14 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
         if (taker.special && taker.linked != null && takersStop == null) {
             cancelOtherLeg(taker, maker);
         }
+    }
+
+    /**
+     * Whether the maker was a quote before this fill. The last fill of a take-profit order unlinks it from a stop that
+     * stays open, after which it looks like a quote. Encoding version 9 counts that fill, and its logs must replay.
+     */
+    private boolean wasQuote(final EngineOrder maker, final EngineOrder shrunkStop) {
+        return maker.isQuote() && (shrunkStop == null || !state.knowsVersion10());
     }
 
     /** Cancels the stop leg of an OCO whose limit leg has traded, after any pending refill of the counterparty. */

@@ -66,6 +66,19 @@ class MakerProtectionTest {
     }
 
     @Test
+    void shouldNotCountTheLastFillOfALegWhoseStopStaysOpen() {
+        accept(exchange.trade(
+                MAKER, OcoMessage.of(SELL, "5", "99", "80").flags(OrderFlag.POST_ONLY | OrderFlag.PERSISTENT)));
+        accept(exchange.trade(
+                MAKER, OrderMessage.limit(BUY, "1", "99").preventing(SelfTradePrevention.DECREMENT_AND_CANCEL)));
+        market.take();
+
+        assertThat(market.buy("4", "99").status()).isEqualTo(OrderStatus.FILLED);
+
+        assertThat(cancels()).isEmpty();
+    }
+
+    @Test
     void shouldSlideItsWindow() {
         market.buy("1", "102");
         market.waitUntil(0.9);

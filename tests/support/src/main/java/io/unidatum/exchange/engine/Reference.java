@@ -94,7 +94,9 @@ public final class Reference {
         final byte[] response = engine.apply(new StepWriter.Input(time, key, sessionId, message, false));
         if (!Arrays.equals(expected, response)) {
             throw new AssertionError("the model answers " + CommandText.of(message) + " with "
-                    + CommandText.of(expected) + ", the state machine with " + CommandText.of(response));
+                    + CommandText.of(expected) + ", the state machine with " + CommandText.of(response)
+                    + "\nthe model's events: " + model.takeEvents()
+                    + "\nthe state machine's events: " + engine.tape.take());
         }
         commandsByResponse.put(ByteBuffer.wrap(expected), ByteBuffer.wrap(message));
         compareEvents();

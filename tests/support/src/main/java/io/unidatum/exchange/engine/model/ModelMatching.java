@@ -197,7 +197,7 @@ final class ModelMatching {
                         .min(takerFee);
         final BigInteger makerFee = maker.fill(notional, quantity, true).subtract(rebate);
         maker.rebate = maker.rebate.add(rebate);
-        if (!auction) {
+        if (!auction && state.encodingVersion >= 10) {
             exchange.makers.onFill(maker, quantity);
         }
         settle(maker, quantity, notional, makerFee);
@@ -209,6 +209,10 @@ final class ModelMatching {
         prices.add(price);
         final ModelOrder makersStop = shrinkStop(maker, quantity);
         final ModelOrder takersStop = shrinkStop(taker, quantity);
+        if (!auction && state.encodingVersion < 10) {
+            // These versions decide whether the maker is a quote after its last fill has detached it from its stop.
+            exchange.makers.onFill(maker, quantity);
+        }
         final ModelOrder makersPartner = makersStop == null ? unlink(maker) : null;
         final ModelOrder takersPartner = takersStop == null ? unlink(taker) : null;
         endIfFilled(maker);
