@@ -35,8 +35,8 @@ public final class CapacityProgram {
     private static final Map<String, String> SMALL = Map.of("JVM_PROFILE", "small");
     private static final Map<String, String> LARGE = Map.of(
             "JVM_PROFILE", "server",
-            "NODE_HEAP_MB", "3488",
-            "GATEWAY_HEAP_MB", "3552",
+            "NODE_HEAP_MB", "3520",
+            "GATEWAY_HEAP_MB", "3520",
             "MARKET_DATA_HEAP_MB", "1088",
             "LEDGER_HEAP_MB", "512",
             "OTHER_HEAP_MB", "192");
