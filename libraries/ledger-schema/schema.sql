@@ -446,7 +446,7 @@ CREATE TABLE balances (
   sequence bigint NOT NULL,
   PRIMARY KEY (account_id, asset_id)
 ) WITH (fillfactor=50, autovacuum_vacuum_scale_factor=0.05);
-CREATE INDEX balances_asset ON balances USING btree (asset_id, account_id);
+CREATE INDEX balances_asset ON balances USING btree (asset_id, account_id) WHERE asset_id IS NOT NULL;
 COMMENT ON TABLE balances IS 'What each account has now, as of journal_position. Read both in one REPEATABLE READ transaction to know when that is';
 COMMENT ON COLUMN balances.available IS 'Asset units, 10^-8: free to use';
 COMMENT ON COLUMN balances.held IS 'Asset units, 10^-8: reserved for open orders';

@@ -34,8 +34,10 @@ COMMENT ON COLUMN reconciliation_addresses.block_height IS
 ALTER TABLE network_addresses ADD COLUMN is_issued boolean NOT NULL DEFAULT true;
 COMMENT ON COLUMN network_addresses.is_issued IS 'False if the address was derived in advance and has not been requested';
 
--- These columns never change, so updates of balances remain heap-only.
-SELECT add_index('balances_asset', 'balances', '(asset_id, account_id)');
+-- These columns never change, so updates of balances remain heap-only. The predicate holds for every row, but limits the
+-- index to queries that name an asset. Otherwise PostgreSQL 18 skip-scans it for ranges of accounts, and reads hundreds
+-- of pages where the primary key needs one.
+SELECT add_index('balances_asset', 'balances', '(asset_id, account_id) WHERE asset_id IS NOT NULL');
 SELECT add_index('deposits_by_event', 'deposits', '(sequence)');
 SELECT add_index('withdrawals_completed', 'withdrawals', $$(encode(transaction_id, 'hex')) WHERE state = 2$$);
 SELECT add_index('settlement_transfers_sent', 'settlement_transfers',
