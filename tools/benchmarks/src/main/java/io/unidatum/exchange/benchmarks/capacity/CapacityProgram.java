@@ -105,7 +105,9 @@ public final class CapacityProgram {
     private void compareWithEmpty(final Results full, final Map<String, String> profile) throws IOException {
         final Results empty = new Results("empty", verdict);
         try (Cleanup cleanup = new Cleanup()) {
-            Responsiveness.measure(start("empty", profile, cleanup), empty);
+            final RunningExchange exchange = start("empty", profile, cleanup);
+            Responsiveness.warmUp(exchange);
+            Responsiveness.measure(exchange, empty);
         }
         empty.figures()
                 .forEach((name, value) ->

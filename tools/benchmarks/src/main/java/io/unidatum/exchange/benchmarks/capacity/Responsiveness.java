@@ -11,25 +11,34 @@ final class Responsiveness {
     static final String ORDER = "order_median";
     static final String HALT = "halt_median";
 
+    private static final int COLD_START_ORDERS = 24_000;
     private static final int WARM_UP_ORDERS = 4000;
     private static final int ORDERS = 1000;
     private static final int HALTS = 3;
 
     private Responsiveness() {}
 
+    /** Lets the JIT compilers of a fresh exchange do the work that they do elsewhere while the exchange is filled. */
+    static void warmUp(final RunningExchange exchange) {
+        IntStream.range(0, COLD_START_ORDERS).forEach(i -> order(exchange, i));
+    }
+
     static void measure(final RunningExchange exchange, final Results results) {
-        final IntConsumer order = i -> {
-            final Trader.Response response = exchange.trader(1001 + i % 2)
-                    .place(Trader.limit("BTC/USD", i % 2 == 0 ? "sell" : "buy", "0.001", "100"));
-            if (response.status() != 201) {
-                throw new IllegalStateException("an order was refused: " + response);
-            }
-        };
-        IntStream.range(0, WARM_UP_ORDERS).forEach(order);
-        results.figure(ORDER, medianMs(ORDERS, order), "ms");
+        IntStream.range(0, WARM_UP_ORDERS).forEach(i -> order(exchange, i));
+        results.figure(ORDER, medianMs(ORDERS, i -> order(exchange, i)), "ms");
         results.figure(HALT, medianMs(HALTS, i -> exchange.run(0, "admin", "halt", "ETH/USD")), "ms");
         final Trader.Response response = exchange.trader(1001).place(Trader.limit("ETH/USD", "buy", "1", "1"));
         results.expect("the halt takes effect", "INSTRUMENT_HALTED", response.errorCode());
+    }
+
+    private static void order(final RunningExchange exchange, final int index) {
+        // The accounts swap sides after each trade, so that neither runs out of funds.
+        final String side = (index + index / 2) % 2 == 0 ? "sell" : "buy";
+        final Trader.Response response =
+                exchange.trader(1001 + index % 2).place(Trader.limit("BTC/USD", side, "0.001", "100"));
+        if (response.status() != 201) {
+            throw new IllegalStateException("an order was refused: " + response);
+        }
     }
 
     private static double medianMs(final int count, final IntConsumer operation) {
