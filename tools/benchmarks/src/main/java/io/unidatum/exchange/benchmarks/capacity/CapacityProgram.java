@@ -35,8 +35,8 @@ public final class CapacityProgram {
     private static final Map<String, String> SMALL = Map.of("JVM_PROFILE", "small");
     private static final Map<String, String> LARGE = Map.of(
             "JVM_PROFILE", "server",
-            "NODE_HEAP_MB", "3488",
-            "GATEWAY_HEAP_MB", "3552",
+            "NODE_HEAP_MB", "3520",
+            "GATEWAY_HEAP_MB", "3520",
             "MARKET_DATA_HEAP_MB", "1088",
             "LEDGER_HEAP_MB", "512",
             "OTHER_HEAP_MB", "192");
@@ -105,7 +105,9 @@ public final class CapacityProgram {
     private void compareWithEmpty(final Results full, final Map<String, String> profile) throws IOException {
         final Results empty = new Results("empty", verdict);
         try (Cleanup cleanup = new Cleanup()) {
-            Responsiveness.measure(start("empty", profile, cleanup), empty);
+            final RunningExchange exchange = start("empty", profile, cleanup);
+            Responsiveness.warmUp(exchange);
+            Responsiveness.measure(exchange, empty);
         }
         empty.figures()
                 .forEach((name, value) ->
