@@ -112,12 +112,9 @@ public final class FeedSubscriber implements Agent {
     private int pollOrders() {
         if (wantsOrders.getAsBoolean()) {
             ordersWantedNs = nowNs;
-            if (!receivesOrders) {
-                orderLines.forEach(line -> line.subscribe(aeron));
-                receivesOrders = true;
-            }
+            receivesOrders = true;
         } else if (receivesOrders && nowNs - ordersWantedNs > ORDERS_LINGER_NS) {
-            orderLines.forEach(PublisherSubscription::unsubscribe);
+            orderLines.forEach(line -> line.unsubscribe(aeron));
             endOrders();
         }
         int work = 0;
@@ -151,7 +148,8 @@ public final class FeedSubscriber implements Agent {
                     .aeronDirectoryName(aeronDirectoryName)
                     .useConductorAgentInvoker(true)
                     .errorHandler(ex -> LOGGER.warn("event=feed_client_error reason={}", ex.toString())));
-            lines.forEach(line -> line.subscribe(aeron));
+            lines.forEach(PublisherSubscription::reset);
+            orderLines.forEach(PublisherSubscription::reset);
             return true;
         } catch (final RuntimeException ex) {
             LOGGER.warn("event=feed_subscribe_failed reason={}", ex.toString());

@@ -4,7 +4,9 @@ import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
 import io.aeron.Image;
 import io.aeron.Subscription;
+import io.aeron.exceptions.AeronException;
 import io.unidatum.exchange.protocol.FeedLayout;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,11 +16,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A receiver that falls far behind gets no more data from Aeron, not even heartbeats, and later gets a new image
  * without the publisher noticing. This class therefore resubscribes after a long silence or a repeated image, because
- * publishers immediately send books and recent trades to a new receiver. Not thread safe.
+ * publishers immediately send books and recent trades to a new receiver.
+ *
+ * <p>Subscribing fails while the publisher's name does not resolve. It is asynchronous and retried, so that the other
+ * publishers are polled meanwhile. Not thread safe.
  */
 final class PublisherSubscription {
     private static final Logger LOGGER = LoggerFactory.getLogger(PublisherSubscription.class);
     private static final int FRAGMENT_LIMIT = 64;
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     /** The time without messages after which the subscription is renewed. */
     private static final long SILENCE_NS = 4 * FeedLayout.HEARTBEAT_INTERVAL_NS;
 
@@ -27,6 +33,9 @@ final class PublisherSubscription {
     private final int streamId;
     private final IntConsumer onRestart;
     private Subscription subscription;
+    private long registrationId = Aeron.NULL_VALUE;
+    private boolean hasFailed;
+    private long failedNs;
     private boolean hasHadImage;
     private boolean mustRenew;
     private boolean hasReceived;
@@ -43,17 +52,32 @@ final class PublisherSubscription {
         this.onRestart = onRestart;
     }
 
-    void subscribe(final Aeron aeron) {
+    /** Forgets a subscription that is closed, or whose client is. */
+    void reset() {
+        subscription = null;
+        registrationId = Aeron.NULL_VALUE;
         hasHadImage = false;
         mustRenew = false;
-        subscription = aeron.addSubscription(channel, streamId, this::onImage, this::onImageGone);
     }
 
-    void unsubscribe() {
-        subscription.close();
+    void unsubscribe(final Aeron aeron) {
+        if (subscription == null && registrationId != Aeron.NULL_VALUE) {
+            // Collect a response that has already arrived: a failed registration cannot be removed.
+            subscribe(aeron, System.nanoTime());
+        }
+        if (subscription != null) {
+            subscription.close();
+        } else if (registrationId != Aeron.NULL_VALUE) {
+            aeron.asyncRemoveSubscription(registrationId);
+        }
+        reset();
     }
 
+    /** Polls for messages, or subscribes if necessary. */
     int poll(final Aeron aeron, final long nowNs) {
+        if (subscription == null) {
+            return subscribe(aeron, nowNs);
+        }
         final int fragments = subscription.poll(assembler, FRAGMENT_LIMIT);
         if (fragments > 0 || nowNs - lastPollNs > FeedLayout.HEARTBEAT_INTERVAL_NS) {
             // A pause in polling must not be mistaken for silence of the publisher.
@@ -65,10 +89,36 @@ final class PublisherSubscription {
         final boolean isStalled = hasReceived && subscription.isConnected() && nowNs - silentSinceNs > SILENCE_NS;
         if (fragments == 0 && (mustRenew || isStalled)) {
             LOGGER.warn("event=feed_interrupted action=subscribe-again channel={}", channel);
-            unsubscribe();
-            subscribe(aeron);
+            unsubscribe(aeron);
+            return subscribe(aeron, nowNs);
         }
         return fragments;
+    }
+
+    /** Advances the attempt to subscribe, and returns the work count. */
+    private int subscribe(final Aeron aeron, final long nowNs) {
+        if (hasFailed && nowNs - failedNs < RETRY_NS) {
+            return 0;
+        }
+        try {
+            if (registrationId == Aeron.NULL_VALUE) {
+                registrationId = aeron.asyncAddSubscription(channel, streamId, this::onImage, this::onImageGone);
+                return 1;
+            }
+            subscription = aeron.getSubscription(registrationId);
+        } catch (final AeronException ex) {
+            if (!hasFailed) {
+                LOGGER.warn("event=feed_subscribe_failed channel={} reason={}", channel, ex.toString());
+            }
+            registrationId = Aeron.NULL_VALUE;
+            hasFailed = true;
+            failedNs = nowNs;
+        }
+        if (subscription == null) {
+            return 0;
+        }
+        hasFailed = false;
+        return 1;
     }
 
     private void onImage(final Image image) {

@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.aeron.Aeron;
 import io.aeron.Publication;
+import io.aeron.driver.MediaDriver;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.node.TestNames;
 import io.unidatum.exchange.protocol.FeedLayout;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.Side;
@@ -57,6 +59,39 @@ class FeedSubscriberTest {
             });
             subscriber.onClose();
         }
+    }
+
+    @Test
+    void shouldUseOnePublisherUntilTheOthersNameResolves() {
+        final TestNames names = new TestNames();
+        final int port = FreePorts.basePort(1);
+        final String present = FeedLayout.publicationChannel("127.0.0.1", port);
+        final String absent = FeedLayout.publicationChannel("127.0.0.1", port + 1);
+        try (ClientDriver publishing = ClientDriver.launch(new ClientDriverContext());
+                MediaDriver reading = names.launchDriver();
+                Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(publishing.aeronDirectoryName()))) {
+            final List<String> feeds = List.of(TestNames.PEER + ":" + (port + 1), "127.0.0.1:" + port);
+            subscriber = new FeedSubscriber(reading.aeronDirectoryName(), feeds, "127.0.0.1", () -> true, messages -> {
+                received.addAll(messages);
+                subscriber.done();
+            });
+            awaitATrade(aeron.addPublication(present, FeedLayout.STREAM_ID));
+            awaitSubscriber(aeron.addPublication(present, FeedLayout.ORDERS_STREAM_ID));
+            assertThat(names.failures()).isPositive();
+
+            names.addPeer();
+
+            awaitSubscriber(aeron.addPublication(absent, FeedLayout.STREAM_ID));
+            awaitSubscriber(aeron.addPublication(absent, FeedLayout.ORDERS_STREAM_ID));
+            subscriber.onClose();
+        }
+    }
+
+    private void awaitSubscriber(final Publication feed) {
+        await().pollInterval(Duration.ofMillis(10)).until(() -> {
+            subscriber.doWork();
+            return feed.isConnected();
+        });
     }
 
     private void awaitATrade(final Publication feed) {

@@ -3,11 +3,13 @@ package io.unidatum.exchange.client.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.ExclusivePublication;
+import io.aeron.driver.MediaDriver;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.node.TestNames;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
@@ -83,6 +85,23 @@ class StateFollowerTest {
         assertThat(calls)
                 .containsExactly("reset", "loaded 20", "DIVERGED reloads", "reset", "loaded 20", "HANDLER reloads");
         assertThat(follower.status().problem()).contains("no room");
+    }
+
+    @Test
+    void shouldLoadAndFollowWhileTheFirstMembersNameDoesNotResolve() {
+        recordSnapshot(SNAPSHOT);
+        final TestNames names = new TestNames();
+        final List<MemberEndpoints> members =
+                List.of(new MemberEndpoints(1, TestNames.PEER, FreePorts.basePort(1)), endpoints.get(0));
+        try (MediaDriver reading = names.launchDriver()) {
+            final JournalAccess access = new JournalAccess(members, reading.aeronDirectoryName(), "127.0.0.1");
+            follower = new StateFollower(access, 1, FaultPolicy.RELOAD_IF_TRIMMED, new RecordedState());
+
+            stepUntil(() -> follower.isLoaded() && events.point().equals(frames.point()));
+
+            assertThat(names.failures()).isPositive();
+            follower.close();
+        }
     }
 
     private void followUntilAFault(final FaultPolicy policy) {
