@@ -20,19 +20,31 @@ public final class TestVault implements AutoCloseable {
     public static final String SECRET = "the vault's secret";
 
     private final Map<Long, OpenWithdrawal> open = new ConcurrentHashMap<>();
-    private final SignedFile file;
+    private final MasterSeed seed;
+    private final NetworkSettings network;
     private final StatusServer server;
+    private SignedFile file;
+    private volatile VaultEndpoint endpoint;
 
     public TestVault(final MasterSeed seed, final NetworkSettings network, final Path signed) throws IOException {
-        file = SignedFile.open(signed, 1_000);
+        this.seed = seed;
+        this.network = network;
+        replace(signed, 1_000);
+        server = StatusServer.launch("127.0.0.1", 0, "vault", () -> Diagnosis.UP);
+        server.handle(VaultEndpoint.PATH, request -> endpoint.handle(request));
+    }
+
+    /** Starts a new vault with the same seed, journal and address. A file that does not exist begins at that time. */
+    public void replace(final Path signed, final long nowMs) throws IOException {
+        CloseHelper.close(file);
+        file = SignedFile.open(signed, nowMs);
         final Vault vault =
                 new Vault(seed, List.of(network), open, file, PaymentOutcome::of, SystemEpochClock.INSTANCE);
         final AssetTotals totals = new AssetTotals(SystemEpochClock.INSTANCE);
         totals.begin(0);
         final StatementSigner statements =
                 new StatementSigner(seed, List.of(network), totals, SystemEpochClock.INSTANCE);
-        server = StatusServer.launch("127.0.0.1", 0, "vault", () -> Diagnosis.UP);
-        server.handle(VaultEndpoint.PATH, new VaultEndpoint(vault, statements, SECRET, sequence -> true, null));
+        endpoint = new VaultEndpoint(vault, statements, SECRET, sequence -> true, null);
     }
 
     public URI url() {
