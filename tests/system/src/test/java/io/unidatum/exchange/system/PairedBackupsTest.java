@@ -89,10 +89,10 @@ class PairedBackupsTest {
     void shouldRefuseAWrongOrMissingKey() throws Exception {
         final String wrong = "--backup-key-file=" + Files.writeString(folder.resolve("key"), "another key");
 
-        assertThat(exchange.run(2, "restore", "latest", "--check", wrong)).contains("BACKUP_KEY_FILE is not the key");
-        assertThat(exchange.run(2, "restore", "latest", "--postgres-to", folder.resolve("data"), wrong))
+        assertThat(exchange.run(1, "restore", "latest", "--check", wrong)).contains("BACKUP_KEY_FILE is not the key");
+        assertThat(exchange.run(1, "restore", "latest", "--postgres-to", folder.resolve("data"), wrong))
                 .contains("BACKUP_KEY_FILE is not");
-        assertThat(exchange.run(2, "backups", "--once", "--backup-key-file=" + folder.resolve("none")))
+        assertThat(exchange.run(1, "backups", "--once", "--backup-key-file=" + folder.resolve("none")))
                 .contains("does not exist");
     }
 

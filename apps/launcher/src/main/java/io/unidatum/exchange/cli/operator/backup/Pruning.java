@@ -29,7 +29,14 @@ final class Pruning {
             LOGGER.info("event=backup_deleted reason=age folder={}", backup.nodes());
             backup.delete();
         }
-        expire(recentSince);
+        try {
+            expire(recentSince);
+        } catch (final IOException ex) {
+            // On a full disk, pgBackRest can expire nothing until a node's backup has made room.
+            if (!isShortOfSpace()) {
+                throw ex;
+            }
+        }
         for (final StoredBackup backup : Generations.dispensable(folder.backups())) {
             if (!isShortOfSpace()) {
                 return;
