@@ -8,6 +8,7 @@ import io.unidatum.exchange.node.archive.RecordingExtent;
 import io.unidatum.exchange.node.archive.SnapshotHeaderReader;
 import io.unidatum.exchange.node.archive.SnapshotList;
 import io.unidatum.exchange.node.journal.JournalCheck;
+import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.node.membership.MemberCopy;
 import io.unidatum.exchange.node.membership.MemberState;
 import java.io.IOException;
@@ -99,7 +100,11 @@ final class Increment {
         if (journal.startPosition() >= end.position()) {
             throw new IllegalStateException("the journal no longer overlaps the previous backup's");
         }
-        JournalCheck.run(local, journal.within(journalFetchedFrom, end.position()), end);
+        try {
+            JournalCheck.run(local, journal.within(journalFetchedFrom, end.position()), end);
+        } catch (final JournalException ex) {
+            throw new IllegalStateException("the journal differs from the previous backup's", ex);
+        }
     }
 
     /** Adds the reused files to the new backup, and returns their hashes by name. */

@@ -9,7 +9,6 @@ import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.node.archive.RecordingExtent;
 import io.unidatum.exchange.node.archive.SnapshotHeaderReader;
 import io.unidatum.exchange.node.archive.SnapshotList;
-import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.node.membership.JoinDecision;
 import io.unidatum.exchange.node.membership.MemberCopy;
 import io.unidatum.exchange.node.membership.MemberState;
@@ -222,7 +221,7 @@ public final class NodeBackup {
                 return manifest.withFiles(files);
             } catch (final CancellationException ex) {
                 throw ex;
-            } catch (final IOException | AeronException | IllegalStateException | JournalException ex) {
+            } catch (final IOException | AeronException | IllegalStateException ex) {
                 LOGGER.info("copying everything, the previous backup cannot be continued: reason={}", ex.getMessage());
             }
         }

@@ -80,6 +80,12 @@ final class BackedUpExchange implements AutoCloseable {
         return run(settings, exitCode, words);
     }
 
+    Map<String, String> settingsWith(final String name, final Object value) {
+        final Map<String, String> changed = new HashMap<>(settings);
+        changed.put(name, value.toString());
+        return changed;
+    }
+
     /** Takes a complete backup and returns its folder. */
     Path backUp(final String... options) throws IOException {
         run(0, Stream.concat(Stream.of("backups", "--once"), Stream.of(options)).toArray());

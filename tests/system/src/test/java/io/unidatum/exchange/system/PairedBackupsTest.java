@@ -3,6 +3,7 @@ package io.unidatum.exchange.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestSession;
 import io.unidatum.exchange.runtime.Daemons;
@@ -10,6 +11,7 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -165,9 +167,9 @@ class PairedBackupsTest {
     void shouldKeepTheRehearsedAndTheNewestPairRestorableWhenSpaceRunsOut() throws Exception {
         final Path rehearsed = exchange.backUp();
         rehearse(0);
-        exchange.backUp();
+        final File unneededPoint = new File(exchange.backUp() + ".restore-point");
         final String unneededWal =
-                exchange.query("SELECT last_archived_wal FROM pg_stat_archiver").get(0);
+                new ObjectMapper().readTree(unneededPoint).path("lastWal").asText();
 
         final Path newest = exchange.backUp(NEW_BASE, "--backup-max-mb=1");
 
@@ -207,7 +209,12 @@ class PairedBackupsTest {
         final Path password = Files.writeString(folder.resolve("password"), "a password");
         final Path offSite = folder.resolve("off-site");
         final Path restored = folder.resolve("restored");
-        exchange.backUp("--backup-repository=" + offSite, "--backup-password-file=" + password);
+        BackedUpExchange.run(
+                exchange.settingsWith("BACKUP_REPOSITORY", offSite),
+                0,
+                "backups",
+                "--once",
+                "--backup-password-file=" + password);
 
         final Process restic = new ProcessBuilder(
                         Tool.RESTIC.path().toString(),

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
@@ -28,12 +29,13 @@ import org.agrona.IoUtil;
 public final class ArchivingPostgres implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
     private static final String SUPERUSER = "postgres";
+    private static final int PORT_DISTANCE = 200;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Path programs;
     private final Path folder;
     private final int port;
-    private final int firstTlsPort = FreePorts.contiguous(2);
+    private final int firstTlsPort;
 
     /** A socket's path is limited to about 100 characters, which the folder's may exceed. */
     private final Path sockets = Files.createTempDirectory(Path.of("/tmp"), "postgres");
@@ -46,6 +48,11 @@ public final class ArchivingPostgres implements AutoCloseable {
         this.programs = programs;
         this.folder = folder;
         this.port = port;
+        // The server's port, and an exchange's beside it, are not bound yet and would look free.
+        firstTlsPort = IntStream.generate(() -> FreePorts.contiguous(2))
+                .filter(first -> Math.abs(first - port) > PORT_DISTANCE)
+                .findFirst()
+                .orElseThrow();
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
@@ -94,6 +101,7 @@ public final class ArchivingPostgres implements AutoCloseable {
                         "listen_addresses = '" + HOST + "'",
                         "port = " + port,
                         "unix_socket_directories = '" + sockets + "'",
+                        "archive_timeout = 0",
                         "fsync = off"));
         databaseServer = startPgBackRest("database");
         startRepository();

@@ -131,6 +131,7 @@ final class DatabaseRestore {
             final List<String> command = new ArrayList<>(List.of(
                     "pgbackrest",
                     "restore",
+                    "--reset-pg1-host",
                     "--pg1-path=" + data,
                     "--process-max=" + Runtime.getRuntime().availableProcessors(),
                     "--tablespace-map-all=" + data + "-tablespaces"));
@@ -140,7 +141,7 @@ final class DatabaseRestore {
             final Map<String, String> environment = new HashMap<>(repository.environment());
             environment.put("PGBACKREST_SPOOL_PATH", work.toString());
             environment.put("PGBACKREST_LOCK_PATH", work.toString());
-            Program.run(ScratchPostgres.unprivileged(command), environment, DatabaseBackups.COPY_TIMEOUT);
+            Program.run(Program.unprivileged(command), environment, DatabaseBackups.COPY_TIMEOUT);
         } finally {
             IoUtil.delete(work.toFile(), true);
         }

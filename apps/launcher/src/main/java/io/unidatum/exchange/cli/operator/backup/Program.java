@@ -13,11 +13,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /** Runs an external program with a timeout. */
 final class Program {
     private static final int MAX_OUTPUT_LENGTH = 1_000;
     private static final int MAX_CAPTURED_BYTES = 16 * 1024 * 1024;
+    private static final List<String> USER_NAMESPACE = List.of("unshare", "-U");
 
     private Program() {}
 
@@ -39,6 +41,13 @@ final class Program {
         return execute(new ProcessBuilder(command), environment, timeout);
     }
 
+    /** PostgreSQL refuses to run as root. In a user namespace, root's files appear to belong to an ordinary user. */
+    static List<String> unprivileged(final List<String> command) {
+        return "root".equals(System.getProperty("user.name"))
+                ? Stream.concat(USER_NAMESPACE.stream(), command.stream()).toList()
+                : command;
+    }
+
     /** Returns the end of a program's output as one line. */
     static String end(final String output) {
         final String text = output.strip();
@@ -48,7 +57,10 @@ final class Program {
     private static String execute(
             final ProcessBuilder builder, final Map<String, String> environment, final Duration timeout)
             throws IOException, InterruptedException {
-        final String name = builder.command().get(0);
+        final String name = builder.command().stream()
+                .dropWhile(USER_NAMESPACE::contains)
+                .findFirst()
+                .orElseThrow();
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
         builder.environment().putAll(environment);
         final Process process = builder.start();

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.backup;
 
 import io.unidatum.exchange.runtime.Unchecked;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,17 +42,10 @@ final class ScratchPostgres implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** PostgreSQL refuses to run as root. In a user namespace, root's files appear to belong to an ordinary user. */
-    static List<String> unprivileged(final List<String> command) {
-        return "root".equals(System.getProperty("user.name"))
-                ? Stream.concat(Stream.of("unshare", "-U"), command.stream()).toList()
-                : command;
-    }
-
-    /** Creates an empty database cluster with the newest installed version. */
+    /** Creates an empty database cluster with the PATH's version, or else the newest that is installed. */
     void initialise(final String superuser) throws IOException, InterruptedException {
         Program.run(
-                unprivileged(List.of(
+                Program.unprivileged(List.of(
                         program("initdb"),
                         "--no-sync",
                         "--no-locale",
@@ -95,7 +89,7 @@ final class ScratchPostgres implements AutoCloseable {
                 "--archive_mode=on",
                 "--archive_command=");
         final Path log = runtime.resolve("postgres.log");
-        final ProcessBuilder builder = new ProcessBuilder(unprivileged(command))
+        final ProcessBuilder builder = new ProcessBuilder(Program.unprivileged(command))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment().putAll(environment);
@@ -138,7 +132,7 @@ final class ScratchPostgres implements AutoCloseable {
     private void stop() {
         if (server != null && server.isAlive()) {
             Unchecked.run(() -> Program.run(
-                    unprivileged(List.of(
+                    Program.unprivileged(List.of(
                             program("pg_ctl"),
                             "stop",
                             "--mode=fast",
@@ -162,6 +156,10 @@ final class ScratchPostgres implements AutoCloseable {
     /** Finds a program of the data's major version where Debian or Red Hat install it, or else on the PATH. */
     private String program(final String name) throws IOException {
         final Path versionFile = data.resolve("PG_VERSION");
+        if (!Files.exists(versionFile) && isOnPath(name)) {
+            // A dump comes from the PATH's pg_dump, which an older server might not understand.
+            return name;
+        }
         final Stream<String> versions = Files.exists(versionFile)
                 ? Stream.of(Files.readString(versionFile).strip())
                 : Stream.iterate(MAX_MAJOR_VERSION, major -> major >= MIN_MAJOR_VERSION, major -> major - 1)
@@ -172,5 +170,10 @@ final class ScratchPostgres implements AutoCloseable {
                 .map(Path::toString)
                 .findFirst()
                 .orElse(name);
+    }
+
+    private static boolean isOnPath(final String name) {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .anyMatch(folder -> Files.isExecutable(Path.of(folder, name)));
     }
 }
