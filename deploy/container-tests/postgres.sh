@@ -23,8 +23,8 @@ create_postgres() {
         start_postgres
 }
 
-# signal_backend SIGNAL PID
-signal_backend() { docker exec "$(container postgres)" bash -c "kill -$1 $2"; }
+# signal SERVICE SIGNAL PID: signals a process of that container, or with -1 all of them.
+signal() { docker exec "$(container "$1")" bash -c "kill -$2 $3"; }
 
 # The watcher needs 3 s to release a commit and 2 s to record a standby that has caught up.
 after_watcher_could_act() {
@@ -45,17 +45,17 @@ check_commits_without_standby() {
     # While the checkpointer is stopped, PostgreSQL reports a synchronous standby, but commits do not wait for it.
     local checkpointer
     checkpointer=$(query "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'")
-    signal_backend STOP "$checkpointer"
+    signal postgres STOP "$checkpointer"
     revive postgres-standby
     check 'slow checkpointer' '^sync$' eventually query 'SELECT sync_state FROM pg_stat_replication'
     check 'slow checkpointer' '^stale since' after_watcher_could_act standby_state
-    signal_backend CONT "$checkpointer"
+    signal postgres CONT "$checkpointer"
     check 'standby back' '^synchronous' eventually standby_state
 }
 
 check_commits_wait_for_the_record() {
     in_volume postgres-state 'chmod 555 .'
-    docker pause "$(container postgres-standby)" >/dev/null
+    signal postgres-standby STOP -1
     commit 4 >"$folder/commit" &
     check 'state not writable' '^1 2 3$' after_watcher_could_act commits
     in_volume postgres-state 'chmod 1777 .'
@@ -66,7 +66,7 @@ check_commits_wait_for_the_record() {
     # More WAL than the primary keeps.
     for _ in 1 2 3 4 5 6 7 8; do query 'SELECT txid_current(), pg_switch_wal(); CHECKPOINT' >/dev/null; done
     check 'standby far behind' lost query 'SELECT wal_status FROM pg_replication_slots'
-    docker unpause "$(container postgres-standby)" >/dev/null
+    signal postgres-standby CONT -1
     check 'standby far behind' '^synchronous' eventually standby_state
 }
 
