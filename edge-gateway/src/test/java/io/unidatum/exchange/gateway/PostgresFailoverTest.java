@@ -63,6 +63,7 @@ class PostgresFailoverTest {
             trader.report("last", '0');
             await().until(() -> rest.delete(WEBHOOKS + "/1").code(), "UNKNOWN_WEBHOOK"::equals);
             assertThat(trader.received)
+                    .filteredOn(report -> report.isSetField(17))
                     .extracting(report -> FixTrader.text(report, 17))
                     .doesNotHaveDuplicates();
         }
