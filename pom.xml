@@ -1025,6 +1025,8 @@
                 <include>deploy/packages/boot-host</include>
                 <include>deploy/packages/test*</include>
                 <include>deploy/image/bin/*</include>
+                <include>deploy/packages/src/files/exchange-backups</include>
+                <include>deploy/pgbackrest/configure</include>
                 <include>deploy/kubernetes/*</include>
                 <include>deploy/provision/provision</include>
                 <include>deploy/provision/files/*</include>
