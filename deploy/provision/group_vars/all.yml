@@ -65,6 +65,7 @@ self_signed: "{{ lookup('pipe', 'openssl x509 -noout -subject_hash -issuer_hash 
 
 # PostgreSQL, from the facts of tasks/postgres-survey.yml.
 postgres_roles: "{{ groups.members | map('extract', hostvars, ['postgres', 'role']) }}"
+set_up_by_hand: false
 uses_patroni: "{{ postgres_failover == 'automatic' }}"
 database_hosts: "{{ nodes if uses_patroni else nodes[:2] }}"
 # The server whose data the others copy, as long as Patroni does not decide that.

@@ -2,9 +2,11 @@
   shell:
     cmd: "{{ lookup('file', 'postgres-roles') }}"
     executable: /bin/bash
-    stdin: |-
+    stdin: |
+      {% if not set_up_by_hand %}
       {{ lookup('file', secrets ~ '/postgres/postgres-owner.password') }}
       {{ lookup('file', secrets ~ '/postgres/postgres-gateway.password') }}
+      {% endif %}
   environment: {SECOND_SITE: "{{ 'on' if second_site_nodes else 'off' }}"}
   no_log: true
   when: address == postgres_primary

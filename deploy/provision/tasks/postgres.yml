@@ -26,8 +26,10 @@
       blockinfile:
         path: "{{ postgres_configuration }}/pg_hba.conf"
         block: "{{ lookup('template', 'pg_hba.conf.j2') }}"
+        # The first matching line counts, and an operator's may be broader.
+        insertbefore: BOF
 
     - import_tasks: pgbackrest-database.yml
-      when: not set_up_by_hand | default(false)
+      when: not set_up_by_hand
 
     - include_tasks: "{{ 'patroni.yml' if uses_patroni else 'postgres-pair.yml' }}"
