@@ -24,7 +24,6 @@ import io.unidatum.exchange.node.threads.NodeErrors;
 import io.unidatum.exchange.node.threads.NodeThreads;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.time.ProcessClock;
-import java.net.InetAddress;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -62,19 +61,11 @@ final class ComponentContexts {
                 .mtuLength(MemberEndpoints.mtuLength(ctx.members))
                 .publicationTermBufferLength(ctx.streamTermLength)
                 .ipcTermBufferLength(ctx.streamTermLength)
-                .sendChannelEndpointSupplier((channel, status, context) -> {
-                    final boolean isBarred =
-                            ctx.isIsolated && !isOwn(channel.remoteData().getAddress());
-                    return LogInvitation.endpoint(channel, status, context).mutedWhile(() -> isBarred || isMuted);
-                })
+                .sendChannelEndpointSupplier((channel, status, context) ->
+                        LogInvitation.endpoint(channel, status, context).mutedWhile(() -> isMuted))
                 .receiveChannelEndpointSupplier(LogReceiver::new)
                 .multicastFlowControlSupplier((channel, streamId, registrationId) -> new LogFlowControl())
                 .errorHandler(errors.of("media-driver"));
-    }
-
-    private boolean isOwn(final InetAddress address) {
-        return address != null
-                && address.getHostAddress().equals(ctx.endpoints().host());
     }
 
     Archive.Context archive() {

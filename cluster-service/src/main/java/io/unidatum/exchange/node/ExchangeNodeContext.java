@@ -116,12 +116,6 @@ public final class ExchangeNodeContext {
     /** Whether free disk and memory are checked before files are created; switched off for tests only. */
     public boolean storageChecks = true;
 
-    /**
-     * Whether the node sends only to its own address. A copy of a live node must, because it has the live cluster's
-     * sessions and would announce itself to their clients as the new leader.
-     */
-    public boolean isIsolated;
-
     public HousekeepingContext housekeeping = new HousekeepingContext();
 
     /** The version of this build, for display. */

@@ -35,7 +35,8 @@ import org.agrona.IoUtil;
  * the two.
  *
  * <p>It cannot pay or send anything. The ledger runs without a key, settlement or networks; nothing that sends e-mail
- * or webhooks is started; and the node can reach only its own, random loopback address. Not thread safe.
+ * or webhooks is started; and everything listens on a random loopback address. The node has the live cluster's
+ * sessions, but a leader that has just started closes them without contacting their clients. Not thread safe.
  */
 final class Rehearsal {
     private static final Duration MAX_STALL = Duration.ofMinutes(10);
@@ -97,7 +98,6 @@ final class Rehearsal {
         final ExchangeNodeContext ctx = new ExchangeNodeContext();
         ctx.members = members;
         ctx.dataDir = scratch.resolve("node");
-        ctx.isIsolated = true;
         // Buffers go to the scratch folder, because a container's shared memory may be too small for a node.
         ctx.aeronDirectoryName = scratch.resolve("node-buffers").toString();
         ledgerContext.aeronDirectoryName = scratch.resolve("ledger-buffers").toString();
