@@ -62,7 +62,7 @@ public final class Reconciler {
             // Check that PostgreSQL is available, so that an outage ends the run here instead of causing a timeout in
             // every part.
             scope.read(LedgerSums::sequence);
-            for (final Scan scan : ledgerScans(scope)) {
+            for (final Scan scan : ledgerScans(scope, cluster)) {
                 run.scan(scan);
             }
             report.attempt(() -> new DecoinCheck(scope, node).run(run));
@@ -79,13 +79,13 @@ public final class Reconciler {
 
     /** Returns the scans that verify everything that quick runs take from checkpoints. */
     List<Scan> fullScans(final RunScope scope) {
-        final List<Scan> scans = new ArrayList<>(ledgerScans(scope));
+        final List<Scan> scans = new ArrayList<>(ledgerScans(scope, cluster));
         scans.addAll(new DecoinCheck(scope, node).scans());
         scans.addAll(new NetworkCheck(networks, scope, RETRY_DELAY).scans());
         return scans;
     }
 
-    private List<Scan> ledgerScans(final RunScope scope) {
+    static List<Scan> ledgerScans(final RunScope scope, final ClusterBalances cluster) {
         return List.of(new EventScan(scope), new BalanceScan(scope, cluster), new SupplyScan(scope));
     }
 }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.operator.backup;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.unidatum.exchange.audit.reconciliation.Reconciler;
+import io.unidatum.exchange.audit.reconciliation.BackupReconciler;
 import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
@@ -131,7 +131,9 @@ final class Rehearsal {
     }
 
     private Report reconcile(final ExchangeNode node, final DataSource database)
-            throws IOException, InterruptedException {
+            throws IOException, InterruptedException, SQLException {
+        final BackupReconciler reconciler = new BackupReconciler(database);
+        reconciler.checkRestorePoint();
         final NodeBalances balances = new NodeBalances(node);
         final long target = balances.page(0).sequence();
         try (LedgerAdapter ledger = LedgerAdapter.launch(ledgerContext)) {
@@ -142,7 +144,7 @@ final class Rehearsal {
                     () -> ledger.fault() == null
                             ? node.health().error()
                             : ledger.fault().getMessage());
-            return new Reconciler(balances, database, null, List.of()).run(true, false);
+            return reconciler.finish(balances);
         }
     }
 
