@@ -51,6 +51,12 @@ final class PostgresRelay implements AutoCloseable {
     private volatile long disconnectedNs = suppliedNs - RECONNECT_NS;
     private volatile boolean hadReplica;
 
+    /**
+     * The index at which the next search for a server begins. It lies past the last server until that has sent data,
+     * because a proxy that is cut off from its servers still accepts connections.
+     */
+    private volatile int searchFrom;
+
     /** Decides when buffered data may be forwarded. */
     @FunctionalInterface
     interface Gate {
@@ -69,7 +75,7 @@ final class PostgresRelay implements AutoCloseable {
     /**
      * Listens on the loopback address.
      *
-     * @param servers the PostgreSQL servers as host:port. A replica is connected to the first one that is reachable.
+     * @param servers the PostgreSQL servers as host:port. A replica is connected to the first one that responds.
      */
     PostgresRelay(final List<String> servers, final int port, final Gate gate) throws IOException {
         this.servers = servers;
@@ -120,12 +126,15 @@ final class PostgresRelay implements AutoCloseable {
     }
 
     private Socket connectToFirstReachable() throws IOException {
-        for (final String server : servers) {
-            final String[] hostAndPort = server.split(":");
+        final int from = searchFrom;
+        for (int i = 0; i < servers.size(); i++) {
+            final int index = (from + i) % servers.size();
+            final String[] hostAndPort = servers.get(index).split(":");
             final Socket socket = new Socket();
             try {
                 socket.connect(
                         new InetSocketAddress(hostAndPort[0], Integer.parseInt(hostAndPort[1])), CONNECT_TIMEOUT_MS);
+                searchFrom = index + 1;
                 return socket;
             } catch (final IOException ex) {
                 socket.close();
@@ -180,6 +189,7 @@ final class PostgresRelay implements AutoCloseable {
             try {
                 final InputStream in = server.getInputStream();
                 for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
+                    searchFrom = 0;
                     held.put(new Chunk(ByteBuffer.wrap(Arrays.copyOf(buffer, length)), System.nanoTime()));
                 }
             } catch (final IOException ex) {

@@ -3,6 +3,7 @@ package io.unidatum.exchange.node.standby;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.node.FreePorts;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -45,6 +46,35 @@ class PostgresRelayTest {
             assertThat(replica.getInputStream().readAllBytes()).containsExactly('!');
             final long sinceSentMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNs);
             assertThat(relay.lagMs()).as("without a replica that stays").isGreaterThanOrEqualTo(sinceSentMs);
+        }
+    }
+
+    @Test
+    void shouldSkipAServerThatClosedTheLastConnectionWithoutResponding() throws Exception {
+        final int port = FreePorts.basePort(1);
+        try (ServerSocket first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ServerSocket second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                PostgresRelay relay = new PostgresRelay(
+                        List.of("127.0.0.1:" + first.getLocalPort(), "127.0.0.1:" + second.getLocalPort()),
+                        port,
+                        momentNs -> {})) {
+            assertRelayedFrom(first, port, new byte[] {'1'});
+            assertRelayedFrom(first, port, new byte[0]);
+            assertRelayedFrom(second, port, new byte[] {'2'});
+            assertRelayedFrom(first, port, new byte[] {'3'});
+            assertThat(relay.hasReplica()).isTrue();
+        }
+    }
+
+    private static void assertRelayedFrom(final ServerSocket listener, final int port, final byte[] response)
+            throws IOException {
+        // The test's timeout cannot interrupt accept().
+        listener.setSoTimeout(20_000);
+        try (Socket replica = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            try (Socket server = listener.accept()) {
+                server.getOutputStream().write(response);
+            }
+            assertThat(replica.getInputStream().readAllBytes()).isEqualTo(response);
         }
     }
 }
