@@ -5,6 +5,12 @@
     {% if postgres.role == 'primary' %}
     # This shortens the shutdown, during which nobody can commit.
     runuser -u postgres -- psql --no-psqlrc --command CHECKPOINT
+    # After the shutdown checkpoint, do not wait for an archiver or a replica that is stuck. Both catch up later.
+    bin=/usr/lib/postgresql/{{ postgres.version }}/bin
+    if ! runuser -u postgres -- $bin/pg_ctl stop --pgdata="$data" --mode=fast --timeout=5 &&
+        LC_ALL=C $bin/pg_controldata "$data" | grep -q 'state: *shut down$'; then
+        runuser -u postgres -- $bin/pg_ctl stop --pgdata="$data" --mode=immediate || true
+    fi
     {% endif %}
     systemctl disable --now postgresql@{{ postgres.version }}-main
     {% if postgres.role == 'empty' and not is_origin %}
