@@ -41,7 +41,6 @@ metadata:
 spec:
   cluster: {name: {{ $name }}}
   schedule: {{ quote $schedule }}
-  immediate: {{ eq $type "full" }}
   backupOwnerReference: self
   # The plugin cannot back up a replica.
   target: primary
