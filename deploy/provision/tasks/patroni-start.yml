@@ -33,3 +33,17 @@
     /etc/ssl/private/exchange.pem /etc/ssl/certs/exchange-ca.pem
   register: started
   changed_when: started.stdout != ''
+
+# Patroni overlooks a new certificate in a reload that also brings new settings.
+- name: Reload Patroni until it presents its current certificate
+  shell: |
+    presented=$(timeout 5 openssl s_client -connect {{ address }}:8008 </dev/null | openssl x509) || exit 1
+    [ "$presented" != "$(openssl x509 -in /etc/patroni/member.pem)" ] || exit 0
+    systemctl reload patroni
+    exit 1
+  when: postgres.role == 'patroni'
+  register: presented
+  until: presented.rc == 0
+  retries: "{{ tries }}"
+  delay: 3
+  changed_when: presented.attempts | default(1) > 1
