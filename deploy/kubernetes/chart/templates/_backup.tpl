@@ -9,6 +9,8 @@ true
 {{/* The environment with which the backups process reads the repository that postgres-backup.yaml writes. */}}
 {{- define "exchange.repositoryVariables" -}}
 {{- $backup := .Values.postgres.backup -}}
+# Only the user postgres can read Debian's default file, and pgBackRest fails on one that it cannot read.
+- {name: PGBACKREST_CONFIG, value: /dev/null}
 - {name: PGBACKREST_STANZA, value: {{ .Release.Name }}-postgres}
 - {name: PGBACKREST_REPO1_TYPE, value: s3}
 - {name: PGBACKREST_REPO1_PATH, value: {{ quote $backup.path }}}
