@@ -28,7 +28,10 @@ spec:
         retention: {full: {{ int $backup.keepFull }}, fullType: count}
     data: {immediateCheckpoint: true}
     wal:
-      archiveAdditionalCommandArgs: ["--archive-push-queue-max={{ $backup.maxQueue }}"]
+      archiveAdditionalCommandArgs:
+        - --archive-push-queue-max={{ $backup.maxQueue }}
+        # pgBackRest needs the data folder to measure the queue, and the plugin does not pass it.
+        - --pg1-path=/var/lib/postgresql/data/pgdata
   instanceSidecarConfiguration:
     resources: {{ toJson $backup.resources }}
     {{ include "exchange.confinedContainer" . }}
