@@ -8,10 +8,8 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemTrustOptions;
-import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -106,7 +104,7 @@ final class GatewayClient {
                 .toList();
         final int current = turn.get();
         final InetAddress address = addresses.get(Math.floorMod(current, addresses.size()));
-        options.setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(address, options.getPort())));
+        options.setServer(ServerAddresses.literal(address, options.getPort()));
         return http.send(options, body, TIMEOUT)
                 .andThen(result -> {
                     if (result.failed() || result.result().status() >= 500) {

@@ -29,8 +29,11 @@ class GatewayClientTest {
                     .await();
             final SenderContext ctx = new SenderContext();
             ctx.gatewayUrl = URI.create("http://localhost:" + port);
-            ctx.resolver =
-                    host -> new InetAddress[] {InetAddress.getByName("127.0.0.1"), InetAddress.getByName("127.0.0.2")};
+            // A real resolver's addresses carry the name, which must not be resolved again.
+            ctx.resolver = host -> new InetAddress[] {
+                InetAddress.getByAddress(host, new byte[] {127, 0, 0, 1}),
+                InetAddress.getByAddress(host, new byte[] {127, 0, 0, 2})
+            };
 
             final boolean isLeased = new GatewayClient(ctx, vertx, () -> false)
                     .report(JsonObject.of("webhook_id", 1, "lease", 1), new JsonObject());
