@@ -18,7 +18,10 @@ public record JournalFault(Kind kind, int memberId, String message) {
         DIVERGED,
         /** The reader is ahead of the end of the leader's journal. */
         AHEAD,
-        /** No member still retains the start point. Load a state image instead. */
+        /**
+         * No member still retains the start point or, for a {@link StateFollower}, no available member does. Load a
+         * state image instead.
+         */
         TRIMMED,
         /** A frame is invalid: the recording is corrupt or is not a journal. */
         MALFORMED,

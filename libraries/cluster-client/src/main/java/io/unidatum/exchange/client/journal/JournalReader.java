@@ -241,7 +241,7 @@ public final class JournalReader implements Agent, AutoCloseable {
                     feed.problem());
         }
         retryAtNs[index] = nowNs + (wasFollowing ? 0 : rotation.retryDelayNs());
-        if (rotation.areAllTrimmed()) {
+        if (ctx.awaitsAbsentMembers ? rotation.areAllTrimmed() : rotation.areAllAvailableTrimmed()) {
             stop(new JournalFault(
                     JournalFault.Kind.TRIMMED,
                     -1,

@@ -34,6 +34,12 @@ public final class JournalReaderContext {
     /** Time without a response to position requests after which a member is considered dead. */
     public long silenceTimeoutNs = TimeUnit.SECONDS.toNanos(2);
 
+    /**
+     * Whether to wait for an absent member, which may still retain the start point, when the others are trimmed past
+     * it. A reader that can continue from a snapshot need not wait.
+     */
+    boolean awaitsAbsentMembers = true;
+
     void conclude() {
         Objects.requireNonNull(members, "members");
         Objects.requireNonNull(aeronDirectoryName, "aeronDirectoryName");

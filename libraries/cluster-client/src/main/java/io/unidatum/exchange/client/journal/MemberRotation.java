@@ -1,6 +1,7 @@
 package io.unidatum.exchange.client.journal;
 
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -11,6 +12,10 @@ final class MemberRotation {
     private final List<MemberEndpoints> members;
     private final String[] problems;
     private final boolean[] isTrimmed;
+
+    /** The members that have been tried in vain since a feed last began or ceased to follow. */
+    private final boolean[] isTried;
+
     private final long[] failures;
     private final long minRetryNs;
     private final long maxRetryNs;
@@ -24,6 +29,7 @@ final class MemberRotation {
         this.retryNs = minRetryNs;
         this.problems = new String[members.size()];
         this.isTrimmed = new boolean[members.size()];
+        this.isTried = new boolean[members.size()];
         this.failures = new long[members.size()];
     }
 
@@ -41,6 +47,7 @@ final class MemberRotation {
         final int index = members.indexOf(member);
         problems[index] = null;
         isTrimmed[index] = false;
+        Arrays.fill(isTried, false);
         retryNs = minRetryNs;
     }
 
@@ -52,7 +59,11 @@ final class MemberRotation {
         failures[index] = ++failureCount;
         problems[index] = problem;
         isTrimmed[index] = trimmed;
-        if (!wasFollowing) {
+        if (wasFollowing) {
+            // The reader has advanced, so a member that was trimmed past its earlier position may serve it now.
+            Arrays.fill(isTried, false);
+        } else {
+            isTried[index] = true;
             retryNs = Math.min(2 * retryNs, maxRetryNs);
         }
         return isNew;
@@ -69,6 +80,18 @@ final class MemberRotation {
             }
         }
         return true;
+    }
+
+    /** Whether every member has been tried in vain, and at least one of them because it is trimmed. */
+    boolean areAllAvailableTrimmed() {
+        boolean isAnyTrimmed = false;
+        for (int i = 0; i < isTried.length; i++) {
+            if (!isTried[i]) {
+                return false;
+            }
+            isAnyTrimmed |= isTrimmed[i];
+        }
+        return isAnyTrimmed;
     }
 
     /** Describes each member's latest problem. */

@@ -103,6 +103,7 @@ public final class StateFollower implements Agent, AutoCloseable {
             final JournalPoint start = state.onLoaded(snapshot);
             final JournalReaderContext ctx = journal.readerContext(start, state.journalHandler());
             ctx.feeds = feeds;
+            ctx.awaitsAbsentMembers = false;
             reader = new JournalReader(ctx);
         } catch (final RuntimeException ex) {
             final String problem = Objects.requireNonNullElse(ex.getMessage(), ex.toString());

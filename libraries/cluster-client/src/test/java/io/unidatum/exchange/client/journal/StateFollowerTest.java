@@ -104,6 +104,23 @@ class StateFollowerTest {
         }
     }
 
+    @Test
+    void shouldReloadWhenTheJournalIsTrimmedAndAnotherMemberIsAbsent() {
+        final List<MemberEndpoints> members =
+                List.of(endpoints.get(0), new MemberEndpoints(1, TestNames.PEER, FreePorts.basePort(1)));
+        try (MediaDriver reading = new TestNames().launchDriver()) {
+            final JournalAccess access = new JournalAccess(members, reading.aeronDirectoryName(), "127.0.0.1");
+            follower = new StateFollower(access, 2, FaultPolicy.RELOAD_IF_TRIMMED, new RecordedState());
+            stepUntil(() -> follower.status().fault() != null);
+            recordSnapshot(SNAPSHOT);
+
+            stepUntil(() -> events.point().equals(frames.point()));
+
+            assertThat(calls).containsSubsequence("loaded 0", "TRIMMED reloads", "loaded 20");
+            follower.close();
+        }
+    }
+
     private void followUntilAFault(final FaultPolicy policy) {
         follower = new StateFollower(access(), 1, policy, new RecordedState());
         stepUntil(() -> follower.status().fault() != null);
