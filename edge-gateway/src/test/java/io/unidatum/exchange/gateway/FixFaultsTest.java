@@ -25,6 +25,8 @@ class FixFaultsTest {
     static final Sandbox SANDBOX = new Sandbox(52);
 
     private static final SteppingClock CLOCK = new SteppingClock();
+    private static final String IS_BLOCKING =
+            "SELECT EXISTS (SELECT FROM pg_locks WHERE relation = 'fix.session'::regclass AND NOT granted)";
 
     private static CutLine line;
     private static EdgeGateway gateway;
@@ -101,6 +103,28 @@ class FixFaultsTest {
             assertThat(FixTrader.text(trader.report("h4", '4'), 44)).isEqualTo("30");
             trader.send("D", "11=h5|55=DEC52USD|54=1|40=2|38=1|44=30");
             trader.report("h5", '0');
+        }
+    }
+
+    @Test
+    void shouldExecuteTheCancelsOfAClientThatDisconnectsWhileCommitsHang() throws SQLException {
+        try (Connection blocker = DriverManager.getConnection(SANDBOX.books().postgresUrl())) {
+            try (RawFixClient client = new RawFixClient(gateway.fixPort(FixPurpose.ORDERS), "LEAVING")) {
+                assertThat(client.logOn(52004)).contains("|35=A|");
+                client.send("35=D|", "11=l1|55=DEC52USD|54=1|40=2|38=1|44=20|");
+                assertThat(client.read("8")).contains("|11=l1|", "|150=0|");
+                await().until(() -> openOrders(52004).contains("l1"));
+
+                blocker.setAutoCommit(false);
+                Sql.execute(blocker, "LOCK fix.session");
+                CLOCK.race();
+                client.send("35=D|", "11=l2|55=DEC52USD|54=1|40=2|38=1|44=20|");
+                await().until(() -> Sql.is(blocker, IS_BLOCKING));
+                client.send("35=G|", "11=l3|41=l1|55=DEC52USD|54=1|40=2|38=2|44=21|");
+                client.send("35=F|", "11=l4|41=l1|55=DEC52USD|");
+            }
+
+            await().untilAsserted(() -> assertThat(openOrders(52004)).isEmpty());
         }
     }
 

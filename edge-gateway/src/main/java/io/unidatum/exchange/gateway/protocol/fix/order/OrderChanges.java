@@ -157,12 +157,13 @@ record OrderChanges(Core core) {
         }
         change(session, message, type, new Changes.Change(number, target, Execution.Kind.REPLACED, name, terms), () -> {
             OrderParser.checkClientOrderId(name);
+            // Refuse before the lookup, because cancels that queue behind it are dropped if the connection ends. A
+            // repeated request may already have been executed, so refusing it could be untrue.
+            if (Repetition.of(message) == Repetition.NONE) {
+                session.requireReporting();
+            }
             return session.lookUp(requireMatch(session, message, target), known -> {
                 requireSame(message, known);
-                if (Repetition.of(message) == Repetition.NONE) {
-                    // A repeated request may already have been executed, so refusing it could be untrue.
-                    session.requireReporting();
-                }
                 return core.entry().amend(session.origin("change", name), target, terms);
             });
         });

@@ -42,6 +42,12 @@ final class FixConnection implements FixClient, Responder {
     /** Maximum time to wait for the client's resent messages after it connects. */
     private static final long RESEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /**
+     * How much input is still read while an order waits at the gate. Input that is left in a paused socket would be
+     * lost, with its cancels, if the client disconnected meanwhile.
+     */
+    private static final int MAX_HELD_BYTES = 256 * 1024;
+
     private final FixVerticle port;
     private final Context loop;
     private final NetSocket socket;
@@ -60,6 +66,7 @@ final class FixConnection implements FixClient, Responder {
     private DictionaryDetector fields;
     private OrderGate gate;
     private Supplier<String> storeLostHandler = () -> "";
+    private int heldBytes;
     private boolean isBusy;
     private boolean isCaughtUp;
     private boolean isEnded;
@@ -88,6 +95,12 @@ final class FixConnection implements FixClient, Responder {
             LOGGER.info("event=fix_garbage address={}", address());
             end(null);
             return;
+        }
+        if (isBusy) {
+            heldBytes += own.length();
+            if (heldBytes > MAX_HELD_BYTES) {
+                socket.pause();
+            }
         }
         drain(true);
     }
@@ -139,6 +152,7 @@ final class FixConnection implements FixClient, Responder {
     private void resume() {
         if (isBusy && !isEnded) {
             isBusy = false;
+            heldBytes = 0;
             socket.resume();
         }
     }
@@ -161,7 +175,7 @@ final class FixConnection implements FixClient, Responder {
                 port.logons().onFirst(this, text);
             } else if (isGated && key.purpose() == FixPurpose.ORDERS && gate.holds(text)) {
                 received.addFirst(text);
-                pause();
+                isBusy = true;
             } else {
                 onMessage(text);
             }
