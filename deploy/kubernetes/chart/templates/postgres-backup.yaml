@@ -27,6 +27,8 @@ spec:
           secretAccessKey: {name: {{ $secret }}, key: secret-access-key}
         retention: {full: {{ int $backup.keepFull }}, fullType: count}
     data: {immediateCheckpoint: true}
+    # CloudNativePG writes the recovery settings itself, and pgBackRest would fail on its read-only postgresql.auto.conf.
+    restore: {additionalCommandArgs: [--type=preserve]}
     wal:
       archiveAdditionalCommandArgs:
         - --archive-push-queue-max={{ $backup.maxQueue }}
