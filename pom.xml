@@ -1042,6 +1042,7 @@
                 <exclude>.ci/untyped-modules</exclude>
                 <exclude>deploy/*.yml</exclude>
                 <exclude>deploy/*.pem</exclude>
+                <exclude>deploy/provision/files/*.service*</exclude>
               </excludes>
             </sourceDir>
           </sourceDirs>
