@@ -117,8 +117,26 @@ final class DeploymentSecrets {
         makeSeed(made);
         expectedKeys().forEach(key -> makeKey(key, made));
         passwords().forEach(password -> makePassword(password, made));
+        inheritBackupKey(made);
         BACKUPS.forEach(password -> makePassword(password, made));
         return made;
+    }
+
+    /**
+     * Uses an older deployment's backup password as its key, because the operator already keeps that offline. The
+     * password gains little by this: it opens the off-site copy, which contains the key.
+     */
+    private void inheritBackupKey(final List<String> made) {
+        final Path key = root.resolve("backups/backup.key");
+        if (Files.exists(key)) {
+            return;
+        }
+        SecretFile.read(key.resolveSibling("backup.password"), "backup.password")
+                .filter(password -> !isWeak(password))
+                .ifPresent(password -> {
+                    SecretFile.write(key, "backup.key", password + "\n");
+                    made.add("backup.key");
+                });
     }
 
     private List<Password> passwords() {

@@ -54,6 +54,33 @@ class SecretsCommandTest {
                 .hasSameTextualContentAs(folder.resolve("webhooks/webhooks.secret"));
     }
 
+    @Test
+    void shouldLetAnOlderDeploymentsOfflinePasswordOpenItsNewBackups() throws IOException {
+        final Path key = folder.resolve("backups/backup.key");
+        final Path password = folder.resolve("backups/backup.password");
+        secrets(Map.of()).make();
+        final String offline = Files.readString(password);
+        Files.delete(key);
+
+        assertThat(secrets(Map.of()).make()).containsExactly("backup.key");
+        assertThat(key).hasContent(offline);
+
+        Files.delete(password);
+        secrets(Map.of()).make();
+        assertThat(secrets(Map.of()).make()).isEmpty();
+        assertThat(key).as("after a change of the password").hasContent(offline);
+    }
+
+    @Test
+    void shouldNotUseAWeakPasswordAsTheKeyOfBackups() throws IOException {
+        final Path backups = Files.createDirectory(folder.resolve("backups"));
+        Files.writeString(backups.resolve("backup.password"), "changeme\n");
+
+        secrets(Map.of()).make();
+
+        assertThat(backups.resolve("backup.key")).content().doesNotContain("changeme");
+    }
+
     /** The database of an older deployment has a single role for all processes. */
     @Test
     void shouldLeaveAnOlderDeploymentItsOnePasswordForPostgres() throws IOException {
