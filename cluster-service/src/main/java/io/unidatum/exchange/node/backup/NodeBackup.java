@@ -35,6 +35,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -170,10 +171,12 @@ public final class NodeBackup {
      * Deletes all but the newest backups.
      *
      * @param kept the number of backups to keep, at least 1.
+     * @param isExempt selects the folders that are neither counted nor deleted.
      * @throws IOException if the folder cannot be read.
      */
-    public static void prune(final Path directory, final int kept) throws IOException {
-        final List<Path> folders = list(directory);
+    public static void prune(final Path directory, final int kept, final Predicate<Path> isExempt) throws IOException {
+        final List<Path> folders =
+                list(directory).stream().filter(isExempt.negate()).toList();
         for (int i = 0; i < folders.size() - Math.max(1, kept); i++) {
             LOGGER.info("old backup deleted: folder={}", folders.get(i));
             IoUtil.delete(folders.get(i).toFile(), true);

@@ -110,7 +110,7 @@ class BackupTest {
     void shouldKeepTheNewestBackups() throws IOException {
         final Path newest = backup().take();
         assertThat(NodeBackup.list(directory)).hasSizeGreaterThan(1);
-        NodeBackup.prune(directory, 1);
+        NodeBackup.prune(directory, 1, any -> false);
         assertThat(NodeBackup.list(directory)).containsExactly(newest);
     }
 

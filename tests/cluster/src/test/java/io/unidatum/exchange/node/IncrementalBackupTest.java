@@ -58,7 +58,7 @@ class IncrementalBackupTest {
 
         assertThat(sharedFiles(first, second)).hasSize(3).contains(FIRST_JOURNAL_SEGMENT);
         assertThatThrownBy(new BackupRestore(second)::verify).hasMessageContaining("is encrypted");
-        NodeBackup.prune(directory, 1);
+        NodeBackup.prune(directory, 1, any -> false);
         restore(second);
     }
 

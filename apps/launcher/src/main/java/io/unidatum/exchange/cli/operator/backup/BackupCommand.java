@@ -107,7 +107,7 @@ public final class BackupCommand extends ClusterCommand implements UsesRunningSe
         final Path made = backup.take();
         print(out(), made, new BackupRestore(made).manifest());
         if (kept != null) {
-            NodeBackup.prune(directory, kept);
+            new BackupFolder(directory).pruneManualBackups(kept);
         }
     }
 

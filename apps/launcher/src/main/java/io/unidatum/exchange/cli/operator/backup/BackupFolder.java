@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.backup;
 
+import io.unidatum.exchange.node.backup.NodeBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +40,17 @@ record BackupFolder(Path path) {
 
     Optional<StoredBackup> newest(final Predicate<StoredBackup> condition) throws IOException {
         return backups().stream().filter(condition).reduce((older, newer) -> newer);
+    }
+
+    /** Keeps only the newest copies of the nodes, but leaves the pairs of {@code exchange backups} to that command. */
+    void pruneManualBackups(final int kept) throws IOException {
+        final boolean isScheduled = Files.exists(roundLock());
+        NodeBackup.prune(path, kept, nodes -> isScheduled && new StoredBackup(nodes).isPair());
+    }
+
+    /** The file that {@code exchange backups} locks during a backup. It is never deleted. */
+    Path roundLock() {
+        return path.resolve(".round");
     }
 
     Path repository() {

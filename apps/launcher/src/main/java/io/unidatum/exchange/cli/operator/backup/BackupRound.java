@@ -64,8 +64,8 @@ final class BackupRound implements Backups.BackupTask {
     @Override
     public void take(final Consumer<Instant> onComplete) throws IOException, InterruptedException {
         Files.createDirectories(folder.path());
-        try (FileChannel lock = FileChannel.open(
-                folder.path().resolve(".round"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel lock =
+                FileChannel.open(folder.roundLock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (lock.tryLock() == null) {
                 LOGGER.info("event=backup_waiting reason=\"another backup is being made\"");
                 lock.lock();

@@ -115,6 +115,28 @@ class BackupRoundTest {
         assertThat(backups()).hasSize(2).startsWith(second);
     }
 
+    @Test
+    void shouldKeepScheduledPairsWhenManualBackupsArePruned() throws Exception {
+        take();
+        final StoredBackup pair = backups().get(0);
+        nodes();
+        final Path manual = nodes();
+
+        new BackupFolder(path).pruneManualBackups(1);
+
+        assertThat(NodeBackup.list(path)).containsExactly(pair.nodes(), manual);
+    }
+
+    @Test
+    void shouldPruneManualBackupsThatHaveAnOperatorsOwnDump() throws Exception {
+        step("base").storeIn(new StoredBackup(nodes()));
+        final Path newest = nodes();
+
+        new BackupFolder(path).pruneManualBackups(1);
+
+        assertThat(NodeBackup.list(path)).containsExactly(newest);
+    }
+
     private List<StoredBackup> backups() throws IOException {
         return new BackupFolder(path).backups();
     }
