@@ -110,12 +110,21 @@ class ChartTest(unittest.TestCase):
         for name, container in OURS.items():
             with self.subTest(name):
                 self.assertLessEqual({each["name"] for each in container["env"]}, {setting for setting, _ in table})
-                program, *arguments = container["command"]
+                program, *arguments = container.get("args", container["command"])
                 self.assertTrue(program == "bash" or (HERE / "../../image/bin" / program).exists())
                 self.assertTrue(program != "start" or arguments[0] in commands)
             given |= {each["name"]: each["value"] for each in container["env"] if "value" in each}
         self.assertEqual(given["MAX_ORDERS_PER_SECOND"], "1000000")
         self.assertEqual(given["SIGN_UP"], "false")
+
+    def test_gives_the_ledger_a_seed_that_only_its_owner_can_read(self) -> None:
+        root = self.enterContext(tempfile.TemporaryDirectory())
+        mounts = {each["name"]: each["mountPath"] for each in OURS["ledger"]["volumeMounts"]}
+        for path in mounts.values():
+            Path(root + path).mkdir(parents=True, exist_ok=True)
+        Path(root + mounts["secrets"], "custody.seed").touch(0o440)
+        command = [word.replace(" /", f" {root}/") for word in OURS["ledger"]["command"]]
+        self.assertEqual(run(*command, "stat", "--format=%a", f"{root}/data/secrets/custody.seed"), "600\n")
 
     def test_has_a_configuration_that_haproxy_accepts(self) -> None:
         (config,) = (each["data"]["haproxy.cfg"] for each in MANIFESTS if each["kind"] == "ConfigMap")

@@ -3,6 +3,7 @@
 {{- $ := index . 0 -}}
 {{- $name := index . 1 -}}
 {{- $process := get (include "exchange.processes" $ | fromYaml) $name -}}
+{{- $hasSeed := has $name (list "ledger" "vault") -}}
 {{- $full := printf "%s-%s" $.Release.Name $name -}}
 {{ include "exchange.confinedPod" (list $ 10001) }}
 {{ include "exchange.spread" (list $ $name) }}
@@ -20,7 +21,14 @@ affinity:
 containers:
   - name: {{ $name }}
     image: {{ required "image.repository: name the exchange's image" $.Values.image.repository }}:{{ $.Values.image.tag | default $.Chart.AppVersion }}
+    {{- if $hasSeed }}
+    # A seed is refused if its group can read it, which is the only way to read a mounted Secret. It is copied at each
+    # start, because a restarted kubelet gives the group access to the copy too.
+    command: [sh, -c, 'install --mode=600 /mounted-secrets/* /data/secrets && exec "$@"', sh]
+    args: {{ toJson (index . 2) }}
+    {{- else }}
     command: {{ toJson (index . 2) }}
+    {{- end }}
     {{ include "exchange.confinedContainer" $ }}
     resources: {{ toJson $process.resources }}
     envFrom:
@@ -47,7 +55,12 @@ containers:
     {{- end }}
     volumeMounts:
       - {name: data, mountPath: /data}
+      {{- if $hasSeed }}
+      - {name: secrets, mountPath: /mounted-secrets, readOnly: true}
+      - {name: private-secrets, mountPath: /data/secrets}
+      {{- else }}
       - {name: secrets, mountPath: /data/secrets, readOnly: true}
+      {{- end }}
       - {name: shm, mountPath: /dev/shm}
       - {name: tmp, mountPath: /tmp}
       {{- if $process.postgres }}
@@ -58,6 +71,9 @@ volumes:
   - {name: data, emptyDir: {}}
   {{- end }}
   - {name: secrets, secret: {secretName: {{ $full }}, defaultMode: 288}}
+  {{- if $hasSeed }}
+  - {name: private-secrets, emptyDir: {medium: Memory}}
+  {{- end }}
   - {name: shm, emptyDir: {medium: Memory}}
   - {name: tmp, emptyDir: {}}
   {{- if $process.postgres }}
