@@ -104,12 +104,13 @@ class ChartTest(unittest.TestCase):
                 render("--set", value)
 
     def test_uses_settings_and_commands_that_exist(self) -> None:
-        table = re.findall(r"(?m)^\| `(\w+)` \|.*\| ([^|]*) \|$", run("exchange", "config", "--markdown"))
-        commands = {command for _, users in table for command in users.split(", ")}
+        reference = run("exchange", "config", "--markdown")
+        known = set(re.findall(r"(?m)^\| `(\w+)` \|", reference))
+        commands = set(", ".join(re.findall(r"(?m)^Used by: (.*)\.$", reference)).split(", "))
         given: dict[str, str] = {}
         for name, container in OURS.items():
             with self.subTest(name):
-                self.assertLessEqual({each["name"] for each in container["env"]}, {setting for setting, _ in table})
+                self.assertLessEqual({each["name"] for each in container["env"]}, known)
                 program, *arguments = container.get("args", container["command"])
                 self.assertTrue(program == "bash" or (HERE / "../../image/bin" / program).exists())
                 self.assertTrue(program != "start" or arguments[0] in commands)
