@@ -7,9 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
@@ -139,7 +137,7 @@ final class DeliveryClient {
      */
     private static RequestOptions request(final WebhookUrl url, final InetAddress address) {
         return new RequestOptions()
-                .setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(address, url.port())))
+                .setServer(ServerAddresses.literal(address, url.port()))
                 .setHost(url.host())
                 .setPort(url.port())
                 .setSsl(url.isTls())

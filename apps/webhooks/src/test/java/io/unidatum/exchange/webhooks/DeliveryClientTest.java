@@ -166,6 +166,25 @@ class DeliveryClientTest {
     }
 
     @Test
+    void shouldDeliverToAHostWhoseFirstAddressIsIpv6() throws DeliveryException {
+        // The server listens on IPv4 only, so the test does not depend on this machine having IPv6.
+        final int plainPort = vertx.createHttpServer()
+                .requestHandler(request -> {
+                    RECEIVED.add(request.path());
+                    request.response().setStatusCode(204).end();
+                })
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        ctx.allowsLocalhost = true;
+        resolveTo("::1", "127.0.0.1");
+
+        new DeliveryClient(ctx, client::sendForStatus).post("http://localhost:" + plainPort + "/in", Map.of(), "{}");
+
+        assertThat(RECEIVED).containsExactly("/in");
+    }
+
+    @Test
     void shouldSendNothingToACertificateOfAnotherNameOrAuthority() {
         assertThatThrownBy(() -> post("other.example.test")).hasMessageContaining("TLS handshake failed");
         client = open(DeliveryClient.options(ctx));
