@@ -238,6 +238,7 @@ services:
       DECOIN_GATE_SECRET:
       WEBHOOKS_GATEWAY_URL:
       WEBHOOKS_SECRET:
+      BACKUP_POSTGRES:
     volumes:
       - operator-secrets:/secrets/operator
       - gateway-secrets:/secrets/gateway
@@ -551,7 +552,7 @@ services:
       HEALTH_PORT: 9071
       OWN_HOST: ${INNER_NETWORK:-172.30.80}.47
       BACKUP_FOLDER: /backups
-      BACKUP_POSTGRES: ${BACKUP_POSTGRES:-pgbackrest}
+      BACKUP_POSTGRES:
       BACKUP_INTERVAL_S:
       BACKUP_BASE_INTERVAL_S:
       BACKUP_WAL_TIMEOUT_S:

@@ -1,5 +1,5 @@
 # Archives PostgreSQL's WAL with pgBackRest. deploy/exchange adds this file where BACKUP_FOLDER is set, unless
-# BACKUP_POSTGRES names another method.
+# BACKUP_POSTGRES names another method, or is not set in an older deployment that has no backup.key.
 
 services:
   postgres:
@@ -17,6 +17,7 @@ services:
     image: *image
   backups:
     environment:
+      BACKUP_POSTGRES: pgbackrest
       BACKUP_PGBACKREST_FILE: /data/secrets/pgbackrest/repository/pgbackrest.conf
   secrets:
     volumes: ["./deploy/pgbackrest:/pgbackrest:ro"]

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# The steps 'backup' and 'restore' of test-containers, which follow the manual.
+# The steps 'dumps', 'backup' and 'restore' of test-containers, which follow the manual.
 
 # complete_backup FOLDER: names a backup that has both a node's files and a restore point.
 complete_backup() {
@@ -13,6 +13,21 @@ complete_backup() {
 lost_records() {
     manual containers.md compare-with-postgres
     [ $? = 1 ] && cat "$folder/lost"
+}
+
+rename_backup_secret() { compose run --rm --no-deps -T --entrypoint mv secrets "/secrets/backups/$1" "/secrets/backups/$2"; }
+
+# An older deployment has no backup.key, and keeps backups that its own scripts can read.
+step_dumps() {
+    local -x BACKUP_FOLDER=$folder/dumps
+    install --directory --mode=777 "$BACKUP_FOLDER"
+    rename_backup_secret backup.key kept.key
+    check dumps 'backups are still unencrypted' make up
+    check dumps 'Z\.postgres$' eventually ls "$BACKUP_FOLDER"
+    check dumps 'complete and unchanged' compose run --rm -T --volume "$BACKUP_FOLDER:/backups:ro" operator \
+        restore latest --check --backup-folder /backups
+    compose rm --stop --force backups
+    rename_backup_secret kept.key backup.key
 }
 
 step_backup() {

@@ -91,7 +91,9 @@ second_site_operators: "{{ second_site_saved.operators | default([]) }}"
 # Backups. pgBackRest is configured by the first run that reaches all of PostgreSQL's hosts.
 backup_settings: "{{ settings | combine(process_settings.backups | default({})) }}"
 backup_folder: "{{ ['/var/lib/exchange', backup_settings.BACKUP_FOLDER | default('backups') | replace('DATA_DIR/', '')] | path_join }}"
-uses_pgbackrest: "{{ backup_settings.BACKUP_POSTGRES | default('pgbackrest') == 'pgbackrest' }}"
+# An older site has no key, and keeps its dumps until BACKUP_POSTGRES is set. Losing the key must not have that effect.
+encrypts_backups: "{{ (secrets ~ '/backups/backup.key') is file or (secrets ~ '/pgbackrest') is directory }}"
+uses_pgbackrest: "{{ backup_settings.BACKUP_POSTGRES | default('pgbackrest' if encrypts_backups else 'dump') == 'pgbackrest' }}"
 has_pgbackrest: "{{ uses_pgbackrest and (secrets ~ '/pgbackrest') is directory }}"
 archive_settings: "{{ postgres_configuration }}/conf.d/pgbackrest.conf"
 

@@ -23,6 +23,7 @@
   command: "{{ playbook_dir }}/files/make-secrets {{ secrets }} {{ public_name }} {{ nodes | join(' ') }}"
   environment:
     WEBHOOKS_GATEWAY_URL: "{{ 'https://' ~ public_name if webhook_senders else '' }}"
+    BACKUP_POSTGRES: "{{ backup_settings.BACKUP_POSTGRES | default('', true) }}"
     VAULT_HOST: "{{ vault_host }}"
   register: made
   changed_when: made.stdout != ''

@@ -103,7 +103,8 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
         final PgBackRest repository = backup.usesPgBackRest() ? PgBackRest.of(backup, data, key.required(data)) : null;
         final BackupCipher cipher = key.cipher(data);
         if (cipher == null) {
-            LOGGER.warn("BACKUP_KEY_FILE={} does not exist: backups are not encrypted", key.file(data));
+            LOGGER.warn("BACKUP_KEY_FILE={} does not exist: backups are not encrypted; see "
+ + "'exchange manual backup#upgrading'", key.file(data));
         }
         final String aeronDirectory = network.aeronDirectory(
                 data, once ? "backups-" + ProcessHandle.current().pid() : "backups");

@@ -57,10 +57,11 @@ final class DeploymentSecrets {
             new Password("DECOIN_GATE_SECRET", "decoin-gate.secret", List.of("gate", "ledger")),
             new Password("API_MASTER_SECRET", "api-master.secret", List.of("gateway", "operator")));
 
-    /** These are generated but not required, because backups are optional. */
-    private static final List<Password> BACKUPS = List.of(
-            new Password("", "backup.password", List.of("backups")),
-            new Password("", "backup.key", List.of("backups")));
+    /** This is generated but not required, because backups are optional. */
+    private static final Password BACKUP_PASSWORD = new Password("", "backup.password", List.of("backups"));
+
+    /** Its presence encrypts backups, which an existing deployment's restore scripts could then no longer read. */
+    private static final Password BACKUP_KEY = new Password("", "backup.key", List.of("backups"));
 
     /** This secret is generated only if webhooks are configured, because its presence enables them in the gateway. */
     private static final Password WEBHOOKS =
@@ -115,11 +116,21 @@ final class DeploymentSecrets {
         final List<String> made = new ArrayList<>();
         // Create the seed first, because existing keys are taken as proof that a seed existed.
         makeSeed(made);
+        // This precedes the keys, so that an interrupted first run is not mistaken for an older deployment.
+        if (!isMade() || asksForPgBackRest()) {
+            inheritBackupKey(made);
+            makePassword(BACKUP_KEY, made);
+        }
         expectedKeys().forEach(key -> makeKey(key, made));
         passwords().forEach(password -> makePassword(password, made));
-        inheritBackupKey(made);
-        BACKUPS.forEach(password -> makePassword(password, made));
+        makePassword(BACKUP_PASSWORD, made);
         return made;
+    }
+
+    private boolean asksForPgBackRest() {
+        return source.find("BACKUP_POSTGRES")
+                .filter(List.of("pgbackrest", "external")::contains)
+                .isPresent();
     }
 
     /**

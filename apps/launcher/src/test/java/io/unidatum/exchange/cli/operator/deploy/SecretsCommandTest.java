@@ -55,14 +55,26 @@ class SecretsCommandTest {
     }
 
     @Test
-    void shouldLetAnOlderDeploymentsOfflinePasswordOpenItsNewBackups() throws IOException {
+    void shouldNotEncryptAnOlderDeploymentsBackupsUnasked() throws IOException {
+        secrets(Map.of()).make();
+        Files.delete(folder.resolve("backups/backup.key"));
+
+        assertThat(secrets(Map.of()).make()).isEmpty();
+        assertThat(secrets(Map.of("BACKUP_POSTGRES", "")).make()).isEmpty();
+        assertThat(secrets(Map.of("BACKUP_POSTGRES", "dump")).make()).isEmpty();
+        assertThat(secrets(Map.of()).problems()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pgbackrest", "external"})
+    void shouldLetAnOlderDeploymentsOfflinePasswordOpenItsNewBackups(final String method) throws IOException {
         final Path key = folder.resolve("backups/backup.key");
         final Path password = folder.resolve("backups/backup.password");
         secrets(Map.of()).make();
         final String offline = Files.readString(password);
         Files.delete(key);
 
-        assertThat(secrets(Map.of()).make()).containsExactly("backup.key");
+        assertThat(secrets(Map.of("BACKUP_POSTGRES", method)).make()).containsExactly("backup.key");
         assertThat(key).hasContent(offline);
 
         Files.delete(password);
