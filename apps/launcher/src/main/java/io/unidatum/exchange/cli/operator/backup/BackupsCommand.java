@@ -121,7 +121,7 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
         final RepositoryExpiry expiry =
                 repository == null || repository.isExternal() ? null : new RepositoryExpiry(repository);
         final BackupRound.Parts parts = new BackupRound.Parts(
-                database, nodes::take, made -> copyOffSite(made, repository), new Pruning(folder, backup, expiry));
+                database, nodes::take, made -> copyOffSite(made, repository), new Pruning(folder, backup, expiry, folder::freeBytes));
         return new BackupRound(folder, parts, backup.interval(), Clock.systemUTC());
     }
 

@@ -4,6 +4,8 @@ import io.unidatum.exchange.cli.settings.BackupSettings;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,16 +13,19 @@ import org.slf4j.LoggerFactory;
 final class Pruning {
     private static final Logger LOGGER = LoggerFactory.getLogger(Pruning.class);
     private static final int PERCENT = 100;
+    private static final long DEFAULT_FREE_PERCENT = 10;
 
     private final BackupFolder folder;
     private final BackupSettings settings;
     private final RepositoryExpiry expiry;
+    private final LongSupplier freeBytes;
 
     /** Creates an instance. {@code expiry} is null unless pgBackRest's repository is in the folder. */
-    Pruning(final BackupFolder folder, final BackupSettings settings, final RepositoryExpiry expiry) {
+    Pruning(final BackupFolder folder, final BackupSettings settings, final RepositoryExpiry expiry, final LongSupplier freeBytes) {
         this.folder = folder;
         this.settings = settings;
         this.expiry = expiry;
+        this.freeBytes = freeBytes;
     }
 
     void run(final Instant now) throws IOException, InterruptedException {
@@ -41,14 +46,27 @@ final class Pruning {
             if (!isShortOfSpace()) {
                 return;
             }
+            if (isKeptByCount(backup)) {
+                LOGGER.warn("space is short: set BACKUP_MIN_FREE_PERCENT to allow deleting {}", backup.nodes());
+                // Deleting newer backups instead would keep this one from ever ageing out.
+                break;
+            }
             LOGGER.warn("event=backup_deleted reason=space folder={}", backup.nodes());
             backup.delete();
             expire(recentSince);
         }
         if (isShortOfSpace()) {
-            LOGGER.warn("event=backup_space_short folder={} freeBytes={}", folder.path(), folder.freeBytes());
+            LOGGER.warn("event=backup_space_short folder={} freeBytes={}", folder.path(), freeBytes.getAsLong());
             expire(Instant.MAX);
         }
+    }
+
+    /** Earlier releases kept BACKUP_KEEP backups on any disk, so only an explicit limit may delete those sooner. */
+    private boolean isKeptByCount(final StoredBackup backup) throws IOException, InterruptedException {
+        return settings.minFreePercent == null
+                && backup.isUnencrypted()
+                && !new Generations(settings.kept, 0, 0).expired(folder.backups()).contains(backup)
+                && !isTooLarge();
     }
 
     private void expire(final Instant recentSince) throws IOException, InterruptedException {
@@ -61,7 +79,11 @@ final class Pruning {
         // A copy that does not fit is deleted, so the free share alone could look sufficient forever.
         final long next = BackupFolder.usedBytes(
                 folder.newest(StoredBackup::isPair).map(StoredBackup::files).orElse(List.of()));
-        final long reserve = folder.totalBytes() / PERCENT * settings.minFreePercent;
-        return folder.freeBytes() < reserve + next || settings.maxBytes > 0 && folder.usedBytes() > settings.maxBytes;
+        final long percent = Objects.requireNonNullElse(settings.minFreePercent, DEFAULT_FREE_PERCENT);
+        return freeBytes.getAsLong() < folder.totalBytes() / PERCENT * percent + next || isTooLarge();
+    }
+
+    private boolean isTooLarge() throws IOException, InterruptedException {
+        return settings.maxBytes > 0 && folder.usedBytes() > settings.maxBytes;
     }
 }

@@ -56,6 +56,11 @@ record StoredBackup(Path nodes) implements Generations.Member {
         return isPair() && Files.exists(rehearsalFile());
     }
 
+    /** Whether it has the unencrypted layout of earlier releases. */
+    boolean isUnencrypted() {
+        return Files.exists(dumpFile()) || Files.exists(nodes.resolve("cluster/recording.log"));
+    }
+
     Optional<RestorePoint> point() throws IOException {
         return Files.exists(pointFile()) ? Optional.of(RestorePoint.read(pointFile())) : Optional.empty();
     }

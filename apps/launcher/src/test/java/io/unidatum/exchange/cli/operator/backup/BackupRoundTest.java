@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,15 +30,11 @@ class BackupRoundTest {
     private final BackupSettings settings = new BackupSettings();
     private CountDownLatch baseEnd = new CountDownLatch(0);
     private Set<String> failing = Set.of();
+    private long freeBytes = Long.MAX_VALUE;
     private int count;
 
     @TempDir
     private Path path;
-
-    @BeforeEach
-    void ignoreThisDisksFreeSpace() {
-        settings.minFreePercent = 0;
-    }
 
     @Test
     void shouldBackUpPostgresBeforeTheNodes() throws Exception {
@@ -95,12 +90,40 @@ class BackupRoundTest {
         take();
         take();
         final StoredBackup newest = backups().get(2);
-        settings.minFreePercent = 100;
+        settings.minFreePercent = 10L;
+        freeBytes = 0;
         failing = Set.of("base", "point", "nodes");
 
         assertThatThrownBy(this::take).isInstanceOf(IOException.class);
 
         assertThat(backups()).containsExactly(newest);
+    }
+
+    @Test
+    void shouldKeepAsManyUnencryptedBackupsAsEarlierReleasesOnAFullDisk() throws Exception {
+        settings.kept = 3;
+        for (int i = 0; i < 4; i++) {
+            take();
+        }
+        final List<StoredBackup> before = backups();
+        assertThat(before).as("with the first of the day").hasSize(4);
+        freeBytes = 0;
+
+        take();
+
+        assertThat(backups()).hasSize(3).startsWith(before.get(2), before.get(3));
+    }
+
+    @Test
+    void shouldDeleteEncryptedBackupsOnAFullDiskByDefault() throws Exception {
+        take();
+        final StoredBackup encrypted = backups().get(0);
+        DurableFiles.move(encrypted.dumpFile(), encrypted.encryptedDumpFile());
+        freeBytes = 0;
+
+        take();
+
+        assertThat(backups()).hasSize(1).doesNotContain(encrypted);
     }
 
     @Test
@@ -148,7 +171,7 @@ class BackupRoundTest {
     private void take(final Duration interval) throws IOException, InterruptedException {
         final BackupFolder folder = new BackupFolder(path);
         final BackupRound.Parts parts = new BackupRound.Parts(
-                new Database(), this::nodes, backup -> step("copy"), new Pruning(folder, settings, null));
+                new Database(), this::nodes, backup -> step("copy"), new Pruning(folder, settings, null, () -> freeBytes));
         new BackupRound(folder, parts, interval, Clock.systemUTC()).take(completed::add);
     }
 
