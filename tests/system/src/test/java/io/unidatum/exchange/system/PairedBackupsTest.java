@@ -88,6 +88,20 @@ class PairedBackupsTest {
     }
 
     @Test
+    void shouldRemoveTheEarlierMarkOfABackupThatNoLongerRestores() throws Exception {
+        final Path backup = Files.createDirectory(folder.resolve("backup-20260101-000000-000Z"));
+        Files.writeString(backup.resolve("manifest.json"), "damaged");
+        final Path mark = Files.writeString(Path.of(backup + ".rehearsed"), "CLEAN");
+
+        assertThat(exchange.run(2, "restore", backup, "--rehearse", folder)).contains("is not empty");
+        assertThat(mark).exists();
+
+        assertThat(exchange.run(2, "restore", backup, "--rehearse", folder.resolve("scratch")))
+                .contains("not a complete backup");
+        assertThat(mark).doesNotExist();
+    }
+
+    @Test
     void shouldRefuseAWrongOrMissingKey() throws Exception {
         final String wrong = "--backup-key-file=" + Files.writeString(folder.resolve("key"), "another key");
 
@@ -107,6 +121,7 @@ class PairedBackupsTest {
                         + " FROM balances b WHERE account_id = 1001");
         final Path backup = exchange.backUp("--backup-postgres=dump");
         exchange.postgres.execute("exchange", "DELETE FROM balances WHERE account_id = 77");
+        Files.writeString(Path.of(backup + ".rehearsed"), "CLEAN");
 
         assertThat(rehearse(1)).contains("dump of", "account 77");
 

@@ -93,7 +93,7 @@ public final class ArchivingPostgres implements AutoCloseable {
                 HOST,
                 HOST);
         runServerProgram(
-                "initdb", "--no-sync", "--no-locale", "--encoding=UTF8", "--auth=trust", "--username=" + SUPERUSER);
+                "initdb", "--no-sync", "--no-locale", "--data-checksums", "--encoding=UTF8", "--auth=trust", "--username=" + SUPERUSER);
         Files.write(
                 dataFolder().resolve("postgresql.conf"),
                 List.of(

@@ -134,6 +134,8 @@ final class BackupRound implements Backups.BackupTask {
         if (database != null) {
             run(POSTGRES, () -> database.storeIn(backup));
         }
+        // A pair from an earlier base backup is usable, but must not hide the damage.
+        run(POSTGRES, parts.database()::requireIntact);
         if (!backup.files().isEmpty()) {
             run("off-site copy", () -> parts.offSite().copy(backup));
         }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A backup in pgBackRest's repository.
@@ -13,12 +14,14 @@ import java.util.Map;
  * @param prior the label of the backup that this one is an increment of; null for a full one.
  * @param archiveId the folder of its WAL, which changes with PostgreSQL's major version.
  * @param systemId the identifier of the database cluster.
- * @param hasPageErrors whether pgBackRest found pages with wrong checksums.
+ * @param hasPageErrors whether pgBackRest found pages with wrong checksums, also in files of earlier backups
+ *     that this one still uses.
  */
 record BaseBackup(
         String label,
         String prior,
         Instant started,
+        Instant stopped,
         String firstWal,
         String lastWal,
         String archiveId,
@@ -35,6 +38,7 @@ record BaseBackup(
                     backup.path("label").asText(),
                     backup.path("prior").textValue(),
                     Instant.ofEpochSecond(backup.at("/timestamp/start").asLong()),
+                    Instant.ofEpochSecond(backup.at("/timestamp/stop").asLong()),
                     backup.at("/archive/start").asText(),
                     backup.at("/archive/stop").asText(),
                     databases.get(id).path("version").asText() + "-" + id,
@@ -55,6 +59,11 @@ record BaseBackup(
             }
         }
         return chain;
+    }
+
+    /** Returns the last of the backups, given oldest first, that has no damaged pages. */
+    static Optional<BaseBackup> newestIntact(final List<BaseBackup> backups) {
+        return backups.stream().filter(backup -> !backup.hasPageErrors()).reduce((older, newer) -> newer);
     }
 
     boolean isFull() {

@@ -21,6 +21,9 @@ interface DatabaseBackups {
     /** Copies the database, which may take hours. */
     Result takeBase(Instant now) throws IOException, InterruptedException;
 
+    /** Fails if the newest base backup found damage in the database. */
+    default void requireIntact() throws IOException, InterruptedException {}
+
     /** Makes the present state recoverable without a copy. Returns null if no existing base backup leads to it. */
     Result markRestorePoint() throws IOException, InterruptedException;
 }

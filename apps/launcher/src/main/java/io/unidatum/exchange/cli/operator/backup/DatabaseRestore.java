@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -161,18 +162,30 @@ final class DatabaseRestore {
         return options;
     }
 
-    private static List<String> untilOptions(final String until) {
+    private List<String> untilOptions(final String until) throws IOException, InterruptedException {
         if (END.equals(until)) {
-            return List.of();
+            return List.of(baseOption(Instant.MAX));
         }
         try {
+            final Instant time = OffsetDateTime.parse(until).toInstant();
             return List.of(
+                    baseOption(time),
                     "--type=time",
-                    "--target=" + TARGET_TIME.format(OffsetDateTime.parse(until)),
+                    "--target=" + TARGET_TIME.format(time),
                     "--target-action=promote");
         } catch (final DateTimeParseException ex) {
             throw new UserError("--until " + until + ": must be 'end' or a time such as 2026-11-23T14:05:00Z");
         }
+    }
+
+    /** Chooses the base backup for a time, because pgBackRest itself would also take one with damaged pages. */
+    private String baseOption(final Instant time) throws IOException, InterruptedException {
+        final List<BaseBackup> earlier = repository.backups().stream()
+                .filter(base -> base.stopped().getEpochSecond() < time.getEpochSecond())
+                .toList();
+        return BaseBackup.newestIntact(earlier)
+                .map(base -> "--set=" + base.label())
+                .orElseThrow(() -> new UserError("--until: there is no intact base backup before that time"));
     }
 
     private void writeDump(final Path target) throws IOException {

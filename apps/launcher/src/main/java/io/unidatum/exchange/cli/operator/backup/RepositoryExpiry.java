@@ -42,6 +42,7 @@ record RepositoryExpiry(PgBackRest repository) {
             return;
         }
         final List<Range> ranges = new ArrayList<>(List.of(new Range(bases.get(bases.size() - 1), NO_END)));
+        BaseBackup.newestIntact(bases).ifPresent(base -> ranges.add(new Range(base, NO_END)));
         for (final StoredBackup backup : backups) {
             final Optional<RestorePoint> point = backup.point();
             for (final BaseBackup base : bases) {

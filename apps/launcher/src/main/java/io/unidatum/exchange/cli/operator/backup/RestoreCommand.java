@@ -11,6 +11,7 @@ import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.node.NodeStartException;
+import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.BackupException;
 import io.unidatum.exchange.node.backup.BackupManifest;
 import io.unidatum.exchange.node.backup.BackupRestore;
@@ -166,13 +167,13 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
             out().println((database.isDump() ? "pg_restore can read " : "PostgreSQL can start on ") + postgresTarget);
             return 0;
         }
+        if (scratch != null) {
+            return rehearse(stored);
+        }
         final BackupRestore restore = new BackupRestore(backup, key.cipher(data));
         BackupCommand.print(out(), backup, restore.manifest());
         if (compare) {
             return compare(afterSequence == null ? restore.manifest().sequence() : afterSequence);
-        }
-        if (scratch != null) {
-            return rehearse(stored, restore);
         }
         restore.verify();
         if (checkOnly && stored.hasDatabase()) {
@@ -228,17 +229,37 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
         return database;
     }
 
-    private int rehearse(final StoredBackup stored, final BackupRestore nodes)
-            throws IOException, InterruptedException, SQLException {
-        final Report report = new Rehearsal(scratch.toAbsolutePath().normalize(), postgres.server, out())
-                .run(nodes, database(stored));
-        out().print(report.text());
+    private int rehearse(final StoredBackup stored) throws IOException, InterruptedException, SQLException {
+        // A mistake in these two says nothing about the backup, so it leaves an earlier mark alone.
+        final BackupCipher cipher = key.cipher(data);
+        PrivateFolder.create(scratch);
+        Report report = null;
+        try {
+            final BackupRestore nodes = new BackupRestore(backup, cipher);
+            BackupCommand.print(out(), backup, nodes.manifest());
+            report = new Rehearsal(scratch.toAbsolutePath().normalize(), postgres.server, out())
+                    .run(nodes, database(stored));
+            out().print(report.text());
+        } finally {
+            // An earlier mark stays until now, because it protects the backup from pruning.
+            updateMark(stored, report);
+        }
         if (report.exitCode() != 0) {
             out().println("The restored data is in " + scratch + ", unencrypted: delete it when you are done.");
-        } else if (Files.isWritable(stored.nodes().getParent())) {
-            DurableFiles.replace(stored.rehearsalFile(), report.text().getBytes(StandardCharsets.UTF_8));
         }
         return report.exitCode();
+    }
+
+    /** Records whether the backup's last rehearsal was clean. {@code report} is null if it did not finish. */
+    private static void updateMark(final StoredBackup stored, final Report report) throws IOException {
+        if (!Files.isWritable(stored.nodes().getParent())) {
+            return;
+        }
+        if (report != null && report.exitCode() == 0) {
+            DurableFiles.replace(stored.rehearsalFile(), report.text().getBytes(StandardCharsets.UTF_8));
+        } else {
+            Files.deleteIfExists(stored.rehearsalFile());
+        }
     }
 
     private void restore(final BackupRestore restore) {

@@ -20,10 +20,12 @@ final class WalBackups implements DatabaseBackups {
     private static final int SQL_TIMEOUT_MS = 60_000;
     private static final long FIRST_POLL_MS = 100;
     private static final long MAX_POLL_MS = 5_000;
+    private static final int MAX_MARKS = 3;
 
     /** Unlike pg_create_restore_point, this needs no privilege, and its commit waits for synchronous standbys. */
     private static final String MARK = "SELECT pg_logical_emit_message(true, 'exchange-backup', ''::text)";
 
+    private static final String CURRENT_SEGMENT = "SELECT pg_walfile_name(pg_current_wal_flush_lsn())";
     private static final String SEGMENT_BYTES =
             "SELECT setting::bigint FROM pg_settings WHERE name = 'wal_segment_size'";
 
@@ -51,7 +53,8 @@ final class WalBackups implements DatabaseBackups {
         // Intervals count from the epoch, so a daily generation begins with a base backup and needs little WAL.
         final long seconds = baseInterval.toSeconds();
         final BaseBackup base = newestBase();
-        return base == null || base.started().getEpochSecond() / seconds < now.getEpochSecond() / seconds;
+        // After damage, only another base backup can show that the database has been repaired.
+        return base == null || base.hasPageErrors() || base.started().getEpochSecond() / seconds < now.getEpochSecond() / seconds;
     }
 
     @Override
@@ -71,27 +74,46 @@ final class WalBackups implements DatabaseBackups {
                         base.isFull() && Generations.month(base.started()).equals(Generations.month(now)));
         repository.backUp(!hasFull, archiveTimeout);
         final BaseBackup base = newestBase();
-        if (base.hasPageErrors()) {
-            throw new IOException("the database has damaged pages: see 'pgbackrest info --set=" + base.label() + "'");
-        }
+        requireIntact(base);
         LOGGER.info("event=base_backup_made label={}", base.label());
         return new RestorePoint(base.label(), null, base.lastWal(), segmentBytes, false);
     }
 
     @Override
+    public void requireIntact() throws IOException, InterruptedException {
+        requireIntact(newestBase());
+    }
+
+    private static void requireIntact(final BaseBackup base) throws IOException {
+        if (base != null && base.hasPageErrors()) {
+            throw new IOException("the database has damaged pages: see 'pgbackrest info --set=" + base.label() + "'");
+        }
+    }
+
+    @Override
     public Result markRestorePoint() throws IOException, InterruptedException {
-        final BaseBackup base = newestBase();
-        final RestorePoint point = base == null ? null : mark(base);
-        if (point == null) {
+        final BaseBackup base = BaseBackup.newestIntact(repository.backups()).orElse(null);
+        if (base == null) {
             return null;
         }
         final WalArchive archive = new WalArchive(repository, base);
-        await(archive, point.lastWal());
-        if (!archive.reaches(point)) {
+        final RestorePoint point = markAndArchive(archive);
+        if (point != null && !archive.reaches(point)) {
             LOGGER.warn("event=wal_gap base={} before={}", base.label(), point.lastWal());
             return null;
         }
         return point;
+    }
+
+    private RestorePoint markAndArchive(final WalArchive archive) throws IOException, InterruptedException {
+        for (int attempt = 0; attempt < MAX_MARKS; attempt++) {
+            final RestorePoint point = mark(archive.base());
+            if (point == null || await(archive, point.lastWal())) {
+                return point;
+            }
+            LOGGER.info("event=restore_point_abandoned reason=failover segment={}", point.lastWal());
+        }
+        throw new IOException("the database failed over " + MAX_MARKS + " times during one backup");
     }
 
     private RestorePoint mark(final BaseBackup base) throws IOException {
@@ -101,7 +123,7 @@ final class WalBackups implements DatabaseBackups {
             }
             Sql.execute(connection, "SET synchronous_commit = on");
             final String lsn = text(connection, MARK);
-            final String segment = text(connection, "SELECT pg_walfile_name(pg_current_wal_flush_lsn())");
+            final String segment = text(connection, CURRENT_SEGMENT);
             // A failover can lose unarchived WAL, and a restore can leave the base backup on an abandoned timeline.
             if (!repository.isExternal() && WalArchive.timeline(segment) != WalArchive.timeline(base.lastWal())) {
                 return null;
@@ -116,14 +138,29 @@ final class WalBackups implements DatabaseBackups {
         }
     }
 
-    private void await(final WalArchive archive, final String segment) throws IOException, InterruptedException {
+    /** Waits for a segment. Returns false after a failover, because the new primary may never archive it. */
+    private boolean await(final WalArchive archive, final String segment) throws IOException, InterruptedException {
         final long deadlineNs = System.nanoTime() + archiveTimeout.toNanos();
         for (long pauseMs = FIRST_POLL_MS; !archive.contains(segment); pauseMs = Math.min(2 * pauseMs, MAX_POLL_MS)) {
+            if (hasLeftTimelineOf(segment)) {
+                return false;
+            }
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new IOException("WAL segment " + segment + " was not archived within "
                         + archiveTimeout.toSeconds() + " s: look for archive_command in the primary's log");
             }
             Thread.sleep(pauseMs);
+        }
+        return true;
+    }
+
+    private boolean hasLeftTimelineOf(final String segment) {
+        try (Connection connection = connect()) {
+            return WalArchive.timeline(text(connection, CURRENT_SEGMENT)) != WalArchive.timeline(segment);
+        } catch (final SQLException ex) {
+            // There is no primary during a failover. The caller asks again until its deadline.
+            LOGGER.debug("event=timeline_unknown reason={}", ex.getMessage());
+            return false;
         }
     }
 

@@ -1,0 +1,98 @@
+package io.unidatum.exchange.system;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
+import io.unidatum.exchange.testing.Tool;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests backups with real pgBackRest while PostgreSQL is damaged or fails over. */
+@Slow
+@Needs({Tool.PGBACKREST, Tool.POSTGRESQL})
+@Timeout(300)
+class BackupFaultsTest {
+    private static final String WAITING_WAL = "SELECT name FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'";
+    private static final String SESSIONS = "SELECT pid FROM pg_stat_activity WHERE usename = 'exchange'";
+
+    @TempDir
+    private static Path folder;
+
+    private static BackedUpExchange exchange;
+
+    @BeforeAll
+    static void launch() throws Exception {
+        exchange = new BackedUpExchange(folder);
+        exchange.backUp();
+    }
+
+    @AfterAll
+    static void close() {
+        exchange.close();
+    }
+
+    @Test
+    void shouldFailAndUseTheLastIntactBaseUntilDamagedPagesAreGone() throws Exception {
+        final JsonNode intact = newestPoint().get("base");
+        exchange.postgres.execute("exchange", "CREATE TABLE decaying AS SELECT 'intact'::text AS word");
+        exchange.postgres.execute("exchange", "CHECKPOINT");
+        final String table = exchange.query("SELECT pg_relation_filepath('decaying')").get(0);
+        final Path file = exchange.postgres.dataFolder().resolve(table);
+        Files.writeString(file, Files.readString(file, ISO_8859_1).replace("intact", "broken"), ISO_8859_1);
+
+        for (final String option : List.of("--backup-base-interval-s=1", "--backup-keep=1", "--backup-postgres=external")) {
+            assertThat(exchange.run(1, "backups", "--once", option)).contains("damaged pages");
+            assertThat(newestPoint().get("base")).as(option).isEqualTo(intact);
+        }
+        final Path restored = folder.resolve("restored");
+        exchange.run(0, "restore", exchange.backups().get(0), "--postgres-to", restored, "--until=end");
+        assertThat(restored.resolve(table)).content(ISO_8859_1).contains("intact");
+
+        exchange.postgres.execute("exchange", "DROP TABLE decaying");
+        exchange.backUp();
+        assertThat(newestPoint().get("base")).isNotEqualTo(intact);
+    }
+
+    @Test
+    void shouldFinishOnTheNewTimelineIfAFailoverLosesTheAwaitedSegment() throws Exception {
+        await().until(() -> exchange.query(WAITING_WAL).isEmpty());
+        exchange.postgres.stopRepository();
+        final FutureTask<Path> backup = new FutureTask<>(exchange::backUp);
+        Daemons.start("backup", backup);
+        final List<String> waiting = await().until(() -> exchange.query(WAITING_WAL), names -> !names.isEmpty());
+        await().until(() -> exchange.query(SESSIONS).isEmpty());
+
+        // A standby treats the segments that it has received as archived by its primary.
+        exchange.postgres.stop();
+        final Path status = exchange.postgres.dataFolder().resolve("pg_wal/archive_status");
+        for (final String name : waiting) {
+            Files.move(status.resolve(name), status.resolve(name.replace(".ready", ".done")));
+        }
+        Files.createFile(exchange.postgres.dataFolder().resolve("standby.signal"));
+        exchange.postgres.startRepository();
+        exchange.postgres.start();
+        assertThat(exchange.query("SELECT pg_promote()")).containsExactly("t");
+
+        assertThat(exchange.run(0, "restore", backup.get(), "--check")).contains("timeline 2");
+    }
+
+    private static JsonNode newestPoint() throws IOException {
+        final List<Path> backups = exchange.backups();
+        return new ObjectMapper().readTree(new File(backups.get(backups.size() - 1) + ".restore-point"));
+    }
+}
