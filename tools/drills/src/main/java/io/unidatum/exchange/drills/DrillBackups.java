@@ -18,13 +18,20 @@ import java.util.stream.Stream;
 final class DrillBackups implements AutoCloseable {
     private static final String MADE = "Backup ";
 
+    private final OlderBackups older;
     private RunningExchange exchange;
     private ArchivingPostgres postgres;
     private DatabaseBackup embedded;
 
+    /** Creates an instance. {@code older} is null unless another build takes the backup. */
+    DrillBackups(final OlderBackups older) {
+        this.older = older;
+    }
+
     /** Starts PostgreSQL and pgBackRest, if they are installed, for an exchange that is about to start. */
     void prepare(final RunningExchange target) {
         exchange = target;
+        exchange.operateBy(DrillSettings.launcher());
         final Optional<Path> programs = ArchivingPostgres.installedPrograms();
         final Optional<Path> configure = Stream.iterate(
                         DrillSettings.launcher().toAbsolutePath(), Objects::nonNull, Path::getParent)
@@ -32,6 +39,9 @@ final class DrillBackups implements AutoCloseable {
                 .filter(Files::exists)
                 .findFirst();
         if (programs.isEmpty() || configure.isEmpty()) {
+            if (older != null) {
+                throw new IllegalStateException("FROM needs the repository, and Debian's postgresql and pgbackrest");
+            }
             return;
         }
         try {
@@ -46,6 +56,9 @@ final class DrillBackups implements AutoCloseable {
 
     /** Takes PostgreSQL's base backup, and says how. */
     String takeBase() throws IOException, SQLException {
+        if (older != null) {
+            return "the older build dumps PostgreSQL, and needs no base backup";
+        }
         if (postgres == null) {
             embedded = DatabaseBackup.take(exchange, beside("postgres-backup"));
             return "PostgreSQL's files are copied, since it and pgBackRest are not both installed";
@@ -56,6 +69,11 @@ final class DrillBackups implements AutoCloseable {
 
     /** Takes the backup that will be restored, and returns its folder. */
     Path takeLast() {
+        if (older != null) {
+            final Path backup = older.take(exchange, postgres.backupFolder());
+            older.upgrade(exchange);
+            return backup;
+        }
         final String output = postgres == null
                 ? exchange.run(0, "backup", "--to", beside("backups").toString())
                 : exchange.run(0, "backups", "--once");
@@ -79,7 +97,11 @@ final class DrillBackups implements AutoCloseable {
     }
 
     /** Replaces PostgreSQL's data. The exchange must be stopped. */
-    void restorePostgres(final Path backup) throws IOException {
+    void restorePostgres(final Path backup) throws IOException, SQLException {
+        if (older != null) {
+            postgres.restoreDump(Path.of(backup + OlderBackups.DUMP));
+            return;
+        }
         if (postgres == null) {
             embedded.restore(exchange);
             return;

@@ -15,8 +15,17 @@ final class RestoreDrill {
     private RestoreDrill() {}
 
     static int run(final String name) throws Exception {
-        final DrillBackups backups = new DrillBackups();
-        return new DrillRun(name, Map.of()).prepare(backups::prepare).play((targets, folder, console) -> {
+        final String from = System.getenv().getOrDefault("FROM", "").strip();
+        if (from.isEmpty()) {
+            return run(name, DrillSettings.launcher(), new DrillBackups(null));
+        }
+        try (OlderBuild old = OlderBuild.of(from)) {
+            return run(name, old.launcher(), new DrillBackups(new OlderBackups(old.launcher())));
+        }
+    }
+
+    private static int run(final String name, final Path launcher, final DrillBackups backups) throws Exception {
+        return new DrillRun(name, Map.of()).startBy(launcher).prepare(backups::prepare).play((targets, folder, console) -> {
             try (backups) {
                 return play(name, targets, backups, folder, console);
             }

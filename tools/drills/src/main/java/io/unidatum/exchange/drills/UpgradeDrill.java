@@ -45,7 +45,7 @@ final class UpgradeDrill {
     }
 
     /** Returns a command prefix that replaces {@code bin/exchange} in a command with the given launcher. */
-    private static String swapTo(final Path launcher) {
+    static String swapTo(final Path launcher) {
         // Check every argument, because some commands start with nice.
         return "sh -c 'for word; do shift; case $word in */bin/exchange) word=\"" + launcher
                 + "\";; esac; set -- \"$@\" \"$word\"; done; exec \"$@\"' sh";

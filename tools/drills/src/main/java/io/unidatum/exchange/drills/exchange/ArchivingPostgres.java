@@ -150,6 +150,13 @@ public final class ArchivingPostgres implements AutoCloseable {
         }
     }
 
+    /** Replaces the exchange's database with a dump. */
+    public void restoreDump(final Path dump) throws SQLException {
+        execute(SUPERUSER, "DROP DATABASE exchange WITH (FORCE)");
+        execute(SUPERUSER, "CREATE DATABASE exchange OWNER exchange");
+        run(programs.resolve("pg_restore"), "--host=" + HOST, "--port=" + port, "--username=" + SUPERUSER, "--dbname=exchange", dump);
+    }
+
     public void startRepository() throws IOException {
         repositoryServer = startPgBackRest("repository");
     }

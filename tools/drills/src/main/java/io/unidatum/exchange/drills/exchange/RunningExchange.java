@@ -38,7 +38,7 @@ public final class RunningExchange implements AutoCloseable {
 
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
-    private final Path launcherFile;
+    private Path launcherFile;
     private Path operatorsFile;
     private final Path dataFolder;
     private final Ports ports;
@@ -86,6 +86,11 @@ public final class RunningExchange implements AutoCloseable {
      */
     public void operateBy(final Path other) {
         operatorsFile = other;
+    }
+
+    /** Uses another build's {@code bin/exchange} from the next {@link #start} on. */
+    public void startBy(final Path other) {
+        launcherFile = other;
     }
 
     /** Sets how long an operator's command may take. */
