@@ -51,11 +51,13 @@ class BackupFaultsTest {
         final JsonNode intact = newestPoint().get("base");
         exchange.postgres.execute("exchange", "CREATE TABLE decaying AS SELECT 'intact'::text AS word");
         exchange.postgres.execute("exchange", "CHECKPOINT");
-        final String table = exchange.query("SELECT pg_relation_filepath('decaying')").get(0);
+        final String table =
+                exchange.query("SELECT pg_relation_filepath('decaying')").get(0);
         final Path file = exchange.postgres.dataFolder().resolve(table);
         Files.writeString(file, Files.readString(file, ISO_8859_1).replace("intact", "broken"), ISO_8859_1);
 
-        for (final String option : List.of("--backup-base-interval-s=1", "--backup-keep=1", "--backup-postgres=external")) {
+        for (final String option :
+                List.of("--backup-base-interval-s=1", "--backup-keep=1", "--backup-postgres=external")) {
             assertThat(exchange.run(1, "backups", "--once", option)).contains("damaged pages");
             assertThat(newestPoint().get("base")).as(option).isEqualTo(intact);
         }

@@ -77,7 +77,8 @@ public final class FaultDrills implements TaskCatalogue {
                 "restore",
                 "all nodes and their data are lost, and restored from a backup",
                 RestoreDrill::run,
-                DrillSettings.lines("FROM        an older build that makes the backup: a commit, or a distribution's folder")));
+                DrillSettings.lines(
+                        "FROM        an older build that makes the backup: a commit, or a distribution's folder")));
         drills.add(drill(
                 "site-loss",
                 "the whole first site is killed, and a second one takes over",

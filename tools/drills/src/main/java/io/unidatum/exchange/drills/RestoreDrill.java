@@ -25,11 +25,14 @@ final class RestoreDrill {
     }
 
     private static int run(final String name, final Path launcher, final DrillBackups backups) throws Exception {
-        return new DrillRun(name, Map.of()).startBy(launcher).prepare(backups::prepare).play((targets, folder, console) -> {
-            try (backups) {
-                return play(name, targets, backups, folder, console);
-            }
-        });
+        return new DrillRun(name, Map.of())
+                .startBy(launcher)
+                .prepare(backups::prepare)
+                .play((targets, folder, console) -> {
+                    try (backups) {
+                        return play(name, targets, backups, folder, console);
+                    }
+                });
     }
 
     private static boolean play(

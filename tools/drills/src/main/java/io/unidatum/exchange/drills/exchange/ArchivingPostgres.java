@@ -93,7 +93,13 @@ public final class ArchivingPostgres implements AutoCloseable {
                 HOST,
                 HOST);
         runServerProgram(
-                "initdb", "--no-sync", "--no-locale", "--data-checksums", "--encoding=UTF8", "--auth=trust", "--username=" + SUPERUSER);
+                "initdb",
+                "--no-sync",
+                "--no-locale",
+                "--data-checksums",
+                "--encoding=UTF8",
+                "--auth=trust",
+                "--username=" + SUPERUSER);
         Files.write(
                 dataFolder().resolve("postgresql.conf"),
                 List.of(
@@ -154,7 +160,13 @@ public final class ArchivingPostgres implements AutoCloseable {
     public void restoreDump(final Path dump) throws SQLException {
         execute(SUPERUSER, "DROP DATABASE exchange WITH (FORCE)");
         execute(SUPERUSER, "CREATE DATABASE exchange OWNER exchange");
-        run(programs.resolve("pg_restore"), "--host=" + HOST, "--port=" + port, "--username=" + SUPERUSER, "--dbname=exchange", dump);
+        run(
+                programs.resolve("pg_restore"),
+                "--host=" + HOST,
+                "--port=" + port,
+                "--username=" + SUPERUSER,
+                "--dbname=exchange",
+                dump);
     }
 
     public void startRepository() throws IOException {

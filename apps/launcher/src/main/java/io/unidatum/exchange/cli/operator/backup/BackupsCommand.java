@@ -103,8 +103,10 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
         final PgBackRest repository = backup.usesPgBackRest() ? PgBackRest.of(backup, data, key.required(data)) : null;
         final BackupCipher cipher = key.cipher(data);
         if (cipher == null) {
-            LOGGER.warn("BACKUP_KEY_FILE={} does not exist: backups are not encrypted; see "
- + "'exchange manual backup#upgrading'", key.file(data));
+            LOGGER.warn(
+                    "BACKUP_KEY_FILE={} does not exist: backups are not encrypted; see "
+                            + "'exchange manual backup#upgrading'",
+                    key.file(data));
         }
         final String aeronDirectory = network.aeronDirectory(
                 data, once ? "backups-" + ProcessHandle.current().pid() : "backups");
@@ -121,7 +123,10 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
         final RepositoryExpiry expiry =
                 repository == null || repository.isExternal() ? null : new RepositoryExpiry(repository);
         final BackupRound.Parts parts = new BackupRound.Parts(
-                database, nodes::take, made -> copyOffSite(made, repository), new Pruning(folder, backup, expiry, folder::freeBytes));
+                database,
+                nodes::take,
+                made -> copyOffSite(made, repository),
+                new Pruning(folder, backup, expiry, folder::freeBytes));
         return new BackupRound(folder, parts, backup.interval(), Clock.systemUTC());
     }
 

@@ -169,10 +169,7 @@ final class DatabaseRestore {
         try {
             final Instant time = OffsetDateTime.parse(until).toInstant();
             return List.of(
-                    baseOption(time),
-                    "--type=time",
-                    "--target=" + TARGET_TIME.format(time),
-                    "--target-action=promote");
+                    baseOption(time), "--type=time", "--target=" + TARGET_TIME.format(time), "--target-action=promote");
         } catch (final DateTimeParseException ex) {
             throw new UserError("--until " + until + ": must be 'end' or a time such as 2026-11-23T14:05:00Z");
         }

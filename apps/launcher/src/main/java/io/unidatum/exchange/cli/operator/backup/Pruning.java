@@ -21,7 +21,11 @@ final class Pruning {
     private final LongSupplier freeBytes;
 
     /** Creates an instance. {@code expiry} is null unless pgBackRest's repository is in the folder. */
-    Pruning(final BackupFolder folder, final BackupSettings settings, final RepositoryExpiry expiry, final LongSupplier freeBytes) {
+    Pruning(
+            final BackupFolder folder,
+            final BackupSettings settings,
+            final RepositoryExpiry expiry,
+            final LongSupplier freeBytes) {
         this.folder = folder;
         this.settings = settings;
         this.expiry = expiry;
@@ -65,7 +69,9 @@ final class Pruning {
     private boolean isKeptByCount(final StoredBackup backup) throws IOException, InterruptedException {
         return settings.minFreePercent == null
                 && backup.isUnencrypted()
-                && !new Generations(settings.kept, 0, 0).expired(folder.backups()).contains(backup)
+                && !new Generations(settings.kept, 0, 0)
+                        .expired(folder.backups())
+                        .contains(backup)
                 && !isTooLarge();
     }
 

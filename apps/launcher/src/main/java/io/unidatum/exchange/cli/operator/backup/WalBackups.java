@@ -54,7 +54,9 @@ final class WalBackups implements DatabaseBackups {
         final long seconds = baseInterval.toSeconds();
         final BaseBackup base = newestBase();
         // After damage, only another base backup can show that the database has been repaired.
-        return base == null || base.hasPageErrors() || base.started().getEpochSecond() / seconds < now.getEpochSecond() / seconds;
+        return base == null
+                || base.hasPageErrors()
+                || base.started().getEpochSecond() / seconds < now.getEpochSecond() / seconds;
     }
 
     @Override

@@ -171,7 +171,10 @@ class BackupRoundTest {
     private void take(final Duration interval) throws IOException, InterruptedException {
         final BackupFolder folder = new BackupFolder(path);
         final BackupRound.Parts parts = new BackupRound.Parts(
-                new Database(), this::nodes, backup -> step("copy"), new Pruning(folder, settings, null, () -> freeBytes));
+                new Database(),
+                this::nodes,
+                backup -> step("copy"),
+                new Pruning(folder, settings, null, () -> freeBytes));
         new BackupRound(folder, parts, interval, Clock.systemUTC()).take(completed::add);
     }
 
