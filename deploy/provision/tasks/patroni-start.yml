@@ -2,11 +2,11 @@
   shell: |
     set -e
     data={{ postgres.data | quote }}
+    bin=/usr/lib/postgresql/{{ postgres.version }}/bin
     {% if postgres.role == 'primary' %}
     # This shortens the shutdown, during which nobody can commit.
     runuser -u postgres -- psql --no-psqlrc --command CHECKPOINT
     # After the shutdown checkpoint, do not wait for an archiver or a replica that is stuck. Both catch up later.
-    bin=/usr/lib/postgresql/{{ postgres.version }}/bin
     if ! runuser -u postgres -- $bin/pg_ctl stop --pgdata="$data" --mode=fast --timeout=5 &&
         LC_ALL=C $bin/pg_controldata "$data" | grep -q 'state: *shut down$'; then
         runuser -u postgres -- $bin/pg_ctl stop --pgdata="$data" --mode=immediate || true
@@ -19,6 +19,12 @@
     {% else %}
     # It would override the synchronous standbys that Patroni chooses.
     sed -i '/^synchronous_standby_names/d' "$data/postgresql.auto.conf"
+    {% endif %}
+    {% if postgres.role == 'empty' and is_origin %}
+    # Debian creates its server without checksums, so a backup could not detect damaged pages. The standbys inherit them.
+    if LC_ALL=C $bin/pg_controldata "$data" | grep -q 'checksum version: *0$'; then
+        runuser -u postgres -- $bin/pg_checksums --enable --pgdata="$data"
+    fi
     {% endif %}
     rm -f /usr/local/sbin/exchange-postgres
     # The server is about to start with these settings, so it needs no further restart.
