@@ -58,6 +58,7 @@ public final class NodeBackup {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS'Z'").withZone(ZoneOffset.UTC);
     private static final Duration VERIFY_INTERVAL = Duration.ofDays(1);
+    private static final long MIN_FREE_BYTES = 4 * 1024 * 1024;
     private static final int ROUNDS = 3;
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -127,6 +128,10 @@ public final class NodeBackup {
         final Path partial = directory.resolve(folder.getFileName() + PARTIAL);
         try {
             deleteUnfinished();
+            if (isDiskFull()) {
+                // The archive writes to mapped files, which on a full disk would end this thread or the JVM.
+                throw new IOException("no space is left");
+            }
             final BackupManifest manifest = write(partial, now.truncatedTo(ChronoUnit.MILLIS));
             manifest.write(partial);
             DurableFiles.flush(partial.resolve("archive"), partial.resolve("cluster"), partial);
@@ -140,12 +145,16 @@ public final class NodeBackup {
                     manifest.term());
             return folder;
         } catch (final IOException | AeronException | IllegalStateException ex) {
+            throw new BackupException(
+                    "no backup was made: " + (isDiskFull() ? directory + " is full" : ex.getMessage()));
+        } finally {
             IoUtil.delete(partial.toFile(), true);
-            throw new BackupException("no backup was made: " + ex.getMessage());
-        } catch (final BackupException ex) {
-            IoUtil.delete(partial.toFile(), true);
-            throw ex;
         }
+    }
+
+    private boolean isDiskFull() {
+        // Some network file systems report no size at all.
+        return directory.toFile().getTotalSpace() > 0 && directory.toFile().getUsableSpace() < MIN_FREE_BYTES;
     }
 
     /**

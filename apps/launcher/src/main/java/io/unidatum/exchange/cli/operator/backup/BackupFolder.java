@@ -69,18 +69,19 @@ record BackupFolder(Path path) {
     long usedBytes() throws IOException, InterruptedException {
         final List<Path> parts = new ArrayList<>();
         backups().forEach(backup -> parts.addAll(backup.files()));
-        if (Files.exists(repository())) {
-            parts.add(repository());
-        }
-        return usedBytes(parts);
+        // 'du' fails if a file vanishes, as the temporary file of an arriving WAL segment does.
+        final long repositoryBytes =
+                Files.exists(repository()) ? usedBytes(List.of(repository()), "--exclude=*.pgbackrest.tmp") : 0;
+        return usedBytes(parts) + repositoryBytes;
     }
 
     /** Measures files and folders with {@code du}, because Java knows neither of holes nor of shared blocks. */
-    static long usedBytes(final List<Path> parts) throws IOException, InterruptedException {
+    static long usedBytes(final List<Path> parts, final String... options) throws IOException, InterruptedException {
         if (parts.isEmpty()) {
             return 0;
         }
         final List<String> command = new ArrayList<>(List.of("du", "-sk"));
+        command.addAll(List.of(options));
         parts.forEach(part -> command.add(part.toString()));
         return KIB
                 * Program.output(command, Map.of(), MEASURE_TIMEOUT)
