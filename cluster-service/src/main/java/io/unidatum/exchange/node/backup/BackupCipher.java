@@ -68,7 +68,7 @@ public final class BackupCipher {
             if (!Arrays.equals(magic, MAGIC) || salt.length < SALT_LENGTH) {
                 throw new IOException("invalid header");
             }
-            return new GZIPInputStream(new CipherInputStream(in, cipher(Cipher.DECRYPT_MODE, salt)), BUFFER_LENGTH);
+            return new Gunzip(new CipherInputStream(in, cipher(Cipher.DECRYPT_MODE, salt)), file);
         } catch (final IOException ex) {
             in.close();
             throw new IOException(file + " is damaged, or BACKUP_KEY_FILE is not the key that encrypted it", ex);
@@ -90,6 +90,25 @@ public final class BackupCipher {
             return cipher;
         } catch (final GeneralSecurityException ex) {
             throw new IllegalStateException(ex);
+        }
+    }
+
+    /** Names the file in errors, which would otherwise speak only of padding or compression. */
+    private static final class Gunzip extends GZIPInputStream {
+        private final Path file;
+
+        Gunzip(final InputStream in, final Path file) throws IOException {
+            super(in, BUFFER_LENGTH);
+            this.file = file;
+        }
+
+        @Override
+        public int read(final byte[] bytes, final int offset, final int length) throws IOException {
+            try {
+                return super.read(bytes, offset, length);
+            } catch (final IOException ex) {
+                throw new IOException(file + " is damaged, use another backup: " + ex.getMessage(), ex);
+            }
         }
     }
 

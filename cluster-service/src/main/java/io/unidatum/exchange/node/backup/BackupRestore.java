@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -47,6 +48,7 @@ public final class BackupRestore {
      * @throws BackupException if a file is missing, modified or unexpected.
      */
     public void verify() {
+        requireKey();
         try {
             for (final Map.Entry<String, String> file : manifest.files().entrySet()) {
                 if (!Files.exists(storedFile(file.getKey()))) {
@@ -71,6 +73,7 @@ public final class BackupRestore {
      * @throws BackupException if the folder is not empty, or a file is damaged or cannot be written.
      */
     public void restore(final Path nodeDir) {
+        requireKey();
         try {
             if (Files.exists(nodeDir) && !isEmpty(nodeDir)) {
                 throw new BackupException(nodeDir + " is not empty: stop the node, move its folder away (it may "
@@ -113,14 +116,37 @@ public final class BackupRestore {
         return backup.resolve(isEncrypted() ? file + BackupCipher.SUFFIX : file);
     }
 
-    private InputStream open(final String file) throws IOException {
+    /**
+     * Throws a {@link BackupKeyException} if the key is missing or opens no file at all. If only some files fail,
+     * they are damaged.
+     */
+    public void requireKey() {
         if (!isEncrypted()) {
-            return Files.newInputStream(storedFile(file));
+            return;
         }
         if (cipher == null) {
-            throw new BackupException("the backup " + backup + " is encrypted: set BACKUP_KEY_FILE to its key");
+            throw new BackupKeyException("the backup " + backup + " is encrypted: set BACKUP_KEY_FILE to its key");
         }
-        return cipher.open(storedFile(file));
+        final List<Path> files = manifest.files().keySet().stream()
+                .map(this::storedFile)
+                .filter(file -> Files.isReadable(file) && file.toFile().length() > 0)
+                .toList();
+        if (!files.isEmpty() && files.stream().noneMatch(this::opens)) {
+            throw new BackupKeyException("BACKUP_KEY_FILE is not the key that encrypted " + backup);
+        }
+    }
+
+    private boolean opens(final Path file) {
+        try {
+            cipher.open(file).close();
+            return true;
+        } catch (final IOException ex) {
+            return false;
+        }
+    }
+
+    private InputStream open(final String file) throws IOException {
+        return isEncrypted() ? cipher.open(storedFile(file)) : Files.newInputStream(storedFile(file));
     }
 
     private BackupException damaged(final String reason) {

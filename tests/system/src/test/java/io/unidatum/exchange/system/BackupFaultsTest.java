@@ -3,9 +3,11 @@ package io.unidatum.exchange.system;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.drills.fault.SmallDisk;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
@@ -14,15 +16,18 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests backups with real pgBackRest while PostgreSQL is damaged or fails over. */
+/** Tests backups with real pgBackRest when files are damaged, a disk is full, or PostgreSQL fails over. */
 @Slow
 @Needs({Tool.PGBACKREST, Tool.POSTGRESQL})
 @Timeout(300)
@@ -61,7 +66,7 @@ class BackupFaultsTest {
             assertThat(exchange.run(1, "backups", "--once", option)).contains("damaged pages");
             assertThat(newestPoint().get("base")).as(option).isEqualTo(intact);
         }
-        final Path restored = folder.resolve("restored");
+        final Path restored = folder.resolve("Bob's restore (1)");
         exchange.run(0, "restore", exchange.backups().get(0), "--postgres-to", restored, "--until=end");
         assertThat(restored.resolve(table)).content(ISO_8859_1).contains("intact");
 
@@ -91,6 +96,57 @@ class BackupFaultsTest {
         assertThat(exchange.query("SELECT pg_promote()")).containsExactly("t");
 
         assertThat(exchange.run(0, "restore", backup.get(), "--check")).contains("timeline 2");
+    }
+
+    @Test
+    void shouldNotTakeADamagedSegmentForTheEndOfTheWal() throws Exception {
+        exchange.backUp();
+        final Path segment = repositoryFile(newestPoint().get("lastWal").asText() + "-.*");
+        final byte[] intact = Files.readAllBytes(segment);
+        final Path restored = folder.resolve("partly");
+        Files.write(segment, Arrays.copyOf(intact, intact.length / 2));
+        try {
+            assertThat(exchange.run(1, "restore", "latest", "--postgres-to", restored, "--until=2100-01-01 00:00 UTC"))
+                    .contains("has no commit after");
+            assertThat(exchange.run(1, "restore", "latest", "--postgres-to", restored, "--until=end"))
+                    .contains("recovery stopped early");
+        } finally {
+            Files.write(segment, intact);
+        }
+    }
+
+    @Test
+    void shouldFindThatTheFolderOfABaseBackupIsMissing() throws Exception {
+        final Path base = repositoryFile(newestPoint().get("base").asText());
+        final Path elsewhere = Files.move(base, folder.resolve("elsewhere"));
+        try {
+            assertThat(exchange.run(1, "restore", "latest", "--check")).contains("are missing");
+        } finally {
+            Files.move(elsewhere, base);
+        }
+    }
+
+    @Test
+    void shouldSayThatTheDiskIsFullAndLeaveNoPartialCopy() throws Exception {
+        final Optional<String> unavailable = SmallDisk.unavailableReason();
+        assumeTrue(unavailable.isEmpty(), unavailable::get);
+        final Path small = folder.resolve("small");
+        final SmallDisk disk = SmallDisk.mount(small, 1);
+        try (disk) {
+            Files.write(small.resolve("other"), new byte[1024 * 1024]);
+
+            assertThat(exchange.run(1, "backup", "--to", small)).contains(small + " is full");
+            assertThat(small.toFile().list()).containsExactlyInAnyOrder("other", ".lock");
+        }
+    }
+
+    private static Path repositoryFile(final String pattern) throws IOException {
+        await().until(() -> exchange.query(WAITING_WAL).isEmpty());
+        try (Stream<Path> files = Files.walk(exchange.postgres.backupFolder())) {
+            return files.filter(file -> file.getFileName().toString().matches(pattern))
+                    .findFirst()
+                    .orElseThrow();
+        }
     }
 
     private static JsonNode newestPoint() throws IOException {

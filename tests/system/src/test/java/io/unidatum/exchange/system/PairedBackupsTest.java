@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,29 @@ class PairedBackupsTest {
     }
 
     @Test
+    void shouldKeepTheMarkOfABackupThatIsRehearsedWithoutItsKey() throws Exception {
+        // The link gives the backup a mark that the other tests do not see.
+        final Path backup = Files.createSymbolicLink(
+                folder.resolve("backup"), exchange.backups().get(0));
+        final Path mark = Files.writeString(Path.of(backup + ".rehearsed"), "CLEAN");
+        final Path wrong = Files.writeString(folder.resolve("key"), "another key");
+        final Path scratch = folder.resolve("scratch");
+
+        for (final Map<String, String> settings :
+                List.of(Map.of("DATA_DIR", folder.toString()), exchange.settingsWith("BACKUP_KEY_FILE", wrong))) {
+            assertThat(BackedUpExchange.run(settings, 2, "restore", backup, "--rehearse", scratch))
+                    .contains("BACKUP_KEY_FILE");
+            assertThat(mark).exists();
+            assertThat(scratch).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void shouldRefuseAMemberThatTheClusterDoesNotHave() {
+        assertThat(exchange.run(1, "restore", "latest", "--member=1")).contains("members 0 to 0");
+    }
+
+    @Test
     void shouldRefuseAWrongOrMissingKey() throws Exception {
         final String wrong = "--backup-key-file=" + Files.writeString(folder.resolve("key"), "another key");
 
@@ -132,11 +156,13 @@ class PairedBackupsTest {
     @Test
     @Slow
     void shouldRecoverToTheEndToATimeAndToARestorePoint() throws Exception {
+        // pgBackRest records the end of a base backup in whole seconds, and the time must be after that.
+        final long second = Instant.now().getEpochSecond();
+        await().until(() -> Instant.now().getEpochSecond() > second);
         exchange.queueLink("before the point");
         final Path backup = exchange.backUp();
         exchange.queueLink("before the time");
-        final String time =
-                exchange.query("SELECT to_json(clock_timestamp()) #>> '{}'").get(0);
+        final String time = exchange.query("SELECT clock_timestamp()::text").get(0);
         exchange.queueLink("last");
         exchange.backUp();
 
@@ -253,7 +279,7 @@ class PairedBackupsTest {
 
     @Test
     void shouldSaveWhatAdoptionNeedsOfTheLedger() throws Exception {
-        final Path script = folder.resolve("ledger.sql");
+        final Path script = folder.resolve("restore/ledger.sql");
         exchange.run(0, "restore", "latest", "--save-ledger", script);
 
         exchange.postgres.execute("postgres", "CREATE DATABASE before_restore OWNER exchange");

@@ -9,10 +9,8 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +24,7 @@ final class DatabaseRestore {
     /** The recovery target that replays all archived WAL. */
     static final String END = "end";
 
+    private static final String TARGET_NOT_REACHED = "recovery ended before configured recovery target";
     private static final int SOCKET_PORT = 5_432;
     private static final DateTimeFormatter TARGET_TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSS'+00'").withZone(ZoneOffset.UTC);
@@ -70,7 +69,15 @@ final class DatabaseRestore {
             try (InputStream dump = openDump()) {
                 dump.transferTo(OutputStream.nullOutputStream());
             }
-        } else if (!new WalArchive(repository, repository.chainOf(point).get(0)).reaches(point)) {
+            return;
+        }
+        final List<BaseBackup> chain = repository.chainOf(point);
+        for (final BaseBackup base : chain) {
+            if (!repository.hasManifest(base)) {
+                throw new IOException("the files of base backup " + base.label() + " are missing: use another backup");
+            }
+        }
+        if (!new WalArchive(repository, chain.get(0)).reaches(point)) {
             throw new IOException("the WAL of this restore point is incomplete: use another backup");
         }
     }
@@ -78,7 +85,7 @@ final class DatabaseRestore {
     /**
      * Writes a recovered and cleanly stopped data folder, or the decrypted dump.
      *
-     * @param until {@link #END} or a time in ISO 8601; null for the backup's restore point.
+     * @param until {@link #END} or a {@link RecoveryTime}; null for the backup's restore point.
      */
     void writeTo(final Path target, final String until) throws IOException, InterruptedException {
         if (isDump()) {
@@ -86,11 +93,51 @@ final class DatabaseRestore {
                 throw new UserError("--until needs archived WAL, but this backup has a dump");
             }
             writeDump(target);
-            return;
+        } else if (until == null) {
+            recover(target, pointOptions());
+        } else if (END.equalsIgnoreCase(until)) {
+            recoverToEnd(target);
+        } else {
+            recoverToTime(target, RecoveryTime.parse(until));
         }
-        restoreFiles(target, until == null ? pointOptions() : untilOptions(until));
+    }
+
+    /** PostgreSQL takes a segment that it cannot fetch for the end of the WAL, so its success is not enough. */
+    private void recoverToEnd(final Path target) throws IOException, InterruptedException {
+        final BaseBackup base = baseBefore(Instant.MAX);
+        // The archive is listed first, because a running primary may add to it.
+        final Map<Long, Long> lastSegments = new WalArchive(repository, base).lastSegments(point.walSegmentBytes());
+        recover(target, List.of("--set=" + base.label()));
+        final RecoveryEnd end = RecoveryEnd.read(target);
+        if (end.position() <= lastSegments.getOrDefault(end.timeline(), 0L)) {
+            throw new IOException("recovery stopped early, at LSN " + end.lsn() + ", because the next WAL segment is "
+                    + "missing or damaged. " + target + " is consistent, but lacks the later changes");
+        }
+    }
+
+    private void recoverToTime(final Path target, final Instant time) throws IOException, InterruptedException {
+        final String base = "--set=" + baseBefore(time).label();
+        try {
+            recover(
+                    target,
+                    List.of(base, "--type=time", "--target=" + TARGET_TIME.format(time), "--target-action=promote"));
+        } catch (final IOException ex) {
+            if (Backups.reason(ex).contains(TARGET_NOT_REACHED)) {
+                throw new UserError(
+                        "--until: the readable WAL has no commit after " + time + "; name an earlier time, or 'end'");
+            }
+            throw ex;
+        }
+    }
+
+    private void recover(final Path target, final List<String> options) throws IOException, InterruptedException {
+        PrivateFolder.create(target);
         try (ScratchPostgres server = new ScratchPostgres(target, SOCKET_PORT)) {
-            server.start("", repository.environment());
+            restoreFiles(target, options);
+            server.start("", environment(target));
+        } catch (final IOException ex) {
+            PrivateFolder.clear(target);
+            throw ex;
         }
         // A standby that is cloned from this folder would otherwise stop at the target and promote itself.
         final Path settings = target.resolve("postgresql.auto.conf");
@@ -120,32 +167,38 @@ final class DatabaseRestore {
                     "--dbname=" + options.database,
                     dump.toString());
         } else {
+            PrivateFolder.create(data);
             restoreFiles(data, pointOptions());
-            server.start(options.host, repository.environment());
+            server.start(options.host, environment(data));
         }
     }
 
     private void restoreFiles(final Path data, final List<String> target) throws IOException, InterruptedException {
-        PrivateFolder.create(data);
         final Path work = Files.createTempDirectory("exchange-pgbackrest");
         try {
             final List<String> command = new ArrayList<>(List.of(
                     "pgbackrest",
                     "restore",
                     "--reset-pg1-host",
-                    "--pg1-path=" + data,
                     "--process-max=" + Runtime.getRuntime().availableProcessors(),
                     "--tablespace-map-all=" + data + "-tablespaces"));
             command.addAll(target);
             // A restore empties the spool folder, which by default is that of a live server on this machine.
             // As an option, it would be copied into restore_command, which rejects it.
-            final Map<String, String> environment = new HashMap<>(repository.environment());
+            final Map<String, String> environment = environment(data);
             environment.put("PGBACKREST_SPOOL_PATH", work.toString());
             environment.put("PGBACKREST_LOCK_PATH", work.toString());
             Program.run(Program.unprivileged(command), environment, DatabaseBackups.COPY_TIMEOUT);
         } finally {
             IoUtil.delete(work.toFile(), true);
         }
+    }
+
+    /** Names the data folder in a variable, because pgBackRest would copy an option into restore_command unescaped. */
+    private Map<String, String> environment(final Path data) {
+        final Map<String, String> environment = new HashMap<>(repository.environment());
+        environment.put("PGBACKREST_PG1_PATH", data.toString());
+        return environment;
     }
 
     private List<String> pointOptions() throws IOException, InterruptedException {
@@ -162,33 +215,27 @@ final class DatabaseRestore {
         return options;
     }
 
-    private List<String> untilOptions(final String until) throws IOException, InterruptedException {
-        if (END.equals(until)) {
-            return List.of(baseOption(Instant.MAX));
-        }
-        try {
-            final Instant time = OffsetDateTime.parse(until).toInstant();
-            return List.of(
-                    baseOption(time), "--type=time", "--target=" + TARGET_TIME.format(time), "--target-action=promote");
-        } catch (final DateTimeParseException ex) {
-            throw new UserError("--until " + until + ": must be 'end' or a time such as 2026-11-23T14:05:00Z");
-        }
-    }
-
     /** Chooses the base backup for a time, because pgBackRest itself would also take one with damaged pages. */
-    private String baseOption(final Instant time) throws IOException, InterruptedException {
+    private BaseBackup baseBefore(final Instant time) throws IOException, InterruptedException {
         final List<BaseBackup> earlier = repository.backups().stream()
                 .filter(base -> base.stopped().getEpochSecond() < time.getEpochSecond())
                 .toList();
         return BaseBackup.newestIntact(earlier)
-                .map(base -> "--set=" + base.label())
                 .orElseThrow(() -> new UserError("--until: there is no intact base backup before that time"));
     }
 
     private void writeDump(final Path target) throws IOException {
-        try (InputStream dump = openDump();
-                OutputStream out = Files.newOutputStream(Files.createFile(target, DumpBackups.OWNER_ONLY))) {
-            dump.transferTo(out);
+        if (Files.exists(target)) {
+            throw new UserError(target + " exists, and this backup has a dump: name a new file");
+        }
+        try (InputStream dump = openDump()) {
+            PrivateFolder.createFile(target);
+            try (OutputStream out = Files.newOutputStream(target)) {
+                dump.transferTo(out);
+            } catch (final IOException ex) {
+                Files.delete(target);
+                throw ex;
+            }
         }
     }
 

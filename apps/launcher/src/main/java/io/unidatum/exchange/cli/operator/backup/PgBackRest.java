@@ -94,7 +94,16 @@ final class PgBackRest {
 
     /** Lists the names in a folder of the WAL archive. */
     List<String> listArchive(final String path) throws IOException, InterruptedException {
-        return run(QUERY_TIMEOUT, "repo-ls", "archive/" + environment.get("PGBACKREST_STANZA") + "/" + path)
+        return list("archive", path);
+    }
+
+    /** Whether a base backup's folder is there; {@link #backups} only reads an index. */
+    boolean hasManifest(final BaseBackup backup) throws IOException, InterruptedException {
+        return list("backup", backup.label()).stream().anyMatch(name -> name.startsWith("backup.manifest"));
+    }
+
+    private List<String> list(final String area, final String path) throws IOException, InterruptedException {
+        return run(QUERY_TIMEOUT, "repo-ls", area + "/" + environment.get("PGBACKREST_STANZA") + "/" + path)
                 .lines()
                 .toList();
     }

@@ -15,7 +15,6 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.runtime.settings.Secret;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,9 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.agrona.IoUtil;
 
 /**
  * Restores a backup into a scratch folder, starts a node and PostgreSQL on it, lets the ledger catch up, and reconciles
@@ -87,9 +84,7 @@ final class Rehearsal {
             }
         }
         if (report.exitCode() == 0) {
-            try (Stream<Path> files = Files.list(scratch)) {
-                files.forEach(file -> IoUtil.delete(file.toFile(), false));
-            }
+            PrivateFolder.clear(scratch);
         }
         return report;
     }

@@ -13,6 +13,7 @@ import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.node.NodeStartException;
 import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.BackupException;
+import io.unidatum.exchange.node.backup.BackupKeyException;
 import io.unidatum.exchange.node.backup.BackupManifest;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.runtime.DurableFiles;
@@ -24,6 +25,8 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,6 +47,7 @@ import picocli.CommandLine.Parameters;
             "'exchange manual backup#restore' has the whole procedure."
         })
 public final class RestoreCommand extends DataCommand implements UsesRunningSettings {
+    private static final Logger LOGGER = LoggerFactory.getLogger(RestoreCommand.class);
     private static final Path LATEST = Path.of("latest");
     private static final int UNFINISHED = 2;
 
@@ -133,11 +137,22 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
             if (scratch == null) {
                 throw new UserError(Backups.reason(ex));
             }
-            out().println("NOT FINISHED: " + Backups.reason(ex));
-            return UNFINISHED;
+            return unfinished(ex);
+        } catch (final RuntimeException | InternalError ex) {
+            // A write to a mapped file on a full disk raises InternalError. The usual exit code would mean differences.
+            if (scratch == null) {
+                throw ex;
+            }
+            LOGGER.error("the rehearsal failed", ex);
+            return unfinished(ex);
         } finally {
             out().flush();
         }
+    }
+
+    private int unfinished(final Throwable ex) {
+        out().println("NOT FINISHED: " + Backups.reason(ex));
+        return UNFINISHED;
     }
 
     private void checkOptions() {
@@ -180,6 +195,9 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
             database(stored).check();
         }
         out().println("The backup is complete and unchanged.");
+        if (checkOnly && stored.hasDatabase()) {
+            out().println("Only --rehearse shows whether the contents of PostgreSQL's files are intact.");
+        }
         if (!checkOnly) {
             restore(restore);
         }
@@ -188,7 +206,7 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
 
     private int saveLedger() throws IOException, SQLException {
         if (!Files.exists(ledgerScript)) {
-            Files.createFile(ledgerScript, DumpBackups.OWNER_ONLY);
+            PrivateFolder.createFile(ledgerScript);
         } else if (Files.size(ledgerScript) > 0) {
             throw new UserError(ledgerScript + " exists, and may be all that is left of a ledger: name a new file");
         }
@@ -230,22 +248,29 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
     }
 
     private int rehearse(final StoredBackup stored) throws IOException, InterruptedException, SQLException {
-        // A mistake in these two says nothing about the backup, so it leaves an earlier mark alone.
+        // A mistake in the key or the folder says nothing about the backup, so an earlier mark stays.
         final BackupCipher cipher = key.cipher(data);
         PrivateFolder.create(scratch);
         Report report = null;
+        boolean hasRightKey = true;
         try {
             final BackupRestore nodes = new BackupRestore(backup, cipher);
             BackupCommand.print(out(), backup, nodes.manifest());
+            nodes.requireKey();
             report = new Rehearsal(scratch.toAbsolutePath().normalize(), postgres.server, out())
                     .run(nodes, database(stored));
             out().print(report.text());
+        } catch (final BackupKeyException ex) {
+            hasRightKey = false;
+            throw ex;
         } finally {
             // An earlier mark stays until now, because it protects the backup from pruning.
-            updateMark(stored, report);
-        }
-        if (report.exitCode() != 0) {
-            out().println("The restored data is in " + scratch + ", unencrypted: delete it when you are done.");
+            if (hasRightKey) {
+                updateMark(stored, report);
+            }
+            if (!PrivateFolder.entries(scratch).isEmpty()) {
+                out().println("The restored data is in " + scratch + ", unencrypted: delete it when you are done.");
+            }
         }
         return report.exitCode();
     }
@@ -267,6 +292,9 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
             throw new UserError("--node-dir needs --member");
         }
         final int members = cluster.members().size();
+        if (member != null && (member < 0 || member >= members)) {
+            throw new UserError("--member " + member + ": CLUSTER_HOSTS has the members 0 to " + (members - 1));
+        }
         for (int i = 0; i < members; i++) {
             if (member == null || member == i) {
                 final Path folder = nodeDir == null ? data.dataDir().resolve("node-" + i) : nodeDir;

@@ -1,10 +1,12 @@
 package io.unidatum.exchange.cli.operator.backup;
 
 import java.io.IOException;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -37,19 +39,32 @@ record WalArchive(PgBackRest repository, BaseBackup base) {
     /** Whether every segment from the start of the base backup to the restore point is there. */
     boolean reaches(final RestorePoint point) throws IOException, InterruptedException {
         final long length = point.walSegmentBytes();
-        final Set<Long> positions = new HashSet<>();
-        for (final String folder : repository.listArchive(base.archiveId())) {
-            if (FOLDER.matcher(folder).matches()
-                    && folder.compareTo(folderOf(base.firstWal())) >= 0
-                    && folder.compareTo(folderOf(point.lastWal())) <= 0) {
-                segmentsIn(folder).forEach(segment -> positions.add(position(segment, length)));
-            }
-        }
+        final Set<Long> positions = segmentsUpTo(folderOf(point.lastWal())).stream()
+                .map(segment -> position(segment, length))
+                .collect(Collectors.toSet());
         final long first = position(base.firstWal(), length);
         final long last = position(point.lastWal(), length);
         return first <= last
                 && LongStream.iterate(first, at -> at <= last, at -> at + length)
                         .allMatch(positions::contains);
+    }
+
+    /** Returns the position at which the last archived segment of each timeline begins. */
+    Map<Long, Long> lastSegments(final long length) throws IOException, InterruptedException {
+        return segmentsUpTo("F".repeat(FOLDER_LENGTH)).stream()
+                .collect(Collectors.toMap(WalArchive::timeline, segment -> position(segment, length), Math::max));
+    }
+
+    private List<String> segmentsUpTo(final String lastFolder) throws IOException, InterruptedException {
+        final List<String> segments = new ArrayList<>();
+        for (final String folder : repository.listArchive(base.archiveId())) {
+            if (FOLDER.matcher(folder).matches()
+                    && folder.compareTo(folderOf(base.firstWal())) >= 0
+                    && folder.compareTo(lastFolder) <= 0) {
+                segments.addAll(segmentsIn(folder));
+            }
+        }
+        return segments;
     }
 
     private List<String> segmentsIn(final String folder) throws IOException, InterruptedException {

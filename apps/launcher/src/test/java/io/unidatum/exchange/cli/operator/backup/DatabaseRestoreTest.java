@@ -1,0 +1,53 @@
+package io.unidatum.exchange.cli.operator.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.unidatum.exchange.node.backup.BackupCipher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the extraction of dumps. {@code PairedBackupsTest} recovers from WAL. */
+class DatabaseRestoreTest {
+    private static final String KEY = "a key";
+    private static final String DUMP = "a row\n".repeat(10_000);
+
+    @TempDir
+    private Path folder;
+
+    private StoredBackup backup;
+    private DatabaseRestore restore;
+
+    @BeforeEach
+    void setUp() throws IOException {
+        backup = new StoredBackup(folder.resolve("backup"));
+        new BackupCipher(KEY).encrypt(Files.writeString(folder.resolve("plain"), DUMP), backup.encryptedDumpFile());
+        restore = new DatabaseRestore(backup, () -> KEY, null);
+    }
+
+    @Test
+    void shouldCreateTheFolderButNeverReplaceAFile() throws Exception {
+        final Path target = folder.resolve("restore/dump");
+
+        restore.writeTo(target, null);
+
+        assertThatThrownBy(() -> restore.writeTo(target, null)).hasMessageContaining("name a new file");
+        assertThat(target).hasContent(DUMP);
+    }
+
+    @Test
+    void shouldLeaveNoPartOfADamagedDump() throws Exception {
+        final byte[] bytes = Files.readAllBytes(backup.encryptedDumpFile());
+        Files.write(backup.encryptedDumpFile(), Arrays.copyOf(bytes, bytes.length - 1));
+        final Path target = folder.resolve("dump");
+
+        assertThatThrownBy(restore::check).hasMessageContaining("is damaged");
+        assertThatThrownBy(() -> restore.writeTo(target, null)).hasMessageContaining("is damaged");
+        assertThat(target).doesNotExist();
+    }
+}
