@@ -40,8 +40,8 @@ final class ObservedMetrics {
             "exchange_webhooks_up");
 
     /** Metrics of other programs and of ZGC, none of which runs in a development exchange. */
-    private static final Pattern EXTERNAL =
-            Pattern.compile("(node_filesystem|probe|haproxy|patroni|etcd|prometheus|alertmanager|jvm_gc_concurrent)_.*");
+    private static final Pattern EXTERNAL = Pattern.compile(
+            "(node_filesystem|probe|haproxy|patroni|etcd|prometheus|alertmanager|jvm_gc_concurrent)_.*");
 
     private static final Set<String> OWN_LABELS = Set.of("job", "instance");
 
@@ -84,7 +84,10 @@ final class ObservedMetrics {
             while (selector.find()) {
                 final String name = selector.group(1);
                 final String labels = selector.group(2) == null ? "" : selector.group(2);
-                if (!labels.startsWith("(") && !WORDS.contains(name) && !recorded.contains(name) && !EXTERNAL.matcher(name).matches()) {
+                if (!labels.startsWith("(")
+                        && !WORDS.contains(name)
+                        && !recorded.contains(name)
+                        && !EXTERNAL.matcher(name).matches()) {
                     final List<String> wanted = MATCHER.matcher(labels)
                             .results()
                             .filter(label -> !OWN_LABELS.contains(label.group(1)))

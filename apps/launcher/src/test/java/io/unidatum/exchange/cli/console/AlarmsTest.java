@@ -105,7 +105,26 @@ class AlarmsTest {
                 .isNull();
         assertThat(AlarmRule.load())
                 .filteredOn(rule -> Condition.parse(rule.expression()) == null)
-                .extracting(AlarmRule::name).containsExactlyInAnyOrder("ElectionWithoutFault", "AnswersDropped", "ServerErrors", "SlowOrders", "LongCollections", "FilesRunOut", "ConnectionsNearlyFull", "HeapTooSmall", "HeapNearlyFull", "FrequentRestarts", "VolumeFillingUp", "VolumeNearlyFull", "CertificateExpiring", "CertificateAboutToExpire", "BalancerWithoutGateway", "BalancerNearlyFull", "PostgresFailoverAtRisk", "MonitoringImpaired");
+                .extracting(AlarmRule::name)
+                .containsExactlyInAnyOrder(
+                        "ElectionWithoutFault",
+                        "AnswersDropped",
+                        "ServerErrors",
+                        "SlowOrders",
+                        "LongCollections",
+                        "FilesRunOut",
+                        "ConnectionsNearlyFull",
+                        "HeapTooSmall",
+                        "HeapNearlyFull",
+                        "FrequentRestarts",
+                        "VolumeFillingUp",
+                        "VolumeNearlyFull",
+                        "CertificateExpiring",
+                        "CertificateAboutToExpire",
+                        "BalancerWithoutGateway",
+                        "BalancerNearlyFull",
+                        "PostgresFailoverAtRisk",
+                        "MonitoringImpaired");
     }
 
     private static StatusSample look(final long seconds, final int code, final String metrics) {
