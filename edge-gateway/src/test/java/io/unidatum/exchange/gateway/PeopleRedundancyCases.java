@@ -30,10 +30,11 @@ abstract class PeopleRedundancyCases extends PeopleExchange {
             toFirst.cut();
             awaitServed(session);
             final String guess = "{\"email\":\"guessed-twice@example.com\",\"password\":\"wrong\"}";
-            assertThat(new RestClient(both.restPort())
-                            .post("/api/v1/people/session", guess)
-                            .code())
-                    .isEqualTo("TOO_MANY_ATTEMPTS");
+            // The gateway may try the first instance again until its health checks have caught up.
+            final RestClient guesser = new RestClient(both.restPort());
+            final RestClient.Response refusal = await().until(
+                            () -> guesser.post("/api/v1/people/session", guess), response -> response.status() != 503);
+            assertThat(refusal.code()).isEqualTo("TOO_MANY_ATTEMPTS");
 
             // The second instance still responds, but can no longer serve anybody.
             toFirst.mend();

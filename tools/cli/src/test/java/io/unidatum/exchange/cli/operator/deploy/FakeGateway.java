@@ -21,7 +21,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class FakeGateway implements AutoCloseable {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
-    private static final int BACKLOG = 16;
+
+    /** Holds HAProxy's 20 checks a second while this JVM pauses. Older kernels allow no more. */
+    private static final int BACKLOG = 128;
 
     final String name;
     volatile boolean isHealthy = true;
