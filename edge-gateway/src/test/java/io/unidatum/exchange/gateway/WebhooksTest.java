@@ -218,6 +218,47 @@ class WebhooksTest {
         assertThat(amounts(7)).endsWith("5", "6");
     }
 
+    @Test
+    void shouldCountALateReportUnlessTheEndpointWasTakenOver() throws Exception {
+        CloseHelper.closeAll(senders);
+        try {
+            final JsonNode webhook = register("");
+            deposit(1, 2);
+            final JsonNode first = claim();
+            update("leased_until = now()", webhook);
+            assertThat(reportFirstMessage(first)).isTrue();
+
+            final JsonNode second = claim();
+            update("leased_until = now()", webhook);
+            final JsonNode third = claim();
+
+            assertThat(reportFirstMessage(second)).isFalse();
+            assertThat(third.at("/messages/0/id").asText())
+                    .isEqualTo(second.at("/messages/0/id").asText())
+                    .isNotEqualTo(first.at("/messages/0/id").asText());
+        } finally {
+            startSenders();
+        }
+    }
+
+    private static JsonNode claim() {
+        return await().until(() -> postAsSender("claim", "{}").at("/leases/0"), JsonNode::isObject);
+    }
+
+    /** Reports a delivery, and returns whether the lease is still held. */
+    private static boolean reportFirstMessage(final JsonNode lease) {
+        final JsonNode message = lease.at("/messages/0");
+        final String report = "{\"webhook_id\":%s,\"lease\":%s,\"delivered\":%s,\"position\":%s}"
+                .formatted(lease.get("webhook_id"), lease.get("lease"), message.get("id"), message.get("position"));
+        return postAsSender("report", report).required("leased").asBoolean();
+    }
+
+    private static JsonNode postAsSender(final String action, final String body) {
+        return rest.with("Authorization", "Bearer " + SECRET)
+                .post("/webhook-sender/" + action, body)
+                .json();
+    }
+
     /** Runs a sender in a separate process, so that a test can kill it. */
     public static void main(final String[] args) throws IOException {
         sender(Integer.parseInt(args[0]), 0);

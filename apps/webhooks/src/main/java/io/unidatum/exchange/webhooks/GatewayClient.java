@@ -25,7 +25,10 @@ final class GatewayClient {
     private static final int CONNECTIONS = 16;
     private static final int CONNECT_TIMEOUT_MS = 2_000;
 
-    /** Reports outlast a failover of PostgreSQL, because an unreported message is delivered again. */
+    /**
+     * Reports outlast a failover of PostgreSQL, because an unreported message is delivered again. They also outlast the
+     * lease: a late report still counts unless the endpoint has been leased again.
+     */
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(40);
 
     private static final int ATTEMPTS_WHEN_CLOSING = 3;
