@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.node.CutLine;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.agrona.CloseHelper;
@@ -54,6 +56,7 @@ class FixFaultsTest {
     void recover() {
         CLOCK.stop();
         line.mend();
+        FixGateways.awaitLogons(gateway.fixPort(FixPurpose.ORDERS), SANDBOX.firstAccount());
     }
 
     @Test
@@ -88,6 +91,7 @@ class FixFaultsTest {
             trader.awaitLogon();
             trader.send("D", "11=h1|55=DEC52USD|54=1|40=2|38=1|44=30");
             trader.report("h1", '0');
+            await().until(() -> openOrders(52006).contains("h1"));
 
             blocker.setAutoCommit(false);
             Sql.execute(blocker, "LOCK fix.session");
@@ -125,6 +129,84 @@ class FixFaultsTest {
             }
 
             await().untilAsserted(() -> assertThat(openOrders(52004)).isEmpty());
+        }
+    }
+
+    @Test
+    void shouldExecuteRequestsThatWaitForALookupWhenTheClientLogsOut() {
+        try (RawFixClient client = new RawFixClient(gateway.fixPort(FixPurpose.ORDERS), "HASTY")) {
+            assertThat(client.logOn(52002)).contains("|35=A|");
+            client.send("35=D|", "11=q1|55=DEC52USD|54=1|40=2|38=1|44=20|");
+            client.send("35=D|", "11=q2|55=DEC52USD|54=1|40=2|38=1|44=20|");
+            await().until(() -> openOrders(52002).size() == 2);
+
+            // With one write, the Logout is processed before the first lookup returns.
+            client.sendText(client.frame("35=G|", "11=q3|41=q1|55=DEC52USD|54=1|40=2|38=2|44=21|")
+                    + client.frame("35=F|", "11=q4|41=q2|55=DEC52USD|25002=1|")
+                    + client.frame("35=q|", "11=q5|530=7|")
+                    + client.frame("35=D|", "11=q6|55=DEC52USD|54=1|40=2|38=1|44=20|")
+                    + client.frame("35=5|", ""));
+
+            await().untilAsserted(() -> assertThat(openOrders(52002)).containsExactly("q6"));
+        }
+    }
+
+    @Test
+    void shouldCancelOnDisconnectWhileAnOrderWaitsForACommit() throws SQLException {
+        try (Connection blocker = DriverManager.getConnection(SANDBOX.books().postgresUrl())) {
+            try (RawFixClient client = new RawFixClient(gateway.fixPort(FixPurpose.ORDERS), "VANISHING")) {
+                assertThat(client.logOn(52003, "141=Y|25101=Y|")).contains("|35=A|");
+                client.send("35=D|", "11=v1|55=DEC52USD|54=1|40=2|38=1|44=20|");
+                assertThat(client.read("8")).contains("|11=v1|", "|150=0|");
+                await().until(() -> openOrders(52003).contains("v1"));
+
+                blocker.setAutoCommit(false);
+                Sql.execute(blocker, "LOCK fix.session");
+                // The last commit is no longer recent, and the order's wait never times out.
+                CLOCK.advance(Duration.ofSeconds(1));
+                client.send("35=D|", "11=v2|55=DEC52USD|54=1|40=2|38=1|44=20|");
+            }
+
+            await().untilAsserted(() -> assertThat(openOrders(52003)).isEmpty());
+        }
+    }
+
+    @Test
+    @Slow
+    void shouldCancelARefusedOrderThatIsResentWithItsCancel() {
+        try (FixTrader trader = new FixTrader("REGRET", 52012, null, gateway.fixPort(FixPurpose.ORDERS))) {
+            trader.awaitLogon();
+            CLOCK.race();
+            line.cut();
+            trader.send("D", "11=g1|55=DEC52USD|54=1|40=2|38=1|44=20");
+            trader.send("F", "11=g2|41=g1|55=DEC52USD");
+            awaitStoreLost(trader);
+
+            recover();
+
+            trader.report("g1", '0');
+            trader.report("g2", '4');
+        }
+    }
+
+    @Test
+    @Slow
+    void shouldReportTheCancelOfAnUnreportedOrderAtTheClientsNextGateway() {
+        try (EdgeGateway healthy = FixGateways.start(SANDBOX);
+                RawFixClient before = new RawFixClient(gateway.fixPort(FixPurpose.ORDERS), "MOVING")) {
+            assertThat(before.logOn(52013)).contains("|35=A|");
+            before.echo();
+            line.cut();
+            before.send("35=D|", "11=m1|55=DEC52USD|54=1|40=2|38=1|44=20|");
+            await().until(() -> openOrders(52013).contains("m1"));
+            try (RawFixClient after = new RawFixClient(healthy.fixPort(FixPurpose.ORDERS), "MOVING")) {
+                assertThat(after.logOn(52013)).contains("|35=A|");
+                assertThat(after.read("8")).contains("|11=m1|", "|150=0|");
+
+                CLOCK.race();
+
+                assertThat(after.read("8")).contains("|11=m1|", "|150=4|");
+            }
         }
     }
 

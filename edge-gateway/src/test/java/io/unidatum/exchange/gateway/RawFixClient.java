@@ -63,7 +63,12 @@ final class RawFixClient implements AutoCloseable {
 
     /** Sends a message with a valid header. */
     void send(final String type, final String body) {
-        send(type + header(next++) + body);
+        sendText(frame(type, body));
+    }
+
+    /** Returns the text of the next message, so that several can be sent in one write. */
+    String frame(final String type, final String body) {
+        return framed("FIX.4.4", type + header(next++) + body);
     }
 
     String header(final int number) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.NanoClock;
@@ -12,6 +13,10 @@ final class SteppingClock implements NanoClock {
     /** From now on, no commit counts as recent, and every timeout expires after a few checks. */
     void race() {
         stepNs = TimeUnit.SECONDS.toNanos(3);
+    }
+
+    void advance(final Duration time) {
+        nowNs.addAndGet(time.toNanos());
     }
 
     void stop() {

@@ -46,7 +46,7 @@ final class ConnectionWatch {
         final long graceNs = TimeUnit.MILLISECONDS.toNanos(Integer.parseInt(grace));
         hold.open(client.caller(), connectionId, graceNs, (error, resumed) -> {
             if (error == null) {
-                client.execute(opened);
+                client.executeAlways(opened);
             } else {
                 client.logout("cancel on disconnect is not possible now: " + error.message());
             }

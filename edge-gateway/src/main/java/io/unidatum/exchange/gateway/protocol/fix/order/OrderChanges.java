@@ -2,11 +2,13 @@ package io.unidatum.exchange.gateway.protocol.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.AmendRequest;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.PlacedOrder;
@@ -50,9 +52,10 @@ record OrderChanges(Core core) {
             final var origin = session.origin("change", name);
             final boolean isSure = !message.isSetField(Tags.CANCEL_RESTRICTIONS)
                     && !(message.isSetField(OrderID.FIELD) && message.isSetField(OrigClOrdID.FIELD));
-            final Function<OrderRef, CompletableFuture<PlacedOrder>> cancel = order -> instrument == null
-                    ? core.entry().cancel(origin, order)
-                    : core.entry().cancel(origin, order, instrument);
+            final Function<OrderRef, CompletableFuture<PlacedOrder>> cancel = order -> cancel(origin, order, instrument)
+                    .exceptionallyCompose(failure -> mayBeStaleReject(message, failure)
+                            ? cancel(session.origin("resent cancel", name), order, instrument)
+                            : CompletableFuture.failedFuture(failure));
             if (isSure && !namesList(message)) {
                 return cancel.apply(target);
             }
@@ -71,6 +74,24 @@ record OrderChanges(Core core) {
                 return cancel.apply(stop);
             });
         });
+    }
+
+    private CompletableFuture<PlacedOrder> cancel(
+            final CommandOrigin origin, final OrderRef order, final Instrument instrument) {
+        return instrument == null
+                ? core.entry().cancel(origin, order)
+                : core.entry().cancel(origin, order, instrument);
+    }
+
+    /**
+     * An order that was refused during a database outage is placed when the client resends it. The cluster still
+     * remembers that its cancel found no order, so the resent cancel needs another request id. That reject appears as
+     * UNKNOWN_ORDER, or as a failure to read the order history.
+     */
+    private static boolean mayBeStaleReject(final Message message, final Throwable failure) {
+        return Repetition.of(message) == Repetition.POSSIBLE_DUPLICATE
+                && !Failures.hasCode(failure, "ORDER_CLOSED")
+                && !Failures.hasCode(failure, "IN_DOUBT");
     }
 
     private static boolean namesList(final Message message) {
@@ -157,8 +178,8 @@ record OrderChanges(Core core) {
         }
         change(session, message, type, new Changes.Change(number, target, Execution.Kind.REPLACED, name, terms), () -> {
             OrderParser.checkClientOrderId(name);
-            // Refuse before the lookup, because cancels that queue behind it are dropped if the connection ends. A
-            // repeated request may already have been executed, so refusing it could be untrue.
+            // Refuse before the lookup, which would hold up the cancels behind it. A repeated request may already have
+            // been executed, so refusing it could be untrue.
             if (Repetition.of(message) == Repetition.NONE) {
                 session.requireReporting();
             }

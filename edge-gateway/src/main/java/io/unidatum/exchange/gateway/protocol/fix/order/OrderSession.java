@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -40,6 +41,12 @@ final class OrderSession {
             "UNAVAILABLE",
             "the exchange could not store reports, so this request was not executed: send a new one");
 
+    /**
+     * How long queued requests are still started after the session has ended. The client may resend them on a new
+     * connection, so this must be well within the cluster's deduplication window.
+     */
+    private static final long MAX_DRAIN_NS = TimeUnit.SECONDS.toNanos(5);
+
     private final FixClient client;
     private final OrderParts parts;
     private final EarlierOrders earlier;
@@ -55,6 +62,7 @@ final class OrderSession {
     private boolean isReady;
     private Following following;
     private boolean isEnded;
+    private long endedNs;
 
     OrderSession(final FixClient client, final OrderParts parts, final EarlierOrders earlier) {
         this.client = client;
@@ -116,7 +124,11 @@ final class OrderSession {
         watch.open(this::proceed);
     }
 
+    /** Starts the queued requests, even after the session's end: clients often cancel and leave without waiting. */
     private void proceed() {
+        if (isEnded && parts.clock().nanoTime() - endedNs > MAX_DRAIN_NS) {
+            waiting.clear();
+        }
         isReady = true;
         while (isReady && !waiting.isEmpty()) {
             waiting.poll().run();
@@ -140,6 +152,7 @@ final class OrderSession {
 
     void end() {
         isEnded = true;
+        endedNs = parts.clock().nanoTime();
         watch.close();
         if (following != null) {
             following.close();
@@ -178,7 +191,7 @@ final class OrderSession {
                     try {
                         return failure == null ? request.apply(found) : CompletableFuture.<R>failedFuture(failure);
                     } finally {
-                        client.execute(this::proceed);
+                        client.executeAlways(this::proceed);
                     }
                 })
                 .thenCompose(Function.identity());

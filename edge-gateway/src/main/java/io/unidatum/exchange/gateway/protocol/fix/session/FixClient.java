@@ -57,6 +57,9 @@ public interface FixClient {
      */
     void execute(Runnable task);
 
+    /** Like {@link #execute}, but runs the task even if the client has disconnected. It must not send or settle. */
+    void executeAlways(Runnable task);
+
     /**
      * Marks a request as pending. If the client reconnects to any gateway before it is settled, a resend is requested.
      * Call only on the connection's event loop.

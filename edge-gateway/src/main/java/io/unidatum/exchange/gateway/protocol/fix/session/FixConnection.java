@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.fix.session;
 import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ProxyHeader;
 import io.unidatum.exchange.gateway.protocol.socket.Sockets;
@@ -47,6 +48,9 @@ final class FixConnection implements FixClient, Responder {
      * lost, with its cancels, if the client disconnected meanwhile.
      */
     private static final int MAX_HELD_BYTES = 256 * 1024;
+
+    /** How long an order at the gate may delay cancel on disconnect. A healthy database commits much sooner. */
+    private static final long MAX_DISCONNECT_DELAY_MS = 250;
 
     private final FixVerticle port;
     private final Context loop;
@@ -355,6 +359,11 @@ final class FixConnection implements FixClient, Responder {
     }
 
     @Override
+    public void executeAlways(final Runnable task) {
+        loop.runOnContext(turn -> task.run());
+    }
+
+    @Override
     public boolean canReport() {
         return !isStoreLost && !gate.isRefusing();
     }
@@ -489,6 +498,11 @@ final class FixConnection implements FixClient, Responder {
         if (isEnded || gate == null || !gate.isHolding()) {
             finish();
             port.forget(this);
+        } else if (FixValues.isYes(logon, Tags.CANCEL_ON_DISCONNECT)) {
+            loop.owner().setTimer(MAX_DISCONNECT_DELAY_MS, timer -> {
+                gate.stopWaiting();
+                pollGate();
+            });
         }
     }
 

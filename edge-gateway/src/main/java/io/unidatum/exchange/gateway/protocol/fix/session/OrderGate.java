@@ -23,6 +23,7 @@ final class OrderGate {
     private final NanoClock clock;
     private SessionWrite probe;
     private long probedNs;
+    private long maxWaitNs = MAX_WAIT_NS;
     private volatile boolean isRefusing;
 
     OrderGate(final SessionStore store, final BooleanSupplier hasJustCommitted, final NanoClock clock) {
@@ -52,8 +53,13 @@ final class OrderGate {
             isRefusing = false;
             return wasHolding;
         }
-        isRefusing = probe.connection().isStoreLost() || clock.nanoTime() - probedNs >= MAX_WAIT_NS;
+        isRefusing = probe.connection().isStoreLost() || clock.nanoTime() - probedNs >= maxWaitNs;
         return wasHolding && isRefusing;
+    }
+
+    /** Makes the next {@link #poll} end the wait, whether or not the probe is stored by then. */
+    void stopWaiting() {
+        maxWaitNs = 0;
     }
 
     boolean isHolding() {

@@ -95,6 +95,11 @@ public final class RecordedClient implements FixClient {
     }
 
     @Override
+    public void executeAlways(final Runnable task) {
+        task.run();
+    }
+
+    @Override
     public boolean canReport() {
         return true;
     }
