@@ -15,6 +15,7 @@ import io.unidatum.exchange.drills.load.LoadSettings;
 import io.unidatum.exchange.drills.load.RacingLoad;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +29,7 @@ final class AlarmsDrill {
     private static final int REQUESTS_PER_SECOND = 30;
     private static final String BACKUPS = "BACKUP_STATUS_PORT";
     /** Shortened intervals in seconds. The alert thresholds that depend on these settings are adjusted to match. */
-    private static final Map<String, Integer> INTERVALS = Map.of("SNAPSHOT_INTERVAL_S", 30, "BACKUP_INTERVAL_S", 30);
+    private static final Map<String, Integer> INTERVALS = Map.of("SNAPSHOT_INTERVAL_S", 30, "BACKUP_INTERVAL_S", 15);
 
     private AlarmsDrill() {}
 
@@ -38,15 +39,18 @@ final class AlarmsDrill {
             System.out.println("skipped: " + unavailableReason.get());
             return DrillRun.SKIPPED;
         }
-        final List<AlarmCase> cases = chosen();
+        final List<List<AlarmCase>> groups = chosen();
         final int factor = Math.toIntExact(DrillSettings.number("FACTOR", FACTOR, 1));
         final DrillRun run = new DrillRun(name, exchangeSettings());
-        cases.forEach(one -> one.needs().forEach(need -> useIfAvailable(run.equipment(), need)));
-        return run.play((targets, folder, console) -> watch(cases, factor, targets, folder, console));
+        groups.stream()
+                .flatMap(List::stream)
+                .flatMap(one -> one.needs().stream())
+                .forEach(need -> useIfAvailable(run.equipment(), need));
+        return run.play((targets, folder, console) -> watch(groups, factor, targets, folder, console));
     }
 
     private static boolean watch(
-            final List<AlarmCase> cases,
+            final List<List<AlarmCase>> groups,
             final int factor,
             final DrillTargets targets,
             final Path folder,
@@ -67,14 +71,14 @@ final class AlarmsDrill {
                         LoadSettings.of("a", ACCOUNTS, REQUESTS_PER_SECOND, targets.seed()),
                         folder.resolve("history.jsonl"))) {
             load.start();
-            return watch(cases, new AlarmWatch(prometheus, target, factor, console::line), target, console);
+            return watch(groups, new AlarmWatch(prometheus, target, factor, console::line), target, console);
         }
     }
 
-    private static List<AlarmCase> chosen() {
+    private static List<List<AlarmCase>> chosen() {
         final String given = System.getenv("ALARMS");
         if (given == null || given.isBlank()) {
-            return AlarmCases.all();
+            return AlarmCases.groups();
         }
         final List<String> names = List.of(given.strip().split("\\s*,\\s*"));
         for (final String name : names) {
@@ -82,8 +86,10 @@ final class AlarmsDrill {
                 throw new IllegalArgumentException("there is no alert " + name);
             }
         }
-        return AlarmCases.all().stream()
-                .filter(one -> !Collections.disjoint(one.alarms(), names))
+        return AlarmCases.groups().stream()
+                .map(group -> group.stream()
+                        .filter(one -> !Collections.disjoint(one.alarms(), names))
+                        .toList())
                 .toList();
     }
 
@@ -124,18 +130,17 @@ final class AlarmsDrill {
     }
 
     private static boolean watch(
-            final List<AlarmCase> cases,
+            final List<List<AlarmCase>> groups,
             final AlarmWatch watch,
             final AlarmTestExchange target,
             final Console console) {
         final Verdict verdict = new Verdict();
-        for (final AlarmCase one : cases) {
-            if (one.needs().stream().allMatch(target::has)) {
-                watch.run(one);
-            } else {
-                verdict.note(String.join(", ", one.alarms()) + " not caused: it needs " + one.needs());
-            }
-        }
+        // Prerequisites are checked first, because a server that a failed case left down would look like a missing one.
+        final List<List<AlarmCase>> possible = groups.stream()
+                .map(group -> possibleCases(group, target, verdict))
+                .filter(group -> !group.isEmpty())
+                .toList();
+        possible.forEach(watch::run);
         console.line("waiting for alerts that look back over minutes");
         watch.finish();
         for (final AlertObservation observation : watch.observations().values()) {
@@ -144,6 +149,23 @@ final class AlarmsDrill {
         }
         verdict.check("each step could be taken, and left a healthy exchange", watch.problems());
         console.figure("alarms", watch.observations().size(), "alarms");
-        return console.verdict(verdict, "Each alert fired, and ended with its runbook.");
+        return console.verdict(
+                verdict,
+                watch.observations().size() + " of " + AlarmRules.names().size()
+                        + " alerts were caused. Each fired, and ended with its runbook.");
+    }
+
+    /** Returns the cases whose prerequisites are available, and notes the others in the verdict. */
+    private static List<AlarmCase> possibleCases(
+            final List<AlarmCase> group, final AlarmTestExchange target, final Verdict verdict) {
+        final List<AlarmCase> possible = new ArrayList<>();
+        for (final AlarmCase one : group) {
+            if (one.needs().stream().allMatch(target::has)) {
+                possible.add(one);
+            } else {
+                verdict.note(String.join(", ", one.alarms()) + " not caused: it needs " + one.needs());
+            }
+        }
+        return possible;
     }
 }

@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * A fault, the alerts that it must fire, and the runbook steps that must resolve them.
  *
- * <p>Alerts with a lookback window of several minutes linger; the next case starts without waiting for them to resolve.
+ * <p>Alerts with a lookback window of several minutes linger; later cases start without waiting for them to resolve.
  */
 public final class AlarmCase {
     /** Injects a fault or performs a runbook step. */
@@ -79,7 +79,7 @@ public final class AlarmCase {
         return acts;
     }
 
-    /** Returns the alerts that must resolve before the next case starts. */
+    /** Returns the alerts that must resolve before the next group of cases starts. */
     List<String> passing() {
         return alarms().stream().filter(alarm -> !lingering.contains(alarm)).toList();
     }

@@ -6,50 +6,52 @@ import java.util.List;
 public final class AlarmCases {
     private AlarmCases() {}
 
-    /** Returns all cases in their preferred execution order. */
-    public static List<AlarmCase> all() {
+    static List<AlarmCase> all() {
+        return groups().stream().flatMap(List::stream).toList();
+    }
+
+    /**
+     * Returns the groups in execution order. Cases mostly wait, so those of a group run at the same time. They must
+     * not cause or resolve each other's alerts, restart the same process, or add targets to the same Prometheus job.
+     */
+    public static List<List<AlarmCase>> groups() {
         return List.of(
-                PostgresCases.abandonedSlot(),
-                BalancerCases.brokenBalancer(),
-                BalancerCases.crowdedBalancer(),
-                NodeCases.needlessElection(),
-                EdgeCases.crashLoop(),
-                BalancerCases.expiringCertificate(),
-                PostgresCases.deadEtcd(),
-                VolumeCases.deadExporter(),
-                NodeCases.withoutMajority(),
-                NodeCases.damagedFile(),
-                EdgeCases.deadEdges(),
-                LedgerCases.deadAdapter(),
-                LedgerCases.deadPostgres(),
-                PostgresCases.unreachableWalArchive(),
-                LedgerCases.blockedProofs(),
-                LedgerCases.unmountedArchive(),
-                DiskCases.lowDiskSpace(),
-                VolumeCases.fullVolume(),
-                SettlementCases.jammedNode(),
-                EdgeCases.deadRedis(),
-                NodeCases.wrongClock(),
-                EdgeCases.fewFiles(),
-                LedgerCases.lockedLedger(),
-                SettlementCases.deadNode(),
-                NetworkCases.deadNode(),
-                NetworkCases.frozenDeposit(),
-                NetworkCases.droppedDeposit(),
-                WorkerCases.stuckWorker(),
-                NodeCases.crowd(),
-                NodeCases.deafSession(),
-                LedgerCases.noReconciliation(),
-                LedgerCases.failingBackups(),
-                LedgerCases.noRehearsal(),
-                NodeCases.deadStandby(),
-                NodeCases.newWitness(),
-                CapacityCases.fewAccounts(),
-                CapacityCases.fewWebSockets(),
-                CapacityCases.starvedGateway(),
-                EdgeCases.smallHeap(),
-                DiskCases.slowJournals(),
-                WorkerCases.stalledStateMachine(),
-                DiskCases.lateWrites());
+                List.of(LedgerCases.unmountedArchive(), CapacityCases.starvedGateway()),
+                List.of(
+                        SettlementCases.jammedNode(),
+                        NodeCases.needlessElection(),
+                        VolumeCases.fullVolume(),
+                        BalancerCases.brokenBalancer(),
+                        PostgresCases.deadEtcd(),
+                        NodeCases.newWitness()),
+                List.of(
+                        WorkerCases.stuckWorker(),
+                        SettlementCases.deadNode(),
+                        DiskCases.lowDiskSpace(),
+                        BalancerCases.crowdedBalancer(),
+                        VolumeCases.deadExporter()),
+                List.of(NodeCases.withoutMajority()),
+                List.of(
+                        NodeCases.damagedFile(),
+                        PostgresCases.unreachableWalArchive(),
+                        BalancerCases.expiringCertificate()),
+                List.of(EdgeCases.deadEdges(), LedgerCases.blockedProofs()),
+                List.of(LedgerCases.deadAdapter(), EdgeCases.crashLoop()),
+                List.of(LedgerCases.deadPostgres(), EdgeCases.deadRedis(), NodeCases.crowd()),
+                List.of(NetworkCases.deadNode(), WorkerCases.stalledStateMachine()),
+                List.of(NetworkCases.droppedDeposit(), NodeCases.deadStandby()),
+                List.of(
+                        NetworkCases.frozenDeposit(),
+                        CapacityCases.fewAccounts(),
+                        NodeCases.deafSession(),
+                        NodeCases.wrongClock(),
+                        EdgeCases.fewFiles(),
+                        PostgresCases.abandonedSlot()),
+                List.of(LedgerCases.noReconciliation(), CapacityCases.fewWebSockets()),
+                List.of(LedgerCases.failingBackups()),
+                List.of(LedgerCases.noRehearsal()),
+                List.of(LedgerCases.lockedLedger(), DiskCases.lateWrites()),
+                List.of(DiskCases.slowJournals()),
+                List.of(EdgeCases.smallHeap()));
     }
 }

@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 
 /** The exchange on which alert cases inject faults and perform runbook steps. Not thread safe. */
 public final class AlarmTestExchange implements AutoCloseable {
@@ -87,6 +89,11 @@ public final class AlarmTestExchange implements AutoCloseable {
         };
     }
 
+    /** Returns a view of the same exchange for one case. It heals only the faults that it has begun. */
+    AlarmTestExchange withOwnFaults(final Consumer<String> caseNotes) {
+        return new AlarmTestExchange(exchange, prometheus, disks, clocks, slowDisks, caseNotes);
+    }
+
     RunningExchange exchange() {
         return exchange;
     }
@@ -142,11 +149,12 @@ public final class AlarmTestExchange implements AutoCloseable {
         begin(new Kill(exchange, "the only one", List.of(process)));
     }
 
-    /** Heals all active faults in reverse order. */
+    /** Heals all active faults in reverse order, even if some of them fail to heal. */
     void heal() {
-        while (!faults.isEmpty()) {
-            healLast();
-        }
+        final List<AutoCloseable> repairs = new ArrayList<>();
+        faults.forEach(fault -> repairs.add(fault::heal));
+        faults.clear();
+        CloseHelper.closeAll(repairs);
     }
 
     void healLast() {
@@ -156,8 +164,10 @@ public final class AlarmTestExchange implements AutoCloseable {
     /** Restarts a process with additional settings. */
     void restart(final String process, final Map<String, String> settings) {
         final Processes processes = exchange.processes();
-        final long pid = processes.pid(process);
         processes.addSettings(process, settings);
+        // A fault may have ended the process, in which case the launcher is about to start it again.
+        Await.until(process + " is running", TIMEOUT, () -> processes.all().containsKey(process));
+        final long pid = processes.pid(process);
         processes.terminate(process);
         processes.awaitRestart(process, pid, TIMEOUT);
     }
@@ -168,10 +178,14 @@ public final class AlarmTestExchange implements AutoCloseable {
 
     /** Waits until a field of a process's {@code /health} contains the given text. */
     void awaitHealthField(final Health health, final String field, final String part) {
-        Await.until(
-                "/health says '" + part + "' under " + field,
-                TIMEOUT,
-                () -> health.fetch().at(field).asText().contains(part));
+        try {
+            Await.until(
+                    "/health says '" + part + "' under " + field,
+                    TIMEOUT,
+                    () -> health.fetch().at(field).asText().contains(part));
+        } catch (final IllegalStateException ex) {
+            throw new IllegalStateException(ex.getMessage() + "; it says '" + health.fetch() + "'", ex);
+        }
         notes.accept("/health says: "
                 + health.fetch().at(field).asText().lines().findFirst().orElse(""));
     }

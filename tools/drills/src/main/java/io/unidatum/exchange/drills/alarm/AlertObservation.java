@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.alarm;
 
 import java.util.concurrent.TimeUnit;
 
-/** Records when one alert fired and resolved. Not thread safe. */
+/** Records when one alert fired and resolved. Thread safe. */
 public final class AlertObservation {
     private final String alarm;
     private final long causedNs;
@@ -23,15 +23,15 @@ public final class AlertObservation {
     }
 
     /** Returns whether the alert both fired and resolved. */
-    public boolean isComplete() {
+    public synchronized boolean isComplete() {
         return hasFired() && isGone();
     }
 
-    boolean hasFired() {
+    synchronized boolean hasFired() {
         return firedNs != 0;
     }
 
-    boolean isFiring() {
+    synchronized boolean isFiring() {
         return hasFired() && !isGone();
     }
 
@@ -39,7 +39,7 @@ public final class AlertObservation {
         return goneNs != 0;
     }
 
-    void follow(final String newStep, final long nowNs) {
+    synchronized void follow(final String newStep, final long nowNs) {
         step = newStep;
         stepNs = nowNs;
     }
@@ -48,7 +48,7 @@ public final class AlertObservation {
      * Records the current state. An alert may flap during a fault, so firing counts only before the first runbook step,
      * and resolving only after it.
      */
-    void update(final boolean isFiringNow, final long nowNs) {
+    synchronized void update(final boolean isFiringNow, final long nowNs) {
         final boolean isDealtWith = stepNs != 0;
         if (isFiringNow) {
             firedNs = hasFired() || isDealtWith ? firedNs : nowNs;
@@ -61,7 +61,7 @@ public final class AlertObservation {
     }
 
     @Override
-    public String toString() {
+    public synchronized String toString() {
         if (!hasFired()) {
             return "did not fire";
         }

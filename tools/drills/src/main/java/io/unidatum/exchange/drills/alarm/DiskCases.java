@@ -14,8 +14,8 @@ final class DiskCases {
     private static final Duration LATE = Duration.ofMillis(400);
 
     private static final int KILOBYTES_PER_SECOND = 400;
-    /** Cancelling this many orders produces about 6 MB of events. */
-    private static final int MANY_ORDERS = 60_000;
+    /** Cancelling this many orders produces over 7 MB of events. */
+    private static final int MANY_ORDERS = 70_000;
 
     private DiskCases() {}
 

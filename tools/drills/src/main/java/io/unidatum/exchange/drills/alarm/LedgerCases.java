@@ -1,5 +1,6 @@
 package io.unidatum.exchange.drills.alarm;
 
+import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.LockedTable;
@@ -25,6 +26,7 @@ final class LedgerCases {
     private static final String RECONCILE = "RECONCILE_INTERVAL_S";
     private static final Duration MORE_THAN_AN_HOUR = Duration.ofMinutes(70);
 
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern MAJOR = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
 
     private LedgerCases() {}
@@ -70,6 +72,8 @@ final class LedgerCases {
                 .follow("check that `RECONCILE_INTERVAL_S` is not 0", target -> {
                     target.clocks().set(LEDGER, Duration.ZERO);
                     target.restart(LEDGER, Map.of(RECONCILE, target.exchange().setting(RECONCILE)));
+                    // The restart alone would end the alert.
+                    target.prometheus().awaitResult("exchange_reconciliation_runs_total > 0");
                 })
                 .needs(AlarmTestExchange.Need.CLOCKS);
     }
@@ -115,7 +119,12 @@ final class LedgerCases {
         return AlarmCase.when(
                         "the folder of the history archive is missing",
                         target -> target.restart(
-                                LEDGER, Map.of("HISTORY_ARCHIVE_DIR", ARCHIVE, "HISTORY_ARCHIVE_AFTER_DAYS", "30")),
+                                LEDGER,
+                                Map.of(
+                                        "HISTORY_ARCHIVE_DIR",
+                                        "DATA_DIR/" + ARCHIVE,
+                                        "HISTORY_ARCHIVE_AFTER_DAYS",
+                                        "30")),
                         "HistoryArchiveFailing")
                 .follow(
                         "`history` in the ledger adapter's `/health` says why",
@@ -153,8 +162,9 @@ final class LedgerCases {
         }
     }
 
-    private static void endBlockers(final AlarmTestExchange target) throws SQLException {
-        target.note(
-                new Database(target.exchange()).number(END_BLOCKERS) + " connections that others wait for are ended");
+    private static void endBlockers(final AlarmTestExchange target) {
+        // No query is blocked while the adapter pauses between two attempts.
+        Await.until(
+                "a connection blocks another", TIMEOUT, () -> new Database(target.exchange()).number(END_BLOCKERS) > 0);
     }
 }

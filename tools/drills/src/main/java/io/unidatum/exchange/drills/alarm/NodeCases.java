@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.alarm;
 import static io.unidatum.exchange.drills.exchange.RunningExchange.NODES;
 
 import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.drills.exchange.Processes;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.ClockStep;
 import io.unidatum.exchange.drills.fault.DamagedJournal;
@@ -13,7 +14,9 @@ import io.unidatum.exchange.drills.fault.Stutter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Alert cases for node outages, corruption, brief pauses, clock skew and misbehaving cluster clients. */
@@ -48,7 +51,16 @@ final class NodeCases {
         final Duration settled = AlarmRules.settled(target.prometheus().factor());
         Await.until("all nodes have run for " + settled, settled.plusMinutes(1), () -> NODES.stream()
                 .allMatch(node -> hasRunFor(target.exchange().processes().pid(node), settled)));
-        target.begin(new Stutter(target.exchange(), "leader", target.leader(), MOMENT, RARELY));
+        final Processes processes = target.exchange().processes();
+        final AtomicLong leader = new AtomicLong();
+        // The leader is looked up for each pause, because the previous pause has probably replaced it.
+        final Consumer<Boolean> freezer = isFrozen -> {
+            if (isFrozen) {
+                leader.set(processes.pid(target.leader()));
+            }
+            processes.freeze(leader.get(), isFrozen);
+        };
+        target.begin(new Stutter("the leader", () -> freezer, MOMENT, RARELY));
     }
 
     private static boolean hasRunFor(final long pid, final Duration time) {

@@ -12,13 +12,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
-/** A dedicated Prometheus server with the project's configuration and rules. Not thread safe. */
+/** A dedicated Prometheus server with the project's configuration and rules. Thread safe. */
 public final class PrometheusServer implements AutoCloseable {
     private static final String PROGRAM = "prometheus";
+    /** Matches the names of metrics in a rule, with their label selectors. */
+    private static final Pattern SELECTOR = Pattern.compile("\\b(up|[a-z]+[_:][\\w:]+)\\b(?!\\()(\\{[^}]*})?");
+
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final RunningExchange exchange;
@@ -118,10 +126,38 @@ public final class PrometheusServer implements AutoCloseable {
 
     /** Waits until a query returns at least one series. */
     void awaitResult(final String query) {
-        final String request = url + "/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
-        Await.until(query, START_TIMEOUT, () -> !exchange.getJson(request)
-                .at("/data/result")
-                .isEmpty());
+        Await.until(query, START_TIMEOUT, () -> !query(query).isEmpty());
+    }
+
+    /** Returns an alert's expression, followed by the current values of the metrics in it. */
+    List<String> explain(final String alarm) {
+        final List<String> lines = new ArrayList<>();
+        for (final JsonNode rule : rules().findParents("query")) {
+            if (rule.path("name").asText().equals(alarm)) {
+                final String expression = rule.path("query").asText();
+                lines.add("rule: " + expression);
+                SELECTOR.matcher(expression)
+                        .results()
+                        .map(MatchResult::group)
+                        .distinct()
+                        .forEach(selector -> lines.add(selector + ": " + describe(selector)));
+            }
+        }
+        return lines;
+    }
+
+    /** Returns the labels and values of a query's series, for messages. */
+    String describe(final String query) {
+        final StringJoiner text = new StringJoiner(", ").setEmptyValue("no series");
+        query(query)
+                .forEach(series -> text.add(
+                        series.path("metric") + " = " + series.at("/value/1").asText()));
+        return text.toString();
+    }
+
+    private JsonNode query(final String query) {
+        return exchange.getJson(url + "/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))
+                .at("/data/result");
     }
 
     private Path targetFile(final String job) {

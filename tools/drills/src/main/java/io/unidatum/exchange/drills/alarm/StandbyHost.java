@@ -58,7 +58,9 @@ final class StandbyHost implements Fault {
     @Override
     public void heal() {
         prometheus.forget("standby");
-        kill();
+        // A killed standby would leave its buffers in shared memory.
+        standby.destroy();
+        standby.onExit().join();
     }
 
     void kill() {

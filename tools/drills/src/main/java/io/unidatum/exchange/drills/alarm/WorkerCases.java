@@ -31,7 +31,9 @@ final class WorkerCases {
                 .follow(
                         "`message` in its `/health` names the worker",
                         target -> target.awaitHealthField(target.exchange()::ledgerHealth, "/message", WORKER))
-                .follow("restart the process", debugger::restart);
+                .follow(
+                        "restart the process",
+                        target -> debugger.restart(target, "max(exchange_worker_stuck{job='ledger'}) == 0"));
     }
 
     /**
@@ -45,7 +47,7 @@ final class WorkerCases {
                         debugger::stall,
                         "ServiceStandsStill",
                         "SnapshotPause")
-                .follow("restart the node", debugger::restart);
+                .follow("restart the node", target -> debugger.restart(target, "sum(exchange_node_up) == 3"));
     }
 
     private void suspend(final AlarmTestExchange target) throws IOException, IllegalConnectorArgumentsException {
@@ -64,9 +66,13 @@ final class WorkerCases {
         target.begin(new Stutter("the state machine of " + process, () -> thread::freeze, STALL, BETWEEN_STALLS));
     }
 
-    private void restart(final AlarmTestExchange target) {
+    /** Also waits for a query that shows the recovery, because the absence of metrics alone would end an alert. */
+    private void restart(final AlarmTestExchange target, final String recoveryQuery) {
         target.heal();
-        thread.detach();
+        if (thread != null) {
+            thread.detach();
+        }
         target.restart(process, DebuggedThread.NOT_DEBUGGABLE);
+        target.prometheus().awaitResult(recoveryQuery);
     }
 }
