@@ -26,9 +26,10 @@ class RunbookTest {
     @Test
     void shouldNeverAggregateAcrossExchanges() throws IOException {
         for (final String file : List.of("alerts", "recording")) {
-            assertThat(ObservedMetrics.rules(file)).allSatisfy(rule -> assertThat(rule.path("expr").asText())
-                    .doesNotContainPattern("\\b(sum|min|max|avg|count|group) ?\\(")
-                    .doesNotContainPattern("\\b(by|on) ?\\((?!exchange\\b|\\) vector)"));
+            assertThat(ObservedMetrics.rules(file))
+                    .allSatisfy(rule -> assertThat(rule.path("expr").asText())
+                            .doesNotContainPattern("\\b(sum|min|max|avg|count|group) ?\\(")
+                            .doesNotContainPattern("\\b(by|on) ?\\((?!exchange\\b|\\) vector)"));
         }
     }
 }
