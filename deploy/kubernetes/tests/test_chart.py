@@ -222,6 +222,11 @@ class ChartTest(unittest.TestCase):
         self.assertEqual(postgres["synchronous"], {"method": "any", "number": 1, "failoverQuorum": True})
         self.assertEqual(postgres["parameters"]["max_slot_wal_keep_size"], "16GB")
 
+    def test_lets_a_rehearsal_write_recovery_settings_into_a_base_backup(self) -> None:
+        self.assertTrue(of_kind("Cluster")["postgres"]["postgresql"]["enableAlterSystem"])
+        without_bucket = of_kind("Cluster", render("--set", "postgres.backup.bucket="))
+        self.assertNotIn("enableAlterSystem", without_bucket["postgres"]["postgresql"])
+
     def test_runs_only_what_each_stage_of_a_restore_allows(self) -> None:
         for stage, expected in {
             "files": set(),

@@ -27,7 +27,7 @@ spec:
           secretAccessKey: {name: {{ $secret }}, key: secret-access-key}
         retention: {full: {{ int $backup.keepFull }}, fullType: count}
     data: {immediateCheckpoint: true}
-    # CloudNativePG writes the recovery settings itself, and pgBackRest would fail on its read-only postgresql.auto.conf.
+    # CloudNativePG writes the recovery settings itself, and those of pgBackRest would override them.
     restore: {additionalCommandArgs: [--type=preserve]}
     wal:
       archiveAdditionalCommandArgs:

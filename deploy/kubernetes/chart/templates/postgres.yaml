@@ -20,6 +20,10 @@ spec:
   # The processes keep their connections open, so waiting for them would only delay the failover of a deleted pod.
   smartShutdownTimeout: 5
   postgresql:
+    {{- if include "exchange.hasBucket" . }}
+    # Otherwise postgresql.auto.conf is read-only, also in backups, and a rehearsal cannot write its recovery settings.
+    enableAlterSystem: true
+    {{- end }}
     # Settlement must never know more than the database that takes over.
     synchronous:
       method: any
@@ -65,6 +69,8 @@ spec:
         - CREATE SCHEMA webhooks AUTHORIZATION gateway
         - GRANT USAGE ON SCHEMA public TO gateway
         - ALTER DEFAULT PRIVILEGES FOR ROLE owner IN SCHEMA public GRANT SELECT ON TABLES TO gateway
+        # Without this, each backup waits for archive_timeout.
+        - GRANT EXECUTE ON FUNCTION pg_switch_wal TO owner
   {{- end }}
   managed:
     roles:

@@ -125,16 +125,25 @@ step_page() {
         || fail "the key of the operators' page has no role"
 }
 
+uses_bucket() { prints 'kind: Archive' helm get manifest "$release"; }
+
+check_backup() {
+    if uses_bucket; then
+        kube wait backups.postgresql.cnpg.io --all --for 'jsonpath={.status.phase}=completed' --timeout "${patience}s"
+    fi
+    from_manual "Check a backup"
+}
+
 step_restore() {
     local account=$((2000 + RANDOM))
     operator admin create-account $account
     operator admin deposit $account USD 1234.5 --id "kept-$account"
-    from_manual "Check a backup"
+    check_backup
     operator admin deposit $account USD 7000 --id "lost-$account"
     from_manual "1. Stop the processes"
-    grep --quiet "$account" "$folder/lost.txt" || fail "the later deposit is not listed as lost"
+    grep "account_id=$account .*=7000" "$folder/lost.txt" || fail "the later deposit is not listed as lost"
     from_manual "2. Restore the nodes"
-    if prints 'kind: Archive' helm get manifest "$release"; then
+    if uses_bucket; then
         from_manual "3a. Restore PostgreSQL from the bucket"
     else
         from_manual "3b. Restore PostgreSQL from a dump"
@@ -142,11 +151,17 @@ step_restore() {
     from_manual "4. Start with trading halted"
     from_manual "5. Resume"
     prints 1234.5 operator admin show balances $account || fail "the balance is not that of the backup"
+    # The earlier backups and the bucket now contain history that the exchange has abandoned.
+    check_backup
 }
 
 step_uninstall() {
     helm uninstall "$release"
     kube get persistentvolumeclaim/data-exchange-{node,vault}-0 secret/exchange-vault
+    if prints postgresql.cnpg.io kube api-versions; then
+        # A namespace that still has these pods can wait for half of their grace period, which is 30 minutes.
+        kube delete clusters.postgresql.cnpg.io --all --cascade=foreground --timeout "${patience}s"
+    fi
     kube delete namespace "$namespace" --timeout "${patience}s"
     rm "$folder/kubeconfig"
 }
