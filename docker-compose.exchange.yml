@@ -111,8 +111,8 @@ x-gateway-settings: &gateway-settings
   BINARY_TLS_BY_PROXY: "true"
   FIX_TLS_BY_PROXY: "true"
   ENABLE_TEST_ACCOUNTS: ${ENABLE_TEST_ACCOUNTS:-true}
-  MARKET_DATA_FEED: ${INNER_NETWORK:-172.30.80}.30:9050
-  MARKET_DATA_STATUS: ${INNER_NETWORK:-172.30.80}.30:9051
+  MARKET_DATA_FEED: ${INNER_NETWORK:-172.30.80}.30:9050,${INNER_NETWORK:-172.30.80}.32:9050
+  MARKET_DATA_STATUS: ${INNER_NETWORK:-172.30.80}.30:9051,${INNER_NETWORK:-172.30.80}.32:9051
   LEDGER_STATUS: ${INNER_NETWORK:-172.30.80}.40:9061,${INNER_NETWORK:-172.30.80}.41:9061
   ACCOUNTS_STATUS: ${INNER_NETWORK:-172.30.80}.42:9081,${INNER_NETWORK:-172.30.80}.44:9081
   MAX_ORDERS_PER_SECOND:
@@ -179,6 +179,23 @@ x-ledger-settings: &ledger-settings
   CHECK_URL:
   VAULT_URL:
   VAULT_SECRET:
+
+x-publisher: &publisher
+  <<: *process
+  command: market-data
+  depends_on:
+    setup: {condition: service_completed_successfully}
+    redis: {condition: service_healthy}
+  shm_size: ${ADAPTER_SHM_SIZE:-512m}
+  deploy: *adapter-deploy
+  healthcheck: *healthcheck
+  volumes: ["market-data-secrets:/data/secrets:ro"]
+
+x-publisher-settings: &publisher-settings
+  <<: [*settings, *stores]
+  HEALTH_PORT: 9051
+  MARKET_DATA_HEAP_MB:
+  MARKET_DATA_TAKEOVER_MS:
 
 x-accounts: &accounts
   <<: *process
@@ -438,24 +455,21 @@ services:
       - ./deploy/balancer/start.sh:/start.sh:ro
       - ./deploy/balancer/load-certificate.sh:/load-certificate.sh:ro
 
+  # Both publishers feed the gateways, and one of them writes to Redis.
   md-publisher:
-    <<: *process
+    <<: *publisher
     build: *image
-    command: market-data
-    depends_on:
-      setup: {condition: service_completed_successfully}
-      redis: {condition: service_healthy}
     environment:
-      <<: [*settings, *stores]
-      HEALTH_PORT: 9051
-      MARKET_DATA_HEAP_MB:
-      MARKET_DATA_TAKEOVER_MS:
+      <<: *publisher-settings
       OWN_HOST: ${INNER_NETWORK:-172.30.80}.30
-    shm_size: ${ADAPTER_SHM_SIZE:-512m}
-    deploy: *adapter-deploy
-    healthcheck: *healthcheck
     networks: {inner: {ipv4_address: "${INNER_NETWORK:-172.30.80}.30"}}
-    volumes: ["market-data-secrets:/data/secrets:ro"]
+
+  md-publisher-2:
+    <<: *publisher
+    environment:
+      <<: *publisher-settings
+      OWN_HOST: ${INNER_NETWORK:-172.30.80}.32
+    networks: {inner: {ipv4_address: "${INNER_NETWORK:-172.30.80}.32"}}
 
   # Both ledgers' posts to the DeCoin node pass it, each once, and those of the active one alone.
   decoin-gate:

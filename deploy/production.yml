@@ -70,6 +70,7 @@ services:
   accounts-2: *accounts
   desk: *process
   md-publisher: *process
+  md-publisher-2: *process
   decoin-gate: *process
   decoin-ledger: *process
   decoin-ledger-2: *process

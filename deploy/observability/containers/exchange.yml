@@ -5,7 +5,7 @@
 - labels: {job: gateway}
   targets: ["api-gateway:8000", "api-gateway-2:8000", "websocket-feed:8000"]
 - labels: {job: market-data}
-  targets: ["md-publisher:9051"]
+  targets: ["md-publisher:9051", "md-publisher-2:9051"]
 - labels: {job: ledger}
   targets: ["decoin-ledger:9061", "decoin-ledger-2:9061"]
 - labels: {job: decoin-gate}
