@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# The steps 'dumps', 'backup' and 'restore' of test-containers, which follow the manual.
+# The steps 'dumps', 'backup', 'restore' and 'recovery' of test-containers, which follow the manual.
 
 # complete_backup FOLDER: names a backup that has both a node's files and a restore point.
 complete_backup() {
@@ -24,6 +24,7 @@ step_dumps() {
     rename_backup_secret backup.key kept.key
     check dumps 'backups are still unencrypted' make up
     check dumps 'Z\.postgres$' eventually ls "$BACKUP_FOLDER"
+    check dumps 'Z$' eventually ls "$BACKUP_FOLDER"
     check dumps 'complete and unchanged' compose run --rm -T --volume "$BACKUP_FOLDER:/backups:ro" operator \
         restore latest --check --backup-folder /backups
     compose rm --stop --force backups
@@ -40,13 +41,13 @@ step_backup() {
     # Only the archived WAL has this table.
     query 'CREATE TABLE commits AS SELECT 1 AS id'
     check rehearsal 'CLEAN' manual containers.md 'backups --once'
-    # The restored exchange will have forgotten them.
-    check backup 'committed' commit 2
-    check backup 'credited' deposit
-    check backup 'completed' withdraw
 }
 
 step_restore() {
+    # The restored exchange will have forgotten them.
+    check 'after backup' 'committed' commit 2
+    check 'after backup' 'credited' deposit
+    check 'after backup' 'completed' withdraw
     check restore-db 'is healthy' refuses "$root/deploy/exchange" restore-db latest
     check down 'emov' make down
     check status 'no exchange runs' refuses make status
@@ -64,4 +65,24 @@ step_restore() {
     check restore '"status":"new"' order 1001 sell
     check restore '^synchronous' eventually standby_state
     check 'backup after restore' 'CLEAN' manual containers.md 'backups --once'
+}
+
+# The primary's data is lost while the standby is stale, so only the archived WAL has the last commit.
+step_recovery() {
+    local segment
+    query 'DROP DATABASE IF EXISTS exchange_before_restore'
+    crash postgres-standby
+    check recovery 'committed' commit 3
+    segment=$(query 'SELECT pg_walfile_name(pg_switch_wal())')
+    check recovery '^t$' eventually query "SELECT last_archived_wal >= '$segment' FROM pg_stat_archiver"
+    lose postgres postgres >/dev/null
+    check 'stale standby' 'is stale since' refuses make failover-db
+    compose stop decoin-ledger decoin-ledger-2 2>/dev/null
+    check recovery 'PostgreSQL is restored' "$root/deploy/exchange" restore-db latest --until end
+    check recovery '^1 3$' commits
+    check recovery 'leader' make up
+    check recovery 'Settlement has resumed' "$root/deploy/exchange" operator settlement adopt
+    check recovery 'CLEAN' "$root/deploy/exchange" operator reconcile
+    check recovery 'completed' withdraw
+    check recovery '^synchronous' eventually standby_state
 }

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2154,SC2034
 # The step 'redundancy' of test-containers: each ledger adapter, accounts service and publisher is killed in turn.
 
 # people METHOD PATH BODY
