@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node.backup;
 
+import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveMarkFile;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
@@ -51,6 +52,9 @@ import org.slf4j.LoggerFactory;
  * <p>Uses a media driver and an archive of its own while it runs. Blocks; not thread safe.
  */
 public final class NodeBackup {
+    /** The free space below which Aeron's archive refuses to record. */
+    public static final long MIN_FREE_BYTES = Archive.Configuration.lowStorageSpaceThreshold();
+
     private static final Logger LOGGER = LoggerFactory.getLogger(NodeBackup.class);
     private static final String PREFIX = "backup-";
     private static final String PARTIAL = ".partial";
@@ -58,7 +62,6 @@ public final class NodeBackup {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS'Z'").withZone(ZoneOffset.UTC);
     private static final Duration VERIFY_INTERVAL = Duration.ofDays(1);
-    private static final long MIN_FREE_BYTES = 4 * 1024 * 1024;
     private static final int ROUNDS = 3;
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);

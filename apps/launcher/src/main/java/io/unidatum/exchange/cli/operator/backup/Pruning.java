@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.backup;
 
 import io.unidatum.exchange.cli.settings.BackupSettings;
+import io.unidatum.exchange.node.backup.NodeBackup;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -86,7 +87,8 @@ final class Pruning {
         final long next = BackupFolder.usedBytes(
                 folder.newest(StoredBackup::isPair).map(StoredBackup::files).orElse(List.of()));
         final long percent = Objects.requireNonNullElse(settings.minFreePercent, DEFAULT_FREE_PERCENT);
-        return freeBytes.getAsLong() < folder.totalBytes() / PERCENT * percent + next || isTooLarge();
+        final long reserve = Math.max(folder.totalBytes() / PERCENT * percent, NodeBackup.MIN_FREE_BYTES);
+        return freeBytes.getAsLong() < reserve + next || isTooLarge();
     }
 
     private boolean isTooLarge() throws IOException, InterruptedException {

@@ -100,6 +100,17 @@ class BackupRoundTest {
     }
 
     @Test
+    void shouldFreeWhatTheArchiveNeedsEvenIfNoShareIsReserved() throws Exception {
+        take();
+        settings.minFreePercent = 0L;
+        freeBytes = NodeBackup.MIN_FREE_BYTES - 1;
+
+        take();
+
+        assertThat(backups()).hasSize(1);
+    }
+
+    @Test
     void shouldKeepAsManyUnencryptedBackupsAsEarlierReleasesOnAFullDisk() throws Exception {
         settings.kept = 3;
         for (int i = 0; i < 4; i++) {
