@@ -66,7 +66,7 @@ class FixFaultsTest {
             trader.send("D", "11=known|55=DEC52USD|54=1|40=2|38=1|44=30");
             trader.report("known", '0');
 
-            // The clock stands still, so the gateway takes the last commit as evidence that PostgreSQL is available.
+            // The clock is frozen, so the gateway treats the last commit as evidence that PostgreSQL is available.
             line.cut();
             trader.send("D", "11=unknown|55=DEC52USD|54=1|40=2|38=1|44=30");
             trader.send("D", "11=stop|55=DEC52USD|54=2|40=3|38=1|1102=10");

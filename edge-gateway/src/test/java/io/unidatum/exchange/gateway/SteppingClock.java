@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.NanoClock;
 
-/** A gateway's clock that either stands still, or advances each time that it is read. Thread safe. */
+/** A gateway's clock that is either frozen or advances on every read. Thread safe. */
 final class SteppingClock implements NanoClock {
     private final AtomicLong nowNs = new AtomicLong();
     private volatile long stepNs;

@@ -76,7 +76,7 @@ final class PgBackRest {
 
     /** Takes a base backup from whichever server is the primary, and waits for its WAL to be archived. */
     void backUp(final boolean isFull, final Duration archiveTimeout) throws IOException, InterruptedException {
-        // An upgrade does nothing unless the database has a new major version or was created anew.
+        // 'stanza-upgrade' has no effect unless the database has a new major version or was recreated.
         run(QUERY_TIMEOUT, info().path("db").isEmpty() ? "stanza-create" : "stanza-upgrade");
         run(
                 DatabaseBackups.COPY_TIMEOUT,
