@@ -61,7 +61,6 @@ public final class ExchangeService implements BackgroundSnapshotService {
     private ClusterCounterReader counters;
     private ExchangeStateMachine machine;
     private JournalWriter journal;
-    private ProgressReporter progress;
     private long executedPosition;
     private Egress egress;
     private DeadlineTimer timer;
@@ -75,8 +74,8 @@ public final class ExchangeService implements BackgroundSnapshotService {
     private long nextFactsNs = System.nanoTime();
 
     /**
-     * Whether state queries may run. It is false during a command, because Aeron also runs background work while a
-     * command is waiting for the journal.
+     * Whether the state reflects whole log entries, so that it may be queried and reported. Aeron also runs background
+     * work while an entry is waiting for the journal, which can be before its first frame or in the middle of a batch.
      */
     private boolean isQueryable;
 
@@ -97,7 +96,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
                     cluster.idleStrategy(),
                     ctx.journalAwaitTimeoutNs(),
                     this::onJournalDivergence);
-            progress = new ProgressReporter(journal, System::nanoTime, this::onProgress);
+            final ProgressReporter progress = new ProgressReporter(journal, System::nanoTime, this::onProgress);
             machine = new ExchangeStateMachine(progress, new SecureRandom().nextLong(), new SignatureCheck());
             lookahead = new LogLookahead(machine);
             timer = new DeadlineTimer(cluster, machine::nextDeadline);
@@ -113,6 +112,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
             BackgroundSnapshot.warmUp(ctx.snapshots(), cluster, machine);
             cluster.forEachClientSession(this::register);
             ctx.operators().update(machine);
+            executedPosition = cluster.logPosition();
             isQueryable = true;
         } catch (final RuntimeException ex) {
             throw failed(ex);
@@ -406,9 +406,9 @@ public final class ExchangeService implements BackgroundSnapshotService {
                 currentLeader,
                 currentTerm,
                 counters.commitPosition(),
-                // Do not report an unfinished command as executed. A reader that has already received its events from a
-                // faster member would conclude that history has been lost.
-                progress.isMidCommand() ? executedPosition : cluster.logPosition(),
+                // Do not report an unfinished log entry as executed. A reader that has already received its events from
+                // a faster member would conclude that history has been lost.
+                isQueryable ? cluster.logPosition() : executedPosition,
                 machine.lastSequence(),
                 machine.chainHash(),
                 journal.position(),

@@ -38,11 +38,6 @@ final class ProgressReporter implements JournalSink {
         nextReportNs = clock.nanoTime();
     }
 
-    /** Whether a command has written some of its frames, but not the last one. */
-    boolean isMidCommand() {
-        return frames != 0;
-    }
-
     @Override
     public void onFrame(
             final DirectBuffer buffer,

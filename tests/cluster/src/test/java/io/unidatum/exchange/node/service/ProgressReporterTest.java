@@ -27,7 +27,6 @@ class ProgressReporterTest {
         }
 
         assertThat(reports).isEmpty();
-        assertThat(reporter.isMidCommand()).isFalse();
     }
 
     @Test
@@ -37,7 +36,6 @@ class ProgressReporterTest {
         write(1_000, false);
 
         assertThat(reports).containsExactly(COMMAND_TIME, COMMAND_TIME + ProgressReporter.INTERVAL_NS);
-        assertThat(reporter.isMidCommand()).isTrue();
     }
 
     private void write(final int frames, final boolean lastOfCommand) {
