@@ -129,7 +129,8 @@ public final class EdgeGateway implements AutoCloseable {
         final ClientDriver driver = parts.keep(ClientDriver.launch(ctx.driverContext()));
         final ClusterClientContext clientContext = ctx.clientContext(driver, ctx.key);
         clientContext.unsentTimeoutNs = ctx.limits.leaderTimeout.toNanos();
-        clientContext.windowSize = ctx.limits.windowSize;
+        // The second half is kept for cancels, retries and the binary port, which limits its own share.
+        clientContext.windowSize = 2 * ctx.limits.windowSize;
         final ClusterClient client = parts.keep(ClusterClient.launch(clientContext));
         final Metrics metrics = parts.keep(new Metrics("gateway"));
         final Tracing tracing = parts.keep(Tracing.launch("gateway", ctx.trace));
@@ -160,7 +161,7 @@ public final class EdgeGateway implements AutoCloseable {
         fix.open(vertx, parts, views, trading, core, webSocket::loop, channels);
         startFeeds(driver, views, hub);
 
-        final RestLoad load = new RestLoad(ctx.limits.drainQuiet, ctx.nanoClock, channels);
+        final RestLoad load = new RestLoad(ctx.limits.drainQuiet, ctx.nanoClock, channels, trading.backlog());
         final HealthMonitor monitor = startHealth(vertx, client, views, hub, load);
         views.agent().historyLost().thenRun(() -> stopServing(load));
         if (views.history() != null) {

@@ -9,6 +9,7 @@ import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.Admission;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
+import io.unidatum.exchange.gateway.core.orders.OrderBacklog;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
@@ -27,6 +28,7 @@ record Trading(
         TestAccounts testAccounts,
         Authenticator authenticator,
         OrderRateLimit rateLimit,
+        OrderBacklog backlog,
         CommandSender sender,
         AccountCommands commands,
         OrderEntry entry,
@@ -45,7 +47,13 @@ record Trading(
                 new Authenticator(keys, testAccounts, System::currentTimeMillis).behindProxy(ctx.tlsByProxy);
         final OrderRateLimit rateLimit = new OrderRateLimit(
                 ctx.maxOrdersPerSecond, ctx.maxOrdersPerSecondPerAccount, views.apiKeys()::firmOf, ctx.nanoClock);
-        final Admission admission = new Admission(views.apiKeys(), rateLimit, ctx.nanoClock);
+        final OrderBacklog backlog = new OrderBacklog(limits.orderBacklog, ctx.nanoClock);
+        final Admission admission = new Admission(
+                views.apiKeys(),
+                rateLimit,
+                backlog,
+                () -> client.status().pendingCommands() >= limits.windowSize,
+                ctx.nanoClock);
         final CommandSender sender = new CommandSender(
                 client, admission, limits.orderTimeout, limits.leaderTimeout, roundTrips, views.minNotional());
         final AccountCommands commands = new AccountCommands(sender, views.readModel());
@@ -56,6 +64,7 @@ record Trading(
                 testAccounts,
                 authenticator,
                 rateLimit,
+                backlog,
                 sender,
                 commands,
                 entry,

@@ -29,7 +29,15 @@ public final class GatewayLimits {
                     + "request, but with TLS_BY_PROXY not within 3 s. Keep it below your supervisor's kill timeout")
     public Duration drainTime = Duration.ofSeconds(5);
 
-    /** The number of REST requests that may be in progress at once. */
+    @Setting(
+            name = "ORDER_BACKLOG",
+            min = 0,
+            max = 4_000,
+            text = "Maximum order requests over HTTP that wait for a response under lasting overload; further orders "
+                    + "get 503 OVERLOADED. 0 = no limit")
+    public int orderBacklog = 512;
+
+    /** The number of REST requests in progress at which all but cancels are refused. */
     public int maxRequestsInFlight = 4_000;
 
     /** The number of subscriptions that one WebSocket connection may have. */
@@ -44,7 +52,7 @@ public final class GatewayLimits {
     /** The number of bytes waiting for one WebSocket client above which its updates are conflated. */
     public int webSocketQueueBytes = 256 * 1024;
 
-    /** Maximum number of commands in flight to the cluster. */
+    /** The number of commands in flight to the cluster at which new orders are refused. */
     public int windowSize = 4_096;
 
     /** Maximum time that a read waits for its {@code min_sequence}. */
@@ -64,7 +72,7 @@ public final class GatewayLimits {
         Checks.range("maxBodyBytes", maxBodyBytes, 1024, 1024 * 1024);
         Checks.range("maxWebSocketFrameBytes", maxWebSocketFrameBytes, 1024, 1024 * 1024);
         Checks.range("webSocketQueueBytes", webSocketQueueBytes, 4096, 64 * 1024 * 1024);
-        Checks.range("windowSize", windowSize, 1, 1_000_000);
+        Checks.range("windowSize", windowSize, 1, 32_768);
         Checks.check(!readWait.isNegative(), "readWait: " + readWait + " is negative");
         Checks.check(!drainQuiet.isNegative(), "drainQuiet: " + drainQuiet + " is negative");
         Checks.check(

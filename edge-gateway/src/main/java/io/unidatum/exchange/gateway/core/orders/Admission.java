@@ -5,20 +5,37 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
 
-/** Enforces permissions and order rate limits for all protocols. Thread safe. */
+/** Enforces permissions and order rate limits for all protocols, and refuses orders under overload. Thread safe. */
 public final class Admission {
+    /** The text speaks only of this attempt, because another gateway may have sent an earlier one. */
+    private static final ApiException OVERLOAD = ApiError.unavailable(
+            "OVERLOADED",
+            "the exchange is overloaded and this attempt was not sent: send it again later, with the same "
+                    + "Idempotency-Key if an earlier attempt is in doubt; cancels are accepted");
+
     private final ApiKeyDirectory keys;
     private final OrderRateLimit rateLimit;
     private final OrderRateLimit testLimit;
     private final RecentRequests recent;
+    private final OrderBacklog backlog;
+    private final BooleanSupplier isWindowFull;
 
-    public Admission(final ApiKeyDirectory keys, final OrderRateLimit rateLimit, final NanoClock clock) {
+    /** {@code isWindowFull} tells whether the cluster client's remaining room must be kept for cancels. */
+    public Admission(
+            final ApiKeyDirectory keys,
+            final OrderRateLimit rateLimit,
+            final OrderBacklog backlog,
+            final BooleanSupplier isWindowFull,
+            final NanoClock clock) {
         this.keys = keys;
         this.rateLimit = rateLimit;
         this.testLimit = rateLimit.separate();
         this.recent = new RecentRequests(clock);
+        this.backlog = backlog;
+        this.isWindowFull = isWindowFull;
     }
 
     /** The reasons for refusing to send commands. */
@@ -61,6 +78,7 @@ public final class Admission {
 
     /**
      * Admits a command. The retry of an admitted one may exceed the rate limit: the cluster will not execute it again.
+     * It is also exempt from overload, which would hide the outcome of the first attempt.
      *
      * @param fingerprint identifies the request ids of the command's orders.
      */
@@ -68,6 +86,9 @@ public final class Admission {
         permit(origin.caller(), access);
         if (orders == 0) {
             return;
+        }
+        if (access == Access.TRADE && isExcess(origin) && !recent.contains(fingerprint)) {
+            throw OVERLOAD;
         }
         try {
             rateLimit.admit(origin.account(), origin.isCounted() ? 0 : orders);
@@ -79,12 +100,25 @@ public final class Admission {
         }
     }
 
+    private boolean isExcess(final CommandOrigin origin) {
+        // A counted order was admitted earlier, and may be the second half of a replacement.
+        if (origin.isCounted() || origin.isReplayOnly()) {
+            return false;
+        }
+        return origin.hasWindow() ? isWindowFull.getAsBoolean() : isOverloaded();
+    }
+
+    private boolean isOverloaded() {
+        return backlog.refuses() || isWindowFull.getAsBoolean();
+    }
+
     /**
-     * Charges one order to the rate limit, or returns false if the limit is exhausted. Throws as {@link #permit} does.
+     * Charges one order to the rate limit, or returns false if the limit is exhausted or the exchange is overloaded.
+     * Throws as {@link #permit} does.
      */
     boolean tryCount(final Caller caller) {
         permit(caller, Access.TRADE);
-        return rateLimit.tryAdmit(caller.account(), 1);
+        return !isOverloaded() && rateLimit.tryAdmit(caller.account(), 1);
     }
 
     boolean hasAdmitted(final RequestId requestId) {
@@ -94,6 +128,9 @@ public final class Admission {
     /** Charges a test order to a separate limit: tests load the cluster too, but must not displace real orders. */
     void admitTest(final Caller caller) {
         permit(caller, Access.TRADE);
+        if (isOverloaded()) {
+            throw OVERLOAD;
+        }
         testLimit.admit(caller.account(), 1);
     }
 

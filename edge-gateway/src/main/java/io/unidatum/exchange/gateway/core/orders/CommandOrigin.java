@@ -9,12 +9,19 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
  * @param isCounted whether its order has been counted by {@link OrderEntry#reserve}.
  * @param isReplayOnly whether the command only retrieves the outcome of an earlier attempt. It is never executed: if
  *     the cluster remembers no outcome, it is rejected as EXPIRED_COMMAND.
+ * @param hasWindow whether it comes from a session that limits its own commands in flight. The {@link OrderBacklog} of
+ *     other clients does not hold it up.
  */
 public record CommandOrigin(
-        Caller caller, RequestId requestId, long connectionId, boolean isCounted, boolean isReplayOnly) {
+        Caller caller,
+        RequestId requestId,
+        long connectionId,
+        boolean isCounted,
+        boolean isReplayOnly,
+        boolean hasWindow) {
     public CommandOrigin(
             final Caller caller, final RequestId requestId, final long connectionId, final boolean isCounted) {
-        this(caller, requestId, connectionId, isCounted, false);
+        this(caller, requestId, connectionId, isCounted, false, false);
     }
 
     /** Creates an origin that has not been charged to the rate limit yet. */
@@ -22,8 +29,13 @@ public record CommandOrigin(
         this(caller, requestId, connectionId, false);
     }
 
+    /** Creates the origin of a command from a session that has a window. */
+    public static CommandOrigin ofSession(final Caller caller, final RequestId requestId, final long connectionId) {
+        return new CommandOrigin(caller, requestId, connectionId, false, false, true);
+    }
+
     CommandOrigin replayOnly() {
-        return new CommandOrigin(caller, requestId, connectionId, isCounted, true);
+        return new CommandOrigin(caller, requestId, connectionId, isCounted, true, hasWindow);
     }
 
     public long account() {

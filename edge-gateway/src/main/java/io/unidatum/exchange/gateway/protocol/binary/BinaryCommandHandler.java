@@ -147,7 +147,7 @@ final class BinaryCommandHandler {
         if (session.inFlight + count > maxInFlight) {
             return RejectCode.WINDOW_FULL;
         }
-        if (!responses.take(taken, count)) {
+        if (!responses.take(taken, count, gate.orders() > 0)) {
             return RejectCode.OVERLOADED;
         }
         final long nowNs = System.nanoTime();

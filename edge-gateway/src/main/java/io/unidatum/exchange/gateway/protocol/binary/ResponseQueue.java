@@ -14,24 +14,29 @@ final class ResponseQueue {
     private final ArrayDeque<PendingResponse> pool = new ArrayDeque<>();
     private final AtomicBoolean awake = new AtomicBoolean();
     private final Runnable wake;
+    private final int window;
     private final int capacity;
     private int made;
 
     /** {@code wake} must schedule {@link #drain} on the event loop, and be callable from any thread. */
-    ResponseQueue(final int capacity, final Runnable wake) {
-        this.capacity = capacity;
+    ResponseQueue(final int window, final Runnable wake) {
+        this.window = window;
+        this.capacity = window + window / 2;
         this.queue = new ManyToOneConcurrentArrayQueue<>(capacity);
         this.wake = wake;
     }
 
-    /** Acquires {@code count} objects from the pool. If too few are free, acquires none and returns false. */
-    boolean take(final PendingResponse[] responses, final int count) {
-        while (pool.size() < count && made < capacity) {
+    /**
+     * Acquires {@code count} objects from the pool. If too few are free, acquires none and returns false. Orders may
+     * fill only the window, which leaves a reserve for cancels.
+     */
+    boolean take(final PendingResponse[] responses, final int count, final boolean hasOrders) {
+        if (inFlight() + count > (hasOrders ? window : capacity)) {
+            return false;
+        }
+        while (pool.size() < count) {
             pool.add(new PendingResponse(this));
             made++;
-        }
-        if (pool.size() < count) {
-            return false;
         }
         for (int i = 0; i < count; i++) {
             responses[i] = pool.poll();

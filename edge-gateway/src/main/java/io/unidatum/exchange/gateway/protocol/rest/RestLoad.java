@@ -1,10 +1,12 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.orders.OrderBacklog;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
 import io.unidatum.exchange.gateway.protocol.socket.SocketQuota;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +26,7 @@ public final class RestLoad {
     private static final long BALANCER_NOTICE_NS = TimeUnit.SECONDS.toNanos(3);
 
     final AtomicInteger inFlight = new AtomicInteger();
+    final OrderBacklog backlog;
     private final ClientChannels channels;
     private final SocketQuota quota;
     private final NanoClock clock;
@@ -33,7 +36,12 @@ public final class RestLoad {
     private volatile long lastRequestNs;
 
     /** {@code drainQuiet} is the time without requests after which a draining gateway may stop. */
-    public RestLoad(final Duration drainQuiet, final NanoClock clock, final ClientChannels channels) {
+    public RestLoad(
+            final Duration drainQuiet,
+            final NanoClock clock,
+            final ClientChannels channels,
+            final OrderBacklog backlog) {
+        this.backlog = backlog;
         this.clock = clock;
         this.channels = channels;
         quota = channels.quota("rest", channels.limits().maxRestConnections);
@@ -54,6 +62,28 @@ public final class RestLoad {
     boolean onRequest() {
         lastRequestNs = clock.nanoTime();
         return isDraining;
+    }
+
+    /** Counts a request as in flight, or returns false if there are too many. Cancels have a reserve. */
+    boolean tryBegin(final HttpServerRequest request, final int maxInFlight) {
+        final int reserve = request.method() == HttpMethod.DELETE ? maxInFlight / 4 : 0;
+        if (inFlight.incrementAndGet() > maxInFlight + reserve) {
+            inFlight.decrementAndGet();
+            return false;
+        }
+        return true;
+    }
+
+    /**
+     * Whether a request belongs to the order backlog. Other requests can wait for PostgreSQL or for a sequence of the
+     * client's choosing, which must not cause orders to be refused.
+     */
+    static boolean isOrder(final HttpServerRequest request) {
+        final String path = request.path();
+        return (request.method() == HttpMethod.POST || request.method() == HttpMethod.PUT)
+                && (path.startsWith("/api/v1/orders")
+                        || path.startsWith("/api/v1/quotes")
+                        || path.startsWith("/api/v3/order"));
     }
 
     /** Refuses all further requests, except for health and metrics. */

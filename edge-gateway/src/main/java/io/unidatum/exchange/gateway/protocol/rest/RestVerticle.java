@@ -26,9 +26,7 @@ import io.vertx.ext.web.handler.HttpException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -248,8 +246,7 @@ public final class RestVerticle extends VerticleBase {
                 bodyTimeouts,
                 settings.limits().maxBodyBytes,
                 body -> {
-                    if (load.inFlight.incrementAndGet() > settings.limits().maxRequestsInFlight) {
-                        load.inFlight.decrementAndGet();
+                    if (!load.tryBegin(ctx.request(), settings.limits().maxRequestsInFlight)) {
                         fail(ctx, new ApiError(503, "OVERLOADED", "too many requests at once: send it again", 1, null));
                         return;
                     }
@@ -272,23 +269,34 @@ public final class RestVerticle extends VerticleBase {
             return;
         }
 
+        final boolean isOrder = RestLoad.isOrder(ctx.request());
+        if (isOrder) {
+            load.backlog.onRequest();
+        }
         final Timeouts.Timeout timeout =
                 responseTimeouts.begin(() -> future.completeExceptionally(new TimeoutException()));
         future.whenComplete((reply, failure) -> context.runOnContext(done -> {
             timeout.cancel();
+            if (isOrder) {
+                load.backlog.onResponse(hasOutcome(failure));
+            }
             finish(ctx, future);
         }));
     }
 
+    private static boolean hasOutcome(final Throwable failure) {
+        return failure == null || Failures.errorOr(failure, ApiError.INTERNAL).status() < 500;
+    }
+
     private void finish(final RoutingContext ctx, final CompletableFuture<Reply> future) {
         load.inFlight.decrementAndGet();
-        final Reply reply;
-        try {
-            reply = future.join();
-        } catch (final CompletionException | CancellationException ex) {
-            fail(ctx, error(ctx, ex.getCause() == null ? ex : ex.getCause()));
+        if (future.isCompletedExceptionally()) {
+            // Joining the future itself would fill in a stack trace for every refusal.
+            final Throwable failure = future.handle((none, ex) -> ex).join();
+            fail(ctx, error(ctx, Failures.cause(failure)));
             return;
         }
+        final Reply reply = future.join();
         if (reply.download() != null) {
             load.inFlight.incrementAndGet();
             begin(ctx, reply.download());

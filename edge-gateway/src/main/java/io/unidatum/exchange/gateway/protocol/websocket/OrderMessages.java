@@ -123,7 +123,7 @@ final class OrderMessages {
         final Caller caller = callerOf(connection, ClientMessage.scalar(json, "account"));
         final String key = RequestId.checkKey(ClientMessage.scalar(json, "idempotency_key"));
         final LogicalConnection logical = connection.logical();
-        return new CommandOrigin(
+        return CommandOrigin.ofSession(
                 caller,
                 // One signature authenticates many orders on this socket, so it cannot serve as a request id.
                 key == null ? RequestId.random() : RequestId.of(caller, key),

@@ -200,7 +200,7 @@ final class OrderSession {
     /** Returns a command origin whose request id is the same for every retry. */
     CommandOrigin origin(final String kind, final String name) {
         // An Idempotency-Key cannot contain a line feed, so these ids never collide with REST's.
-        return new CommandOrigin(
+        return CommandOrigin.ofSession(
                 client.caller(), RequestId.of(client.caller(), "fix " + kind + '\n' + name), watch.connectionId());
     }
 

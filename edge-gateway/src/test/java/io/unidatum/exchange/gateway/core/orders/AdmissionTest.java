@@ -1,0 +1,102 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.core.auth.Access;
+import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import org.junit.jupiter.api.Test;
+
+class AdmissionTest {
+    private static final Caller CALLER = Caller.ofTestAccount(1_001);
+    private static final String ADMITTED = "admitted";
+    private static final String OVERLOADED = "OVERLOADED";
+
+    private long nowNs;
+    private boolean isWindowFull;
+    private final OrderBacklog backlog = new OrderBacklog(1, () -> nowNs);
+    private final OrderRateLimit rateLimit = new OrderRateLimit(100, 0, account -> account, () -> nowNs);
+    private final Admission admission =
+            new Admission(new ApiKeyDirectory(), rateLimit, backlog, () -> isWindowFull, () -> nowNs);
+
+    @Test
+    void shouldRefuseNewOrdersUnderOverloadWithoutChargingOrRememberingThem() {
+        overload();
+
+        assertThat(order(origin("new"))).isEqualTo(OVERLOADED);
+        assertThat(order(origin("new"))).isEqualTo(OVERLOADED);
+        assertThat(admission.tryCount(CALLER)).isFalse();
+        assertThatThrownBy(() -> admission.admitTest(CALLER)).hasMessageContaining(OVERLOADED);
+        assertThat(rateLimit.gatewayQuota().used()).isZero();
+    }
+
+    @Test
+    void shouldAdmitWhatReducesRiskUnderOverload() {
+        overload();
+        isWindowFull = true;
+
+        assertThat(verdict(origin("cancel"), Access.CANCEL, 0)).isEqualTo(ADMITTED);
+        assertThat(verdict(origin("dead-man-timer"), Access.CANCEL, 1)).isEqualTo(ADMITTED);
+        assertThat(verdict(origin("kill-switch"), Access.TRADE, 0)).isEqualTo(ADMITTED);
+    }
+
+    @Test
+    void shouldNotHideTheOutcomeOfAnEarlierAttempt() {
+        order(origin("in-doubt"));
+        overload();
+        isWindowFull = true;
+
+        for (int retry = 0; retry <= RecentRequests.MAX_FREE_RETRIES; retry++) {
+            assertThat(order(origin("in-doubt"))).isEqualTo(ADMITTED);
+        }
+        assertThat(order(origin("sent-elsewhere").replayOnly())).isEqualTo(ADMITTED);
+    }
+
+    @Test
+    void shouldCompleteAReplacementThatBeganBeforeTheOverload() {
+        overload();
+
+        assertThat(order(new CommandOrigin(CALLER, id("counted"), 0, true))).isEqualTo(ADMITTED);
+    }
+
+    @Test
+    void shouldRefuseSessionsOnlyWhenTheWindowIsFull() {
+        overload();
+        assertThat(order(CommandOrigin.ofSession(CALLER, id("first"), 0))).isEqualTo(ADMITTED);
+
+        isWindowFull = true;
+        assertThat(order(CommandOrigin.ofSession(CALLER, id("second"), 0))).isEqualTo(OVERLOADED);
+    }
+
+    private void overload() {
+        backlog.onRequest();
+        for (int i = 0; i < 2 * OrderBacklog.WARM_UP_RESPONSES; i++) {
+            backlog.onRequest();
+            nowNs += OrderBacklog.PATIENCE_NS / OrderBacklog.WARM_UP_RESPONSES;
+            backlog.onResponse(true);
+        }
+    }
+
+    private String order(final CommandOrigin origin) {
+        return verdict(origin, Access.TRADE, 1);
+    }
+
+    private String verdict(final CommandOrigin origin, final Access access, final int orders) {
+        try {
+            admission.admit(origin, access, orders, origin.requestId().fingerprint());
+            return ADMITTED;
+        } catch (final ApiException ex) {
+            return ex.error().code();
+        }
+    }
+
+    private static CommandOrigin origin(final String key) {
+        return new CommandOrigin(CALLER, id(key), 0);
+    }
+
+    private static RequestId id(final String key) {
+        return RequestId.of(CALLER, key);
+    }
+}
