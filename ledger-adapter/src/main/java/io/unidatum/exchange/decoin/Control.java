@@ -113,8 +113,4 @@ record Control(
     static void nodeHeight(final Connection connection, final long height) throws SQLException {
         Sql.change(connection, "UPDATE settlement_control SET node_height = ? WHERE node_height < ?", height, height);
     }
-
-    static void lastTradeId(final Connection connection, final long tradeId) throws SQLException {
-        Sql.change(connection, "UPDATE settlement_control SET last_trade_id = ?", tradeId);
-    }
 }

@@ -12,6 +12,8 @@ import java.util.Map;
 /** Settlement's queries on the ledger's tables. All reads for one window share a database snapshot. */
 final class LedgerReader {
     private static final String SEQUENCE = "SELECT sequence FROM journal_position WHERE consumer = 'ledger'";
+    private static final String EXTENT = "SELECT (" + SEQUENCE + "), (SELECT sequence FROM opening_position),"
+            + " (SELECT max(trade_id) FROM trades)";
     private static final String DEC = "(SELECT asset_id FROM assets WHERE name = 'DEC')";
     private static final String TOTALS =
             "SELECT account_id, available::numeric + held FROM balances WHERE asset_id = " + DEC;
@@ -36,9 +38,8 @@ final class LedgerReader {
         return Sql.number(connection, SEQUENCE);
     }
 
-    /** Whether entries after a sequence may have been archived, so that {@link #deltas} would miss them. */
-    static boolean isArchivedAfter(final Connection connection, final long sequence) throws SQLException {
-        return Sql.number(connection, "SELECT sequence FROM opening_position") > sequence;
+    static Extent extent(final Connection connection) throws SQLException {
+        return Sql.find(connection, EXTENT, row -> new Extent(row.getLong(1), row.getLong(2), row.getLong(3)));
     }
 
     /** Sums all DEC balances by wallet. This reads every account's balance. */
@@ -104,6 +105,16 @@ final class LedgerReader {
     interface TradeListener {
         /** Receives a trade's Merkle leaf text and its time in epoch ms. */
         void onTrade(long tradeId, String text, long timeMs);
+    }
+
+    /**
+     * How far the ledger's tables reach.
+     *
+     * @param archivedSequence entries up to here may have been archived, so that {@link #deltas} would miss them.
+     * @param tradeId the newest trade in any market; 0 if there is none.
+     */
+    record Extent(long sequence, long archivedSequence, long tradeId) {
+        static final Extent UNREAD = new Extent(-1, 0, 0);
     }
 
     /** DEC totals or deltas from the ledger, in base units. */

@@ -52,31 +52,34 @@ final class NettingWindow {
     /**
      * Creates the next batch.
      *
-     * @param afterSequence the journal sequence of the wallets' current targets; negative if they are unknown.
+     * @param afterTradeId the last DEC trade that a batch covers.
+     * @param previous what the previous window read, from which the wallets' current targets derive.
      * @return the changes to apply in memory after the commit.
      * @throws SQLException if it cannot be written.
      */
-    WindowResult open(final Connection connection, final long afterTradeId, final long afterSequence)
+    WindowResult open(final Connection connection, final long afterTradeId, final LedgerReader.Extent previous)
             throws SQLException {
-        final long sequence = LedgerReader.sequence(connection);
+        final LedgerReader.Extent read = LedgerReader.extent(connection);
+        final long sequence = read.sequence();
+        final long afterSequence = previous.sequence();
         if (sequence < afterSequence) {
             throw new IllegalStateException(
                     "the ledger went back from sequence " + afterSequence + " to " + sequence + ": it was restored");
         }
         final Bookings bookings = Bookings.take(connection, chain);
-        final Map<Integer, Long> targets = targets(connection, afterSequence, sequence);
+        final Map<Integer, Long> targets = targets(connection, afterSequence, read);
         final TradeLeaves leaves = new TradeLeaves();
-        final long lastTradeId = sequence == afterSequence
-                ? afterTradeId
-                : LedgerReader.trades(connection, afterTradeId, Long.MAX_VALUE, leaves);
+        // Other markets may have traded for days since the last DEC trade, so skip what has been searched already.
+        final long searchedId = Math.max(afterTradeId, previous.tradeId());
+        final long foundId = read.tradeId() > searchedId
+                ? LedgerReader.trades(connection, searchedId, read.tradeId(), leaves)
+                : searchedId;
+        final long lastTradeId = leaves.count() == 0 ? afterTradeId : foundId;
         final List<Wallet> newWallets = newWallets(connection, targets);
         final List<Move> moves = plan(targets, newWallets, bookings);
         if (leaves.count() == 0 && moves.isEmpty()) {
             WalletRecords.update(connection, targets, Map.of());
-            if (lastTradeId != afterTradeId) {
-                Control.lastTradeId(connection, lastTradeId);
-            }
-            return new WindowResult(sequence, targets, clearingTarget, bookings, newWallets, lastTradeId, null);
+            return new WindowResult(read, targets, clearingTarget, bookings, newWallets, lastTradeId, null);
         }
         final long nowMs = context.clock.time();
         final long[] ids = BatchRecords.nextIds(connection, moves.size());
@@ -93,15 +96,16 @@ final class NettingWindow {
         BatchRecords.insert(connection, chain, batch, nowMs);
         TransferRecords.insert(connection, chain, batch.transfers(), nowMs);
         WalletRecords.update(connection, targets, nextNonces(batch.transfers()));
-        return new WindowResult(sequence, targets, clearingTarget, bookings, newWallets, lastTradeId, batch);
+        return new WindowResult(read, targets, clearingTarget, bookings, newWallets, lastTradeId, batch);
     }
 
     /** Returns the wallet targets that have changed, and updates the clearing target. */
-    private Map<Integer, Long> targets(final Connection connection, final long after, final long upTo)
+    private Map<Integer, Long> targets(final Connection connection, final long after, final LedgerReader.Extent read)
             throws SQLException {
+        final long upTo = read.sequence();
         clearingTarget = book.clearingTarget();
         final Map<Integer, Long> targets = new LinkedHashMap<>();
-        if (after < 0 || upTo > after && LedgerReader.isArchivedAfter(connection, after)) {
+        if (after < 0 || upTo > after && read.archivedSequence() > after) {
             final LedgerReader.Amounts totals = LedgerReader.totals(connection, layout);
             for (final Wallet wallet : book.wallets()) {
                 if (!wallet.isClearing() && wallet.target() != 0) {

@@ -39,7 +39,7 @@ final class SettlementSession {
     private final SeedChange seedChange;
     private final FundsWork funds;
     private Batch lastBatch;
-    private long sequence = -1;
+    private LedgerReader.Extent read = LedgerReader.Extent.UNREAD;
     private long lastTradeId;
     private long plannedVersion = -1;
     private boolean hasChanges;
@@ -151,7 +151,7 @@ final class SettlementSession {
 
     /** Returns the journal sequence that the last window read; -1 before the first window. */
     long sequence() {
-        return sequence;
+        return read.sequence();
     }
 
     /** Whether a request is in flight whose response may change the records. */
@@ -218,14 +218,14 @@ final class SettlementSession {
 
     /** Whether the ledger or the wallets have changed. Uses commit notifications, with polling as a fallback. */
     private boolean detectChanges(final long nowMs, final long committed) throws SQLException {
-        if (sequence < 0 || committed > sequence || book.version() != plannedVersion) {
+        if (sequence() < 0 || committed > sequence() || book.version() != plannedVersion) {
             return true;
         }
         if (nowMs < nextPollMs) {
             return false;
         }
         nextPollMs = nowMs + context.pollMs;
-        return database.transact(LedgerReader::sequence) != sequence;
+        return database.transact(LedgerReader::sequence) != sequence();
     }
 
     /**
@@ -271,14 +271,14 @@ final class SettlementSession {
     }
 
     private WindowResult open(final Connection connection) throws SQLException {
-        final WindowResult result = window.open(connection, lastTradeId, sequence);
+        final WindowResult result = window.open(connection, lastTradeId, read);
         context.crashPoints.at(SettlementStep.BEFORE_BATCH_COMMIT);
         return result;
     }
 
     private void apply(final WindowResult result) {
         context.crashPoints.at(SettlementStep.AFTER_BATCH_COMMIT);
-        sequence = result.sequence();
+        read = result.read();
         lastTradeId = result.lastTradeId();
         result.newWallets().forEach(book::addWallet);
         book.booked(result.bookings());

@@ -2,6 +2,7 @@ package io.unidatum.exchange.decoin;
 
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -113,6 +114,24 @@ final class SettlementHarness extends ChainHarness {
             statement.execute("INSERT INTO trades VALUES (" + tradeId + ", " + sequence + ", " + INSTRUMENT + ", "
                     + tradeId + ", 1, " + quantity + ", " + quantity + ", 1, 2, " + seller + ", " + buyer
                     + ", 0, 0, now(), 1)");
+        }
+    }
+
+    /** Books trades in a market without DEC. */
+    void tradeBitcoin(final int trades) throws SQLException {
+        try (Connection connection = dataSource().getConnection()) {
+            connection.setAutoCommit(false);
+            Sql.change(
+                    connection,
+                    "INSERT INTO trades SELECT ? + g, ? + g, 2, g, 1, 1, 1, 1, 2, 1001, 1002, 0, 0, now(), 1"
+                            + " FROM generate_series(1, ?) g",
+                    tradeId,
+                    sequence,
+                    trades);
+            tradeId += trades;
+            sequence += trades;
+            advance(connection);
+            connection.commit();
         }
     }
 

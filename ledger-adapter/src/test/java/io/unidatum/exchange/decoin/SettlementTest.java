@@ -2,9 +2,13 @@ package io.unidatum.exchange.decoin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.decoin.node.LocalTransferSigner;
+import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.network.keys.MasterSeed;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -83,6 +87,41 @@ class SettlementTest {
         assertThat(harness.number("SELECT count(*) FROM settlement_transfers WHERE state <> 'confirmed'"
                         + " OR accepted_at IS NULL OR confirmed_at IS NULL OR block_height IS NULL"))
                 .isZero();
+    }
+
+    @Test
+    void shouldSearchTheTradesOfOtherMarketsOnlyOnce() throws Exception {
+        harness.deposit(1_001, 10);
+        harness.trade(1_001, 1_002, 1);
+        harness.tradeBitcoin(5_000);
+        harness.execute("ANALYZE trades");
+        // Settlement's lock takes one connection, so its windows and the counting share the other.
+        try (HikariDataSource pool = TestPostgres.shared().dataSource(harness.text("SELECT current_database()"), 2)) {
+            harness.startAgent(SettlementHarness.fastContext(), pool);
+            harness.runUntilSettled();
+            final long before = tradesRead(pool);
+            for (int window = 0; window < 10; window++) {
+                harness.tradeBitcoin(10);
+                harness.runUntilSettled();
+            }
+            assertThat(tradesRead(pool) - before).isBetween(1L, 1_000L);
+
+            harness.trade(1_001, 1_002, 2);
+            harness.runUntilSettled();
+            harness.assertChainEqualsLedger();
+            assertThat(harness.column("SELECT concat_ws(' ', after_trade_id, last_trade_id, trades)"
+                            + " FROM settlement_batches WHERE trades > 0 ORDER BY batch_id"))
+                    .containsExactly("0 1 1", "1 5102 1");
+        }
+    }
+
+    private static long tradesRead(final HikariDataSource pool) throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            Sql.execute(connection, "SELECT pg_stat_force_next_flush()");
+            return Sql.number(
+                    connection,
+                    "SELECT sum(pg_stat_get_tuples_returned(oid))::bigint FROM pg_class WHERE relname LIKE 'trades%'");
+        }
     }
 
     @Test
