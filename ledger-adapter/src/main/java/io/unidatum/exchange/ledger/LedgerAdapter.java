@@ -40,9 +40,6 @@ public final class LedgerAdapter implements AutoCloseable {
 
     private static final long HAND_OVER_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** The follower unparks the writer for each batch, so this only affects the timing of retries and pings. */
-    private static final long WRITER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(20);
-
     /** How often to check whether an acknowledgement is due. */
     private static final long ACKNOWLEDGER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -107,7 +104,7 @@ public final class LedgerAdapter implements AutoCloseable {
         metrics = LedgerMetrics.of(COMPONENT, health::report);
         companions.forEach(companion -> companion.measure(metrics));
         followerRunner = runner(followerIdle, follower);
-        writerRunner = runner(new SleepingIdleStrategy(WRITER_PARK_NS), writer);
+        writerRunner = runner(new WriterIdle(writer), writer);
         leaseRunner = runner(
                 new SleepingIdleStrategy(LEASE_PARK_NS),
                 new LedgerLease(

@@ -25,7 +25,9 @@ final class LedgerLease implements Agent {
     private static final String RENEW = "UPDATE ledger_lease SET renewed_at = clock_timestamp() WHERE token = ?";
     private static final int RENEWALS_PER_LEASE = 4;
     private static final int TIMEOUT_S = 2;
-    private static final int LISTEN_MS = 50;
+
+    /** Listening cannot be interrupted, so this also limits how long closing takes. */
+    private static final int MAX_LISTEN_MS = 250;
 
     private final DataSource dataSource;
     private final Terms terms;
@@ -66,7 +68,7 @@ final class LedgerLease implements Agent {
             if (connection == null) {
                 return 0;
             }
-            if (connection.unwrap(PGConnection.class).getNotifications(LISTEN_MS).length > 0) {
+            if (connection.unwrap(PGConnection.class).getNotifications(listenMs()).length > 0) {
                 onWanted.run();
             }
         } catch (final SQLException ex) {
@@ -84,6 +86,12 @@ final class LedgerLease implements Agent {
     @Override
     public void onClose() {
         close();
+    }
+
+    /** Listening ends when the next renewal is due. Never 0, which would mean no timeout. */
+    private int listenMs() {
+        final long leftMs = TimeUnit.NANOSECONDS.toMillis(Math.max(0, nextNs - clock.nanoTime()));
+        return (int) Math.min(MAX_LISTEN_MS, leftMs + 1);
     }
 
     private void renew(final Term term) throws SQLException {

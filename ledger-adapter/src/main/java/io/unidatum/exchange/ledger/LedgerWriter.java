@@ -120,6 +120,11 @@ final class LedgerWriter implements Agent {
         return state;
     }
 
+    /** Whether the writer is active and has nothing to do until the next batch or ping. Writer thread only. */
+    boolean awaitsBatch() {
+        return term != null && isAnnounced && exchange.peek() == null;
+    }
+
     private int activate() throws SQLException {
         if (clock.nanoTime() - notBeforeNs < 0) {
             return 0;
