@@ -125,27 +125,22 @@ class ManualTest {
 
     @Test
     void shouldHeadlineTheFiguresThatWereMeasured() throws IOException {
-        final Map<String, String> measuredAs = Map.of(
-                "REST order latency",
-                "one REST order after the other",
-                "REST throughput",
-                "REST, 64 connections",
-                "cluster throughput",
-                "3 members, 20 orders a message",
-                "order book alone",
-                "in the harness",
-                "recovery time",
-                "`leader-kill`");
         final String measured = Files.readString(Path.of("../../docs/contributors/benchmarks.md"))
                 + Files.readString(Path.of("../../docs/contributors/drills.md"));
         final String figures = Files.readString(Path.of("../../README.md"))
                 .split("## Figures")[1]
                 .split("\n## ")[0];
+        final List<String> headlines = figures.lines()
+                .filter(line -> line.startsWith("| "))
+                .skip(1)
+                .map(line -> line.substring(2, line.indexOf('|', 1) + 1))
+                .toList();
 
-        assertThat(figures.lines().filter(line -> line.startsWith("| ")).skip(1))
-                .hasSize(measuredAs.size());
-        measuredAs.forEach((headline, row) ->
-                assertThat(numbersOfRow(measured, row)).as(headline).containsSequence(numbersOfRow(figures, headline)));
+        assertThat(headlines).hasSizeGreaterThanOrEqualTo(5);
+        for (final String headline : headlines) {
+            final String row = headline.startsWith("recovery time") ? "`leader-kill`" : headline;
+            assertThat(numbersOfRow(measured, row)).as(headline).containsSequence(numbersOfRow(figures, headline));
+        }
     }
 
     /** Finds the first table row that begins with {@code start}, and returns the numbers after its first cell. */
