@@ -1,7 +1,9 @@
 package io.unidatum.exchange.system;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -40,8 +42,15 @@ class BenchmarkDependencyTest {
     @ArchTest
     static final ArchRule ONLY_PATH_AND_CAPACITY_KNOW_A_RUNNING_EXCHANGE = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + "benchmarks.path", ROOT + "benchmarks.capacity")
+            .resideOutsideOfPackages(ROOT + "benchmarks.path", ROOT + "benchmarks.capacity", ROOT + "benchmarks.page")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(ROOT + "drills..");
+
+    @ArchTest
+    static final ArchRule PAGE_KNOWS_ONLY_HOW_TO_GET_AN_EARLIER_BUILD = noClasses()
+            .that()
+            .resideInAPackage(ROOT + "benchmarks.page")
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(ROOT + "drills..").and(not(simpleName("OlderBuild"))));
 }

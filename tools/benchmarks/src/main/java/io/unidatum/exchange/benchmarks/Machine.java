@@ -1,5 +1,6 @@
 package io.unidatum.exchange.benchmarks;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -9,6 +10,8 @@ import java.util.Locale;
 
 /** Describes the machine that a benchmark runs on, so that its results can be interpreted. */
 public final class Machine {
+    private static final double GIB = 1 << 30;
+
     private Machine() {}
 
     /** Returns lines that describe the CPU, the load average, the operating system, the JVM and its options. */
@@ -26,6 +29,19 @@ public final class Machine {
                 "JVM        " + System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version"),
                 "Options    "
                         + String.join(" ", ManagementFactory.getRuntimeMXBean().getInputArguments()));
+    }
+
+    /** Returns the hardware and the operating system in one line, which does not change between runs. */
+    public static String summary() {
+        final OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        return String.format(
+                Locale.ROOT,
+                "%s, %d cores, %.0f GiB, %s on %s",
+                processor(),
+                system.getAvailableProcessors(),
+                system.getTotalMemorySize() / GIB,
+                system.getName(),
+                system.getArch());
     }
 
     public static void print() {

@@ -13,14 +13,14 @@ import org.agrona.IoUtil;
  *
  * @param launcher the build's {@code bin/exchange}.
  */
-record OlderBuild(Path launcher, Path repository, Path checkout) implements AutoCloseable {
+public record OlderBuild(Path launcher, Path repository, Path checkout) implements AutoCloseable {
     /**
      * Locates or compiles a build. Closing it deletes any temporary worktree.
      *
      * @param from a distribution folder or a commit.
      * @throws IllegalArgumentException if {@code from} is neither.
      */
-    static OlderBuild of(final String from) throws IOException, InterruptedException {
+    public static OlderBuild of(final String from) throws IOException, InterruptedException {
         final Path given = Path.of(from).resolve("bin").resolve("exchange");
         if (Files.isExecutable(given)) {
             return new OlderBuild(given.toAbsolutePath(), null, null);

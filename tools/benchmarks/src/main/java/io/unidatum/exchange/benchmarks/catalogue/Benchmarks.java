@@ -9,6 +9,7 @@ import io.unidatum.exchange.benchmarks.cluster.SnapshotProgram;
 import io.unidatum.exchange.benchmarks.engine.EngineProgram;
 import io.unidatum.exchange.benchmarks.ledger.LedgerProgram;
 import io.unidatum.exchange.benchmarks.model.ModelProgram;
+import io.unidatum.exchange.benchmarks.page.PageProgram;
 import io.unidatum.exchange.benchmarks.path.HistoryProgram;
 import io.unidatum.exchange.benchmarks.path.PathProgram;
 import io.unidatum.exchange.benchmarks.retention.RetentionProgram;
@@ -214,6 +215,17 @@ public final class Benchmarks implements TaskCatalogue {
                         """,
                         ModelProgram.class,
                         "-Xmx1g -XX:+UseSerialGC"),
+                forked(
+                        "page",
+                        "The main benchmarks in turn; writes the manual's page of figures and those of the README",
+                        """
+                        FROM    an earlier build to compare with: a commit or a distribution's folder; default: none
+                        RUN     folder for each step's output; steps that are complete there are not measured again;
+                                default: target/benchmarks/COMMIT
+                        FOLDER  folder for all data, on the disk to measure; default: a temporary one
+                        """,
+                        PageProgram.class,
+                        "-Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
                 new Task(
                         "jmh",
                         "The small parts of book and engine under JMH, with allocation; arguments are JMH's",

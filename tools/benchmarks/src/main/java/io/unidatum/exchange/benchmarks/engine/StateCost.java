@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks.engine;
 
 import io.unidatum.exchange.benchmarks.Figures;
+import io.unidatum.exchange.benchmarks.Spread;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.sbe.common.Side;

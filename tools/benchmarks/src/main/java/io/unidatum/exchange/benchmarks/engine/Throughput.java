@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks.engine;
 
 import io.unidatum.exchange.benchmarks.Figures;
+import io.unidatum.exchange.benchmarks.Spread;
 import io.unidatum.exchange.node.service.LogLookahead;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;

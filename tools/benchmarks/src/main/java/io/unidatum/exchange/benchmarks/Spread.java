@@ -1,30 +1,30 @@
-package io.unidatum.exchange.benchmarks.engine;
+package io.unidatum.exchange.benchmarks;
 
 import java.util.Arrays;
 
 /** The median, minimum and maximum of a value over several turns. */
-final class Spread {
+public final class Spread {
     private final double[] values;
     private int count;
 
-    Spread(final int turns) {
+    public Spread(final int turns) {
         values = new double[turns];
     }
 
-    void add(final double value) {
+    public void add(final double value) {
         values[count++] = value;
     }
 
-    double median() {
+    public double median() {
         final double[] sorted = sorted();
         return (sorted[(count - 1) / 2] + sorted[count / 2]) / 2;
     }
 
-    double min() {
+    public double min() {
         return sorted()[0];
     }
 
-    double max() {
+    public double max() {
         return sorted()[count - 1];
     }
 

@@ -1,0 +1,50 @@
+package io.unidatum.exchange.benchmarks.page;
+
+import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.drills.OlderBuild;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Entry point of {@code bench NAME=page}: measures what the run's folder lacks, then writes the manual's figures. */
+public final class PageProgram {
+    private PageProgram() {}
+
+    public static void main(final String[] arguments) throws IOException, InterruptedException {
+        try {
+            run(Settings.ofEnvironment(), new Build(Path.of(System.getenv("EXCHANGE_HOME"))));
+        } catch (final IllegalArgumentException | IllegalStateException ex) {
+            System.out.println(ex.getMessage());
+            System.out.println("FAILED: the page was not written");
+            System.exit(1);
+        }
+    }
+
+    private static void run(final Settings settings, final Build current) throws IOException, InterruptedException {
+        final ManualFigures manual = ManualFigures.above(current.home());
+        final Path defaultFolder = manual.repository().resolve("target/benchmarks/" + current.commit());
+        final RunFolder folder = new RunFolder(
+                Path.of(settings.word("RUN", defaultFolder.toString())).toAbsolutePath());
+        final String from = folder.earlierBuild(manual.steps(true), settings.word("FROM", ""));
+        final List<Step> steps = manual.steps(!from.isEmpty());
+        final int pending = folder.pending(steps).size();
+        System.out.println("RUN=" + folder.path() + ": " + pending + " of " + steps.size() + " steps to measure");
+
+        if (pending > 0) {
+            try (Cleanup cleanup = new Cleanup()) {
+                final Build earlier = from.isEmpty() ? null : earlierBuild(from, cleanup);
+                new StepRunner(folder, current, earlier).run(steps);
+            }
+        }
+        manual.write(folder.read(steps), folder.path().resolve(ManualFigures.CURVE));
+        System.out.println("Wrote the page, its picture and the README's figures in " + manual.repository());
+    }
+
+    private static Build earlierBuild(final String from, final Cleanup cleanup)
+            throws IOException, InterruptedException {
+        System.out.println("Preparing the earlier build " + from);
+        final Path launcher = cleanup.add(OlderBuild.of(from)).launcher();
+        return new Build(launcher.getParent().getParent());
+    }
+}

@@ -1,0 +1,85 @@
+package io.unidatum.exchange.benchmarks.page;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The outputs of a run, one file for each step. A file begins with the conditions of its measurement, as lines of the
+ * form {@code FACT name text}. It is renamed from {@code .partial} to {@code .log} once its step has succeeded.
+ */
+record RunFolder(Path path) {
+    /** Returns the steps that have not succeeded yet. */
+    List<Step> pending(final List<Step> steps) {
+        return steps.stream().filter(step -> !Files.exists(log(step))).toList();
+    }
+
+    /** Replaces the output of any previous attempt with the given facts, and returns the file to append to. */
+    Path begin(final Step step, final Map<String, String> facts) throws IOException {
+        Files.createDirectories(path);
+        return Files.write(
+                partial(step),
+                facts.entrySet().stream()
+                        .map(fact -> "FACT " + fact.getKey() + " " + fact.getValue())
+                        .sorted()
+                        .toList());
+    }
+
+    void complete(final Step step) throws IOException {
+        Files.move(partial(step), log(step));
+    }
+
+    /** Reads the outputs of the steps that have succeeded. */
+    Results read(final List<Step> steps) throws IOException {
+        final Results results = new Results();
+        for (final Step step : steps) {
+            if (Files.exists(log(step))) {
+                results.add(Files.readString(log(step)), step.isEarlier());
+            }
+        }
+        return results;
+    }
+
+    /**
+     * Returns the build to compare with: the given one, or else the one that the run began with; empty for none.
+     *
+     * @throws IllegalStateException if one is given, but the run began without.
+     */
+    String earlierBuild(final List<Step> steps, final String given) throws IOException {
+        final Set<String> recorded = read(steps).fact("from");
+        if (given.isEmpty()) {
+            return recorded.stream().findFirst().orElse("");
+        }
+        if (recorded.isEmpty() && pending(steps).size() < steps.size()) {
+            throw new IllegalStateException(path + " was measured without FROM: set RUN to a new folder");
+        }
+        return given;
+    }
+
+    /**
+     * Checks that the run may be continued under the given conditions.
+     *
+     * @throws IllegalStateException if a step was measured under others.
+     */
+    void requireSame(final List<Step> steps, final Map<String, String> conditions) throws IOException {
+        final Results results = read(steps);
+        conditions.forEach((name, current) -> {
+            final Set<String> recorded = results.fact(name);
+            if (!Set.of(current).containsAll(recorded)) {
+                throw new IllegalStateException("%s was measured with %s %s, not [%s]: set RUN to a new folder"
+                        .formatted(path, name, recorded, current));
+            }
+        });
+    }
+
+    private Path log(final Step step) {
+        return path.resolve(step.id() + ".log");
+    }
+
+    private Path partial(final Step step) {
+        return path.resolve(step.id() + ".partial");
+    }
+}

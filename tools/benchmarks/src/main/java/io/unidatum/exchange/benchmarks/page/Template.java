@@ -1,0 +1,120 @@
+package io.unidatum.exchange.benchmarks.page;
+
+import io.unidatum.exchange.benchmarks.Spread;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Fills the placeholders of a Markdown template with the results of a run.
+ *
+ * <pre>
+ * {{NAME}}               a figure: the median of its rounds, to three significant digits
+ * {{NAME / 1000}}        the same in a larger unit
+ * {{NAME at-least 100}}  whether the figure keeps a promise; likewise "below"
+ * {{NAME range}}         the figure, followed by NAME_min and NAME_max
+ * {{NAME ratio}}         this build's figure divided by the earlier build's, with the range of the rounds
+ * {{NAME text}}          a fact, such as the commit
+ * {{if NAME}}, {{end}}   on lines of their own: text that appears only if the run has that fact
+ * </pre>
+ */
+final class Template {
+    private static final Pattern CONDITIONAL = Pattern.compile("(?ms)^\\{\\{if (\\S+)}}\n(.*?)^\\{\\{end}}\n");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(.*?)}}");
+    private static final MathContext PRECISION = new MathContext(3);
+
+    private final Results results;
+    private final Set<String> problems = new LinkedHashSet<>();
+
+    private Template(final Results results) {
+        this.results = results;
+    }
+
+    /**
+     * Returns the filled template.
+     *
+     * @throws IllegalArgumentException if placeholders cannot be filled; the message names them all.
+     */
+    static String render(final String text, final Results results) {
+        final Template template = new Template(results);
+        final String chosen = CONDITIONAL
+                .matcher(text)
+                .replaceAll(block -> results.fact(block.group(1)).isEmpty() ? "" : "$2");
+        final String filled = PLACEHOLDER
+                .matcher(chosen)
+                .replaceAll(placeholder -> Matcher.quoteReplacement(template.fill(placeholder.group(1))));
+        if (!template.problems.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", template.problems));
+        }
+        return filled;
+    }
+
+    private String fill(final String placeholder) {
+        final String[] words = placeholder.split(" ", 3);
+        try {
+            return evaluate(words[0], words.length > 1 ? words[1] : "", words.length > 2 ? words[2] : "");
+        } catch (final IllegalArgumentException ex) {
+            problems.add("{{" + placeholder + "}}: " + ex.getMessage());
+            return "";
+        }
+    }
+
+    private String evaluate(final String name, final String operator, final String operand) {
+        return switch (operator) {
+            case "" -> format(median(name));
+            case "/" -> format(median(name) / Double.parseDouble(operand));
+            case "at-least" -> verdict(median(name) >= Double.parseDouble(operand));
+            case "below" -> verdict(median(name) < Double.parseDouble(operand));
+            case "range" -> range(median(name), median(name + "_min"), median(name + "_max"));
+            case "ratio" -> ratio(name);
+            case "text" -> fact(name);
+            default -> throw new IllegalArgumentException("unknown operator " + operator);
+        };
+    }
+
+    private double median(final String name) {
+        final List<Double> rounds = results.rounds(name);
+        final Spread spread = new Spread(rounds.size());
+        rounds.forEach(spread::add);
+        return spread.median();
+    }
+
+    /** Divides round by round, because a machine's speed changes least between neighbouring steps. */
+    private String ratio(final String name) {
+        final List<Double> current = results.rounds(name);
+        final List<Double> earlier = results.rounds(Results.EARLIER + name);
+        if (current.size() != earlier.size()) {
+            throw new IllegalArgumentException("the builds differ in their number of rounds");
+        }
+        final Spread ratios = new Spread(current.size());
+        for (int i = 0; i < current.size(); i++) {
+            ratios.add(current.get(i) / earlier.get(i));
+        }
+        return range(ratios.median(), ratios.min(), ratios.max());
+    }
+
+    private String fact(final String name) {
+        if (results.fact(name).isEmpty()) {
+            throw new IllegalArgumentException("the run has no fact " + name);
+        }
+        return String.join(" and ", results.fact(name));
+    }
+
+    private static String range(final double median, final double min, final double max) {
+        return format(median) + " (" + format(min) + " to " + format(max) + ")";
+    }
+
+    private static String verdict(final boolean isMet) {
+        return isMet ? "met" : "**missed**";
+    }
+
+    private static String format(final double value) {
+        final BigDecimal rounded = BigDecimal.valueOf(value).round(PRECISION).stripTrailingZeros();
+        return String.format(Locale.ROOT, "%,." + Math.max(0, rounded.scale()) + "f", rounded);
+    }
+}

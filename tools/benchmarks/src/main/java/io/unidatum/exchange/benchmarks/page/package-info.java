@@ -1,0 +1,7 @@
+/**
+ * Writes the manual's page of benchmarks and the README's figures from one run: {@code bench NAME=page}. The list of
+ * steps and the templates are in {@code tools/benchmarks/page}.
+ *
+ * <p>Start with {@link io.unidatum.exchange.benchmarks.page.PageProgram}.
+ */
+package io.unidatum.exchange.benchmarks.page;

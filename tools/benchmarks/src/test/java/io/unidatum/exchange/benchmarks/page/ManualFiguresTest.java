@@ -1,0 +1,62 @@
+package io.unidatum.exchange.benchmarks.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ManualFiguresTest {
+    private static final String README = "# Title\n\n## Figures\n%s\n\n## Licence\nApache\n";
+    private static final String PAGE = "docs/contributors/benchmarks.md";
+    private static final String PICTURE = "docs/images/" + ManualFigures.CURVE;
+
+    private final Results results = new Results();
+
+    @TempDir
+    private Path repository;
+
+    @BeforeEach
+    void createRepository() throws IOException {
+        create("README.md", README.formatted("old"));
+        create(PAGE, "old");
+        create(PICTURE, "old");
+        create("tools/benchmarks/page/benchmarks.template.md", "{{rate}} a second");
+        create("tools/benchmarks/page/readme.template.md", "## Figures\n{{lag}} ms\n");
+        results.add("FIGURE rate 7 1/s\n", false);
+    }
+
+    @Test
+    void shouldReplaceThePageThePictureAndOneSectionOfTheReadme() throws IOException {
+        results.add("FIGURE lag 2 ms\n", false);
+
+        write();
+
+        assertThat(repository.resolve(PAGE)).hasContent("7 a second");
+        assertThat(repository.resolve(PICTURE)).hasContent("<svg/>");
+        assertThat(repository.resolve("README.md")).hasContent(README.formatted("2 ms"));
+    }
+
+    @Test
+    void shouldChangeNothingIfAFigureIsMissing() {
+        assertThatThrownBy(this::write).hasMessageContaining("no figure lag");
+
+        assertThat(repository.resolve(PAGE)).hasContent("old");
+        assertThat(repository.resolve(PICTURE)).hasContent("old");
+        assertThat(repository.resolve("README.md")).hasContent(README.formatted("old"));
+    }
+
+    private void write() throws IOException {
+        ManualFigures.above(repository.resolve("tools/cli/target")).write(results, create("run/curve.svg", "<svg/>"));
+    }
+
+    private Path create(final String name, final String content) throws IOException {
+        final Path file = repository.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, content);
+    }
+}
