@@ -105,7 +105,7 @@ public final class Admission {
         if (origin.isCounted() || origin.isReplayOnly()) {
             return false;
         }
-        return origin.hasWindow() ? isWindowFull.getAsBoolean() : isOverloaded();
+        return origin.isFromSession() ? isWindowFull.getAsBoolean() : isOverloaded();
     }
 
     private boolean isOverloaded() {

@@ -9,8 +9,8 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
  * @param isCounted whether its order has been counted by {@link OrderEntry#reserve}.
  * @param isReplayOnly whether the command only retrieves the outcome of an earlier attempt. It is never executed: if
  *     the cluster remembers no outcome, it is rejected as EXPIRED_COMMAND.
- * @param hasWindow whether it comes from a session that limits its own commands in flight. The {@link OrderBacklog} of
- *     other clients does not hold it up.
+ * @param isFromSession whether it comes from a WebSocket or FIX session, which the {@link OrderBacklog} of HTTP clients
+ *     does not hold up.
  */
 public record CommandOrigin(
         Caller caller,
@@ -18,7 +18,7 @@ public record CommandOrigin(
         long connectionId,
         boolean isCounted,
         boolean isReplayOnly,
-        boolean hasWindow) {
+        boolean isFromSession) {
     public CommandOrigin(
             final Caller caller, final RequestId requestId, final long connectionId, final boolean isCounted) {
         this(caller, requestId, connectionId, isCounted, false, false);
@@ -29,13 +29,12 @@ public record CommandOrigin(
         this(caller, requestId, connectionId, false);
     }
 
-    /** Creates the origin of a command from a session that has a window. */
     public static CommandOrigin ofSession(final Caller caller, final RequestId requestId, final long connectionId) {
         return new CommandOrigin(caller, requestId, connectionId, false, false, true);
     }
 
     CommandOrigin replayOnly() {
-        return new CommandOrigin(caller, requestId, connectionId, isCounted, true, hasWindow);
+        return new CommandOrigin(caller, requestId, connectionId, isCounted, true, isFromSession);
     }
 
     public long account() {

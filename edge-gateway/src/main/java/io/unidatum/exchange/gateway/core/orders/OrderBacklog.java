@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Counts the order requests that await their HTTP response, and limits them under overload. A session has a window that
- * bounds its backlog, but HTTP clients open more connections when responses are slow.
+ * Counts the order requests that await their HTTP response, and limits them under overload. Such requests can queue in
+ * front of the cluster client's window, and clients open more connections when responses are slow.
  *
  * <p>As in CoDel, a queue that drains is left alone: the limit applies only once the backlog has stood above it for a
  * while. Each response then makes room for one request, so the cluster stays busy. Thread safe; does not allocate.
