@@ -18,11 +18,13 @@ public final class Load {
     private final CountDownLatch finished;
     private final long startNs = System.nanoTime();
     private final long durationNs;
+    private final long leadInNs;
 
     /** {@code free} queues the idle lines of a fixed-rate load; if it is null, each line sends back to back. */
-    private Load(final int awaited, final long durationNs, final BlockingQueue<Line> free) {
+    private Load(final int awaited, final long durationNs, final long leadInNs, final BlockingQueue<Line> free) {
         finished = new CountDownLatch(awaited);
         this.durationNs = durationNs;
+        this.leadInNs = leadInNs;
         this.free = free;
     }
 
@@ -35,6 +37,7 @@ public final class Load {
         private Load load;
         private long sinceNs;
         private int open;
+        private boolean isRefused;
 
         /** Creates a line whose requests each contain the given number of commands. */
         protected Line(final int commands) {
@@ -49,6 +52,15 @@ public final class Load {
             synchronized (load) {
                 load.sample.answered(isAccepted);
             }
+            end();
+        }
+
+        /** Records that the exchange refused one command of the current request because of overload. */
+        protected final void refused() {
+            synchronized (load) {
+                load.sample.refused();
+            }
+            isRefused = true;
             end();
         }
 
@@ -70,6 +82,7 @@ public final class Load {
             load = by;
             sinceNs = fromNs;
             open = commands;
+            isRefused = false;
             while (!send()) {
                 if (System.nanoTime() - fromNs > TIMEOUT_NS) {
                     throw new IllegalStateException("timed out sending a request");
@@ -81,7 +94,7 @@ public final class Load {
 
     /** Starts a closed-loop load: each line sends requests back to back for the given duration. */
     public static Load start(final Collection<? extends Line> lines, final long durationNs) {
-        final Load load = new Load(lines.size(), durationNs, null);
+        final Load load = new Load(lines.size(), durationNs, 0, null);
         for (final Line line : lines) {
             line.send(load, System.nanoTime());
         }
@@ -112,10 +125,16 @@ public final class Load {
      */
     public static Sample open(final Collection<? extends Line> lines, final long intervalNs, final long durationNs)
             throws InterruptedException {
-        final int count = (int) Math.max(1, durationNs / intervalNs);
-        final Load load = new Load(count, durationNs, new LinkedBlockingQueue<>(lines));
+        return open(lines, Schedule.even(intervalNs, durationNs));
+    }
+
+    /** Runs an open-loop load. Latency is measured from each request's intended send time. */
+    public static Sample open(final Collection<? extends Line> lines, final Schedule schedule)
+            throws InterruptedException {
+        final int count = schedule.requests();
+        final Load load = new Load(count, schedule.durationNs(), schedule.leadInNs(), new LinkedBlockingQueue<>(lines));
         for (int i = 1; i <= count; i++) {
-            final long dueNs = load.startNs + i * intervalNs;
+            final long dueNs = load.startNs + schedule.dueNs(i);
             for (long waitNs = dueNs - System.nanoTime(); waitNs > 0; waitNs = dueNs - System.nanoTime()) {
                 LockSupport.parkNanos(waitNs);
             }
@@ -123,15 +142,32 @@ public final class Load {
             if (line == null) {
                 throw new IllegalStateException("no response within a minute");
             }
-            line.send(load, dueNs);
+            if (System.nanoTime() - dueNs > schedule.maxDelayNs()) {
+                load.giveUp(line);
+            } else {
+                line.send(load, dueNs);
+            }
         }
         return load.await();
+    }
+
+    private synchronized void giveUp(final Line line) {
+        for (int i = 0; i < line.commands; i++) {
+            sample.failed();
+        }
+        free.add(line);
+        finished.countDown();
     }
 
     private void onDone(final Line line) {
         final long nowNs = System.nanoTime();
         synchronized (this) {
-            sample.latency(nowNs - line.sinceNs);
+            final boolean isTimed = line.sinceNs - startNs >= leadInNs;
+            if (isTimed && line.isRefused) {
+                sample.refusalLatency(nowNs - line.sinceNs);
+            } else if (isTimed) {
+                sample.latency(nowNs - line.sinceNs);
+            }
             sample.duration(nowNs - startNs);
         }
         if (free == null && nowNs - startNs < durationNs) {

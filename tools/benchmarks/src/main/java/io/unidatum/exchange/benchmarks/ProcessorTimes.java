@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -15,6 +16,8 @@ public final class ProcessorTimes {
     private static final double MICROS_PER_TICK = 10_000;
     private static final int USER = 11;
     private static final int SYSTEM = 12;
+    private static final int CHILDREN_USER = 13;
+    private static final int CHILDREN_SYSTEM = 14;
     private static final int MAX_LISTED = 10;
 
     private final Map<String, Long> byProcess = new TreeMap<>();
@@ -87,7 +90,7 @@ public final class ProcessorTimes {
         addStat(folder.resolve("stat"), process, byProcess, false);
         try (Stream<Path> threads = Files.list(folder.resolve("task"))) {
             threads.forEach(thread -> addStat(thread.resolve("stat"), process, byThread, true));
-        } catch (final IOException ex) {
+        } catch (final IOException | UncheckedIOException ex) {
             // The process has exited.
             return;
         }
@@ -105,9 +108,12 @@ public final class ProcessorTimes {
         final int nameEnd = stat.lastIndexOf(')');
         final String[] numbers = stat.substring(nameEnd + 2).split(" ");
         final String name = stat.substring(stat.indexOf('(') + 1, nameEnd);
+        // The time of a child that has exited, such as an autovacuum worker, moves to its parent.
+        final long children =
+                isThread ? 0 : Long.parseLong(numbers[CHILDREN_USER]) + Long.parseLong(numbers[CHILDREN_SYSTEM]);
         times.merge(
                 isThread ? process + "/" + threadName(name) : process,
-                Long.parseLong(numbers[USER]) + Long.parseLong(numbers[SYSTEM]),
+                Long.parseLong(numbers[USER]) + Long.parseLong(numbers[SYSTEM]) + children,
                 Long::sum);
     }
 

@@ -8,8 +8,10 @@ public final class Sample {
     private static final long MAX_LATENCY_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Histogram latency = new Histogram(MAX_LATENCY_NS, 3);
+    private final Histogram refusalLatency = new Histogram(MAX_LATENCY_NS, 3);
     private long answered;
     private long rejected;
+    private long refused;
     private long failed;
     private long durationNs;
 
@@ -17,6 +19,12 @@ public final class Sample {
     public void answered(final boolean isAccepted) {
         answered++;
         rejected += isAccepted ? 0 : 1;
+    }
+
+    /** Counts a response that rejects a request because of overload. */
+    public void refused() {
+        answered(false);
+        refused++;
     }
 
     /** Counts a request that got no response, and records the maximum latency for it. */
@@ -30,6 +38,11 @@ public final class Sample {
         latency.recordValue(Math.max(0, Math.min(ns, MAX_LATENCY_NS)));
     }
 
+    /** Records the latency of a refusal in ns. Quick refusals must not flatter the latency of executed requests. */
+    public void refusalLatency(final long ns) {
+        refusalLatency.recordValue(Math.max(0, Math.min(ns, MAX_LATENCY_NS)));
+    }
+
     /** Sets the total duration in ns; 0 if the sample does not measure throughput. */
     public void duration(final long ns) {
         durationNs = ns;
@@ -38,8 +51,10 @@ public final class Sample {
     /** Merges a later sample into this one; the durations are added. */
     public void add(final Sample next) {
         latency.add(next.latency);
+        refusalLatency.add(next.refusalLatency);
         answered += next.answered;
         rejected += next.rejected;
+        refused += next.refused;
         failed += next.failed;
         durationNs += next.durationNs;
     }
@@ -47,6 +62,15 @@ public final class Sample {
     /** A percentile of the latencies, in microseconds. */
     public double micros(final double percentile) {
         return latency.getValueAtPercentile(percentile) / 1e3;
+    }
+
+    /** A percentile of the refusals' latencies, in microseconds. */
+    public double refusalMicros(final double percentile) {
+        return refusalLatency.getValueAtPercentile(percentile) / 1e3;
+    }
+
+    public long durationNs() {
+        return durationNs;
     }
 
     /** Returns responses per second, or 0 if the sample does not measure throughput. */
@@ -57,6 +81,19 @@ public final class Sample {
     /** Returns the number of responses, including rejections. */
     public long responses() {
         return answered;
+    }
+
+    public long requests() {
+        return answered + failed;
+    }
+
+    public long accepted() {
+        return answered - rejected;
+    }
+
+    /** Returns the number of rejects that were due to overload. */
+    public long refusals() {
+        return refused;
     }
 
     public long rejects() {

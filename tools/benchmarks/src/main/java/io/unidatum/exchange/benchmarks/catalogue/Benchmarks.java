@@ -6,10 +6,12 @@ import io.unidatum.exchange.benchmarks.book.FlowsProgram;
 import io.unidatum.exchange.benchmarks.chains.ChainsProgram;
 import io.unidatum.exchange.benchmarks.cluster.ClusterProgram;
 import io.unidatum.exchange.benchmarks.cluster.SnapshotProgram;
+import io.unidatum.exchange.benchmarks.curve.CurveProgram;
 import io.unidatum.exchange.benchmarks.engine.EngineProgram;
 import io.unidatum.exchange.benchmarks.ledger.LedgerProgram;
 import io.unidatum.exchange.benchmarks.model.ModelProgram;
 import io.unidatum.exchange.benchmarks.page.PageProgram;
+import io.unidatum.exchange.benchmarks.path.BuildsProgram;
 import io.unidatum.exchange.benchmarks.path.HistoryProgram;
 import io.unidatum.exchange.benchmarks.path.PathProgram;
 import io.unidatum.exchange.benchmarks.retention.RetentionProgram;
@@ -137,9 +139,31 @@ public final class Benchmarks implements TaskCatalogue {
                         ECHO         no: run the exchange alone; default: yes
                         DURABLE      no: take no turns at FILE_SYNC_LEVEL=1; default: yes
                         FOLDER       folder for all data; default: a temporary one
+                        FROM         a commit or a distribution's folder: instead of the parts, that build and this
+                                     one take turns at FILE_SYNC_LEVEL=1; none: this build alone. The defaults are
+                                     then TURNS=3, WARMUP_S=60, DURATION_S=10 and TRADES=50; SESSIONS counts pairs
+                        PREPARE      no: with FROM, do not bring the builds' class caches up to date; default: yes
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
                         """,
-                        PathProgram.class,
+                        settings.word("FROM", "").isEmpty() ? PathProgram.class : BuildsProgram.class,
+                        "-Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
+                forked(
+                        "curve",
+                        "Latency against offered load at FILE_SYNC_LEVEL=1, as a chart, with a verdict on overload",
+                        """
+                        PART         rest, binary or all; default: all
+                        LOADS        percentages of the sustainable load; default: 10,25,50,75,90,110,150,200
+                        RATE         the sustainable load in orders per second; default: measured
+                        DURATION_S   timed seconds per load, twice as many from 200 %; default: 4
+                        ONSET_S      seconds before a load above 100 % is timed; default: 4
+                        WARMUP_S     seconds of warm-up, a fifth of them for the second protocol; default: 70
+                        CONNECTIONS  HTTP connections; default: 2000
+                        SESSIONS     pairs of binary sessions, each with up to 240 orders in flight; default: 16
+                        SVG          file for the chart; default: target/latency-curve.svg
+                        FOLDER       folder for all data; default: a temporary one
+                        All settings of the exchange itself apply as well, except ports and DATA_DIR
+                        """,
+                        CurveProgram.class,
                         "-Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
                 forked(
                         "ledger",

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -14,6 +15,7 @@ final class HttpLine extends Load.Line implements Poller.Reader {
     private static final int MAX_RESPONSE_LENGTH = 16 * 1024;
     private static final int STATUS = "HTTP/1.1 ".length();
     private static final byte[] LENGTH = "content-length:".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] OVERLOADED = "\"OVERLOADED\"".getBytes(StandardCharsets.US_ASCII);
     private static final int LOWER_CASE = 0x20;
 
     private final SocketChannel channel;
@@ -52,11 +54,31 @@ final class HttpLine extends Load.Line implements Poller.Reader {
             throw new IOException("the server closed the connection");
         }
         if (isComplete()) {
-            final boolean isAccepted = response.get(STATUS) == '2';
+            final boolean isAccepted = isAccepted(response);
+            final boolean isRefused = !isAccepted && isOverloaded();
             responses.accept(response.flip());
             response.clear();
-            answered(isAccepted);
+            if (isRefused) {
+                refused();
+            } else {
+                answered(isAccepted);
+            }
         }
+    }
+
+    static boolean isAccepted(final ByteBuffer response) {
+        return response.get(STATUS) == '2';
+    }
+
+    /** Searches from the end, because the error code is in the body. */
+    private boolean isOverloaded() {
+        final byte[] bytes = response.array();
+        for (int i = response.position() - OVERLOADED.length; i >= 0; i--) {
+            if (bytes[i] == '"' && Arrays.equals(bytes, i, i + OVERLOADED.length, OVERLOADED, 0, OVERLOADED.length)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isComplete() throws IOException {

@@ -23,15 +23,6 @@ import java.util.Map;
  * turn starts fresh processes, warms them up and runs all parts.
  */
 public final class PathProgram {
-    /** Lifts the gateway's default rate limits, which the load would exceed. */
-    private static final Map<String, String> NO_LIMITS = Map.of(
-            "MAX_ORDERS_PER_SECOND",
-            "10000000",
-            "BINARY_MAX_COMMANDS_PER_SECOND",
-            "1000000",
-            "ADDRESS_SHARE_PERCENT",
-            "100");
-
     private static final int MEMBERS = 3;
     private static final String LOAD = "load";
     private static final String EXCHANGE_ALONE = "_exchange_cpu_us";
@@ -91,14 +82,12 @@ public final class PathProgram {
     private void exchange(final Cleanup cleanup, final boolean isDurable) throws IOException, InterruptedException {
         final Path folder = cleanup.folder(settings, "bench-path");
         final double flush = isDurable ? Flush.medianMicros(folder) : 0;
-        final Map<String, String> own = new HashMap<>(NO_LIMITS);
+        final Map<String, String> own = new HashMap<>(Limits.LIFTED);
         own.putAll(isDurable ? Flush.DURABLE : Map.of());
-        final RunningExchange exchange = cleanup.add(new RunningExchange(
-                Path.of(System.getenv("EXCHANGE_HOME"), "bin", "exchange"), folder.resolve("data"), own));
+        final RunningExchange exchange =
+                cleanup.add(new RunningExchange(Distribution.own().launcher(), folder.resolve("data"), own));
         exchange.start();
-        // Batched orders would exceed the default limit on remembered requests. The heaps have room for a higher limit,
-        // because the benchmark has few open orders and accounts.
-        exchange.run(0, "admin", "capacity", "--requests=1500000", "--force");
+        Limits.raiseRememberedRequests(exchange);
         final Map<String, Long> pids = new HashMap<>(exchange.processes().all());
         pids.put(LOAD, ProcessHandle.current().pid());
         final Means figures = isDurable ? new Means() : means;

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
  * neither runs out of funds.
  */
 final class RestOrders {
-    private static final int FIRST_ACCOUNT = 1_001;
-    private static final int ACCOUNTS = 100;
+    static final int FIRST_ACCOUNT = 1_001;
+    static final int ACCOUNTS = 100;
 
     private RestOrders() {}
 
@@ -34,8 +34,12 @@ final class RestOrders {
     }
 
     private static ByteBuffer request(final int account, final String side) {
-        final String body = "{\"symbol\":\"DEC/USD\",\"side\":\"" + side
-                + "\",\"type\":\"limit\",\"quantity\":\"1\",\"price\":\"100\"}";
+        return request(account, side, "1");
+    }
+
+    static ByteBuffer request(final int account, final String side, final String quantity) {
+        final String body = "{\"symbol\":\"DEC/USD\",\"side\":\"" + side + "\",\"type\":\"limit\",\"quantity\":\""
+                + quantity + "\",\"price\":\"100\"}";
         final String text = "POST /api/v1/orders HTTP/1.1\r\nHost: localhost\r\nX-Test-Account: " + account
                 + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
         return ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));

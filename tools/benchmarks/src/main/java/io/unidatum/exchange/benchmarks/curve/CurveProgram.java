@@ -1,0 +1,130 @@
+package io.unidatum.exchange.benchmarks.curve;
+
+import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.Figures;
+import io.unidatum.exchange.benchmarks.Machine;
+import io.unidatum.exchange.benchmarks.Schedule;
+import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.benchmarks.path.Distribution;
+import io.unidatum.exchange.benchmarks.path.DurableExchange;
+import io.unidatum.exchange.benchmarks.path.Throughput;
+import io.unidatum.exchange.benchmarks.path.Traders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Entry point of the {@code curve} benchmark. For each protocol, a closed loop finds the sustainable load, and an open
+ * loop then offers fractions and multiples of it.
+ */
+public final class CurveProgram {
+    private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long MAX_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Settings settings = Settings.ofEnvironment();
+    private final List<Protocol> protocols = settings.parts(List.of(Protocol.values()));
+    private final List<Integer> loads = loads(settings);
+    private final long warmUpNs = TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 70, 0));
+    private final long durationNs = TimeUnit.SECONDS.toNanos(settings.number("DURATION_S", 4, 1));
+    private final long onsetNs = TimeUnit.SECONDS.toNanos(settings.number("ONSET_S", 4, 0));
+    private final long givenRate = settings.number("RATE", 0, 1);
+
+    private CurveProgram() {}
+
+    public static void main(final String[] arguments) throws IOException, InterruptedException {
+        Machine.print();
+        new CurveProgram().run();
+    }
+
+    /** Returns the percentages in {@code LOADS}, in ascending order. */
+    static List<Integer> loads(final Settings settings) {
+        final List<String> words = settings.words("LOADS", "10,25,50,75,90,110,150,200");
+        if (words.isEmpty() || !words.stream().allMatch(word -> word.matches("[1-9][0-9]{0,2}"))) {
+            throw new IllegalArgumentException("LOADS must be percentages from 1 to 999, separated by commas");
+        }
+        return words.stream().map(Integer::valueOf).distinct().sorted().toList();
+    }
+
+    private void run() throws IOException, InterruptedException {
+        final Path svg = Path.of(settings.word("SVG", "target/latency-curve.svg"));
+        Files.createDirectories(svg.toAbsolutePath().getParent());
+        final Map<Protocol, List<Step>> curves = new EnumMap<>(Protocol.class);
+        try (Cleanup cleanup = new Cleanup()) {
+            final DurableExchange exchange =
+                    DurableExchange.start(Distribution.own(), cleanup.folder(settings, "bench-curve"), cleanup);
+            exchange.raiseCapacity();
+            for (final Protocol protocol : protocols) {
+                System.out.println(protocol.title());
+                // The protocols share most of an order's path, which the first one has warmed up.
+                final double sustainable = sustainable(exchange, protocol, curves.isEmpty() ? warmUpNs : warmUpNs / 5);
+                curves.put(protocol, curve(exchange, protocol, sustainable));
+                printFigures(protocol, curves.get(protocol));
+            }
+        }
+        Files.writeString(svg, Chart.draw(curves));
+        System.out.println("The chart is in " + svg);
+    }
+
+    private double sustainable(final DurableExchange exchange, final Protocol protocol, final long warmNs)
+            throws IOException, InterruptedException {
+        try (Traders traders = protocol.saturating(exchange)) {
+            exchange.warmUp(traders, warmNs);
+            if (givenRate > 0) {
+                return givenRate;
+            }
+            final Throughput result = exchange.catchUp(traders.closed(2 * durationNs));
+            if (result.sample().accepted() == 0) {
+                throw new IllegalStateException("the exchange accepted no order");
+            }
+            System.out.printf(
+                    Locale.ROOT,
+                    "  sustains %,.0f orders a second; %,.0f without the %,.0f ms of catching up%n",
+                    result.perSecond(),
+                    result.acknowledgedPerSecond(),
+                    result.catchUpMillis());
+            return result.perSecond();
+        }
+    }
+
+    private List<Step> curve(final DurableExchange exchange, final Protocol protocol, final double sustainable)
+            throws IOException, InterruptedException {
+        final List<Step> steps = new ArrayList<>();
+        try (Traders traders = protocol.crowd(exchange, settings)) {
+            // A connection's first request costs more than later ones.
+            exchange.catchUp(traders.closed(0));
+            System.out.println(Step.HEADING);
+            for (final int percent : loads) {
+                final Schedule schedule = schedule(percent, traders.intervalNs(sustainable * percent / 100));
+                final long elections = exchange.elections();
+                final Throughput result = exchange.catchUp(traders.open(schedule));
+                final Step step = new Step(percent, sustainable, result, exchange.elections() - elections);
+                System.out.println(step.row());
+                steps.add(step);
+            }
+        }
+        return steps;
+    }
+
+    /** Overload is timed after its onset, because the gateway queues a burst for a while before it refuses orders. */
+    private Schedule schedule(final int percent, final long intervalNs) {
+        final long leadInNs = percent > 100 ? onsetNs : durationNs / 8;
+        final long timedNs = percent >= OverloadVerdict.PERCENT ? 2 * durationNs : durationNs;
+        return new Schedule(intervalNs, leadInNs + timedNs, TICK_NS, leadInNs, MAX_DELAY_NS);
+    }
+
+    private static void printFigures(final Protocol protocol, final List<Step> steps) {
+        Figures.print(protocol.figure() + "sustainable_per_second", steps.get(0).sustainable(), "orders/s");
+        for (final Step step : steps) {
+            step.printFigures(protocol.figure());
+            if (step.percent() == OverloadVerdict.PERCENT) {
+                new OverloadVerdict(step).print(protocol.figure());
+            }
+        }
+    }
+}

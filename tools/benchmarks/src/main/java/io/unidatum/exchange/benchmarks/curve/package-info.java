@@ -1,0 +1,5 @@
+/**
+ * Measures and draws latency against offered load in the durable mode, up to twice what the exchange can sustain. Start
+ * with {@link io.unidatum.exchange.benchmarks.curve.CurveProgram}.
+ */
+package io.unidatum.exchange.benchmarks.curve;

@@ -1,0 +1,73 @@
+package io.unidatum.exchange.benchmarks.path;
+
+import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.Flush;
+import io.unidatum.exchange.benchmarks.Sample;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** A new exchange at {@code FILE_SYNC_LEVEL=1} without rate limits. */
+public final class DurableExchange {
+    private static final long MAX_SLICE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MIN_SLICE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final RunningExchange exchange;
+    private final Lags lags;
+
+    private DurableExchange(final RunningExchange exchange) {
+        this.exchange = exchange;
+        lags = new Lags(exchange);
+    }
+
+    /** Returns when the exchange reports that it is ready. {@code cleanup} stops it. */
+    public static DurableExchange start(final Distribution build, final Path folder, final Cleanup cleanup) {
+        final Map<String, String> settings = new HashMap<>(Limits.LIFTED);
+        settings.putAll(Flush.DURABLE);
+        settings.putAll(Distribution.SAME_JDK);
+        final RunningExchange exchange =
+                cleanup.add(new RunningExchange(build.launcher(), folder.resolve("data"), settings));
+        exchange.start();
+        return new DurableExchange(exchange);
+    }
+
+    /** Raises the limit on remembered requests. Builds without that setting have a fixed limit that is high enough. */
+    public void raiseCapacity() {
+        if (exchange.run(0, "admin", "--help").contains("capacity")) {
+            Limits.raiseRememberedRequests(exchange);
+        }
+    }
+
+    public Traders overRest(final int connections) throws IOException {
+        return Traders.overRest(exchange.ports().rest(0), connections);
+    }
+
+    public Traders overBinary(final int pairs) throws IOException {
+        return Traders.overBinary(exchange.ports().binary(0), pairs);
+    }
+
+    /** Waits for the ledger and market data. Call as soon as a load has ended. */
+    public Throughput catchUp(final Sample load) throws InterruptedException {
+        return new Throughput(load, lags.awaitConsumers().bothNs());
+    }
+
+    /** Trades at full speed for about the given time, which includes catching up. */
+    public void warmUp(final Traders traders, final long durationNs) throws InterruptedException {
+        final long deadlineNs = System.nanoTime() + durationNs;
+        for (long leftNs = durationNs; leftNs > 0; leftNs = deadlineNs - System.nanoTime()) {
+            catchUp(traders.closed(Math.max(MIN_SLICE_NS, Math.min(MAX_SLICE_NS, leftNs / 2))));
+        }
+    }
+
+    /** Returns the sum of the nodes' election counts. */
+    public long elections() {
+        return exchange.cluster().elections();
+    }
+
+    RunningExchange running() {
+        return exchange;
+    }
+}

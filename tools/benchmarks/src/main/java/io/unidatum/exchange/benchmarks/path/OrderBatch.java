@@ -1,0 +1,63 @@
+package io.unidatum.exchange.benchmarks.path;
+
+import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.protocol.SimpleOpenFraming;
+import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
+import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.common.TimeInForce;
+import java.nio.ByteBuffer;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** A binary frame with a batch of equal orders. It is encoded once and stamped for each send. Not thread safe. */
+final class OrderBatch {
+    static final int ORDERS = 20;
+    private static final int MAX_COMMAND_LENGTH = 256;
+    /** The exchange remembers each request for this long. */
+    private static final long VALID_MS = 10_000;
+
+    private final ByteBuffer frame = ByteBuffer.allocateDirect((ORDERS + 1) * MAX_COMMAND_LENGTH);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(frame);
+    private final int[] headers = new int[ORDERS];
+    private final SplittableRandom random = new SplittableRandom();
+
+    OrderBatch(final Side side) {
+        final CommandEncoder commands = new CommandEncoder(buffer, SimpleOpenFraming.HEADER_LENGTH);
+        commands.newRequestId().validUntil(Long.MAX_VALUE).batch().count(ORDERS);
+        int length = commands.offset() + commands.length();
+        for (int i = 0; i < ORDERS; i++) {
+            headers[i] = length + MessageHeaderEncoder.ENCODED_LENGTH;
+            commands.wrap(buffer, length)
+                    .newOrder()
+                    .instrumentId(1)
+                    .side(side)
+                    .orderType(OrderType.LIMIT)
+                    .timeInForce(TimeInForce.GTC)
+                    .price(100 * Decimal8.ONE)
+                    .quantity(Decimal8.ONE / 10);
+            length += commands.length();
+        }
+        SimpleOpenFraming.put(buffer, 0, length);
+        frame.limit(length);
+    }
+
+    /** Returns the frame with new request ids that carry a tag from 0 to 255. It is valid until the next call. */
+    ByteBuffer next(final int tag) {
+        final long validUntil = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + VALID_MS);
+        for (final int header : headers) {
+            final long tagged = random.nextLong() << Byte.SIZE | tag;
+            buffer.putLong(header + CommandHeaderEncoder.requestIdHighEncodingOffset(), tagged);
+            buffer.putLong(header + CommandHeaderEncoder.requestIdLowEncodingOffset(), random.nextLong());
+            buffer.putLong(header + CommandHeaderEncoder.validUntilEncodingOffset(), validUntil);
+        }
+        return frame.rewind();
+    }
+
+    static int tag(final long requestIdHigh) {
+        return Byte.toUnsignedInt((byte) requestIdHigh);
+    }
+}

@@ -1,0 +1,77 @@
+package io.unidatum.exchange.benchmarks.path;
+
+import io.unidatum.exchange.benchmarks.Load;
+import io.unidatum.exchange.benchmarks.Sample;
+import io.unidatum.exchange.benchmarks.Schedule;
+import io.unidatum.exchange.drills.exchange.Await;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Connections that send crossing orders for 0.1 DEC at 100 USD. An account either sells or buys, so that no order meets
+ * self-trade prevention; its funds last for nine million orders. One thread reads all responses.
+ */
+public final class Traders implements AutoCloseable {
+    private final Poller poller = new Poller();
+    private final Sides sides = new Sides();
+    private final List<Load.Line> lines = new ArrayList<>();
+    private final int ordersPerRequest;
+
+    private Traders(final int ordersPerRequest) throws IOException {
+        this.ordersPerRequest = ordersPerRequest;
+    }
+
+    /** Opens HTTP connections, each with at most one order in flight. */
+    static Traders overRest(final int port, final int connections) throws IOException {
+        final Traders traders = new Traders(1);
+        for (int i = 0; i < connections; i++) {
+            final RestPair pair = new RestPair(seller(i), traders.sides);
+            traders.lines.add(new HttpLine(traders.poller, port, pair::nextRequest, pair::onResponse));
+        }
+        traders.poller.start();
+        return traders;
+    }
+
+    /** Logs on pairs of binary sessions. */
+    static Traders overBinary(final int port, final int pairs) throws IOException {
+        final Traders traders = new Traders(OrderBatch.ORDERS);
+        final List<BinaryPair> sessions = new ArrayList<>();
+        for (int i = 0; i < pairs; i++) {
+            sessions.add(new BinaryPair(traders.poller, port, seller(i), traders.sides));
+            traders.lines.addAll(sessions.get(i).lines());
+        }
+        traders.poller.start();
+        Await.until("the binary sessions are logged on", Duration.ofSeconds(30), () -> {
+            traders.poller.check();
+            return sessions.stream().allMatch(BinaryPair::isLoggedOn);
+        });
+        return traders;
+    }
+
+    /** Returns the interval between requests that results in the given order rate. */
+    public long intervalNs(final double ordersPerSecond) {
+        return Math.max(1, Math.round(ordersPerRequest * 1e9 / ordersPerSecond));
+    }
+
+    /** Sends requests back to back on all connections, at least one on each. */
+    public Sample closed(final long durationNs) throws InterruptedException {
+        return Load.start(lines, durationNs).await();
+    }
+
+    /** Sends each request at its time, on any free connection. */
+    public Sample open(final Schedule schedule) throws InterruptedException {
+        return Load.open(lines, schedule);
+    }
+
+    @Override
+    public void close() throws IOException {
+        poller.close();
+    }
+
+    /** Returns the selling account of a pair. The next account buys. */
+    private static int seller(final int pair) {
+        return RestOrders.FIRST_ACCOUNT + 2 * pair % RestOrders.ACCOUNTS;
+    }
+}

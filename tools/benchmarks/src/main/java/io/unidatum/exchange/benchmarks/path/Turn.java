@@ -1,0 +1,190 @@
+package io.unidatum.exchange.benchmarks.path;
+
+import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.Flush;
+import io.unidatum.exchange.benchmarks.Memory;
+import io.unidatum.exchange.benchmarks.ProcessorTimes;
+import io.unidatum.exchange.benchmarks.Sample;
+import io.unidatum.exchange.benchmarks.Schedule;
+import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Starts one build and measures it in the durable mode. Runs once. */
+final class Turn {
+    /** The share of orders that the exchange did not accept, in the worst of the measured loads. */
+    static final Figure NOT_ACCEPTED = new Figure("not_accepted_percent", "%");
+
+    private static final String LOAD = "load";
+    private static final long COLD_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private final Map<Figure, Double> figures = new LinkedHashMap<>();
+    private final Map<String, Long> pids = new HashMap<>();
+    private final Settings settings;
+    private final long warmUpNs;
+    private final long durationNs;
+    private final int connections;
+    private final int pairs;
+    private final int tradesPerSecond;
+    private DurableExchange exchange;
+
+    Turn(final Settings settings) {
+        this.settings = settings;
+        warmUpNs = TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 60, 1));
+        durationNs = TimeUnit.SECONDS.toNanos(settings.number("DURATION_S", 10, 1));
+        connections = HttpParts.connections(settings);
+        pairs = settings.count("SESSIONS", 4, 1);
+        tradesPerSecond = settings.count("TRADES", 50, 1);
+    }
+
+    Map<Figure, Double> run(final Distribution build) throws IOException, InterruptedException, SQLException {
+        try (Cleanup cleanup = new Cleanup()) {
+            start(build, cleanup);
+            final long elections = exchange.elections();
+            rest();
+            loneOrders();
+            idle();
+            binary();
+            put("elections", exchange.elections() - elections, "elections");
+        }
+        return figures;
+    }
+
+    private void start(final Distribution build, final Cleanup cleanup) throws IOException {
+        final Path folder = cleanup.folder(settings, "bench-path");
+        put("flush_us", Flush.medianMicros(folder), "us");
+        final long startNs = System.nanoTime();
+        exchange = DurableExchange.start(build, folder, cleanup);
+        put("start_s", (System.nanoTime() - startNs) / 1e9, "s");
+        pids.putAll(exchange.running().processes().all());
+        put("memory_mib", Memory.mebibytes(pids.values()), "MiB");
+        pids.put(LOAD, ProcessHandle.current().pid());
+    }
+
+    private void rest() throws IOException, InterruptedException, SQLException {
+        final long coldNs = Math.min(COLD_NS, warmUpNs);
+        try (Traders traders = exchange.overRest(connections)) {
+            throughput("cold", exchange.catchUp(traders.closed(coldNs)));
+        }
+        // Not earlier, because the first orders must follow the start at once.
+        exchange.raiseCapacity();
+        try (Traders traders = exchange.overRest(connections)) {
+            exchange.warmUp(traders, warmUpNs - coldNs);
+            fullLoad("rest64", traders, durationNs);
+        }
+    }
+
+    private void binary() throws IOException, InterruptedException, SQLException {
+        try (Traders traders = exchange.overBinary(pairs)) {
+            exchange.warmUp(traders, warmUpNs / 10);
+            fullLoad("binary", traders, durationNs / 2);
+        }
+    }
+
+    private void loneOrders() throws IOException, InterruptedException {
+        try (Traders trader = exchange.overRest(1)) {
+            latency("lone", trader.closed(durationNs / 2));
+            try (Deliveries deliveries = new Deliveries(exchange.running().ports().webSocket(0), 1)) {
+                trader.open(Schedule.even(trader.intervalNs(2.0 * tradesPerSecond), durationNs / 2));
+                latency("trade", deliveries.await(0));
+            }
+        }
+    }
+
+    private void idle() throws IOException, InterruptedException {
+        final ProcessorTimes times = ProcessorTimes.read(pids);
+        final KernelCounters before = KernelCounters.read();
+        final long startNs = System.nanoTime();
+        TimeUnit.NANOSECONDS.sleep(durationNs / 3);
+        final double switches = KernelCounters.read().since(before).switches() * 1e9 / (System.nanoTime() - startNs);
+        System.out.printf(Locale.ROOT, "  %-7s %,.0f context switches a second%n", "idle", switches);
+        put("idle_switches_per_second", switches, "1/s");
+        put("idle_processors", ProcessorTimes.read(pids).printShares(times), "processors");
+    }
+
+    /** The costs include catching up, so that they cover all the work that the orders cause. */
+    private void fullLoad(final String name, final Traders traders, final long forNs)
+            throws IOException, InterruptedException, SQLException {
+        final long tradesBefore = trades();
+        final StoredBytes storedBefore = StoredBytes.read(exchange.running());
+        final ProcessorTimes timesBefore = ProcessorTimes.read(pids);
+        final KernelCounters countsBefore = KernelCounters.read();
+        final Throughput result = exchange.catchUp(traders.closed(forNs));
+        final KernelCounters counts = KernelCounters.read().since(countsBefore);
+        final ProcessorTimes times = ProcessorTimes.read(pids);
+        final StoredBytes stored = StoredBytes.read(exchange.running()).since(storedBefore);
+
+        throughput(name, result);
+        final long orders = result.sample().accepted();
+        processorTimes(name, timesBefore, times, orders);
+        put(name + "_switches", (double) counts.switches() / orders, "1/order");
+        put(name + "_datagrams", (double) counts.datagrams() / orders, "1/order");
+        put(name + "_postgres_bytes", (double) stored.postgres() / orders, "B/order");
+        put(name + "_wal_bytes", (double) stored.wal() / orders, "B/order");
+        put(name + "_node_bytes", (double) stored.node() / orders, "B/order");
+        put(name + "_trades", (double) (trades() - tradesBefore) / orders, "1/order");
+    }
+
+    private long trades() {
+        return exchange.running().nodeHealth(0).required("trades").asLong();
+    }
+
+    private void processorTimes(
+            final String name, final ProcessorTimes before, final ProcessorTimes after, final long orders) {
+        put(name + "_cpu_us", after.printPerOrder(before, orders) - after.perOrder(before, orders, LOAD), "us");
+        for (final String process : pids.keySet()) {
+            final Figure figure = new Figure(name + "_cpu_" + group(process) + "_us", "us");
+            figures.merge(figure, after.perOrder(before, orders, process), Double::sum);
+        }
+    }
+
+    private static String group(final String process) {
+        return switch (process) {
+            case "gateway", "postgres", "ledger", LOAD -> process;
+            case "market-data" -> "market_data";
+            default -> RunningExchange.NODES.contains(process) ? "nodes" : "other";
+        };
+    }
+
+    private void throughput(final String name, final Throughput result) {
+        System.out.printf(
+                Locale.ROOT,
+                "  %-7s %,.0f orders a second; %,.0f without the %,.0f ms of catching up%n",
+                name,
+                result.perSecond(),
+                result.acknowledgedPerSecond(),
+                result.catchUpMillis());
+        put(name + "_per_second", result.perSecond(), "orders/s");
+        put(name + "_acknowledged_per_second", result.acknowledgedPerSecond(), "orders/s");
+        put(name + "_catch_up_ms", result.catchUpMillis(), "ms");
+        latency(name, result.sample());
+    }
+
+    private void latency(final String name, final Sample sample) {
+        if (sample.accepted() == 0) {
+            throw new IllegalStateException(name + ": nothing succeeded");
+        }
+        System.out.printf(
+                Locale.ROOT,
+                "  %-7s p50 %,.0f us, p99 %,.0f us; %,d of %,d succeeded%n",
+                name,
+                sample.micros(50),
+                sample.micros(99),
+                sample.accepted(),
+                sample.requests());
+        figures.merge(NOT_ACCEPTED, 100 - 100.0 * sample.accepted() / sample.requests(), Math::max);
+        put(name + "_p50_us", sample.micros(50), "us");
+        put(name + "_p99_us", sample.micros(99), "us");
+    }
+
+    private void put(final String name, final double value, final String unit) {
+        figures.put(new Figure(name, unit), value);
+    }
+}

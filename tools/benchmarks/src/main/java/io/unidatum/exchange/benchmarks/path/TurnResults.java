@@ -1,0 +1,83 @@
+package io.unidatum.exchange.benchmarks.path;
+
+import io.unidatum.exchange.benchmarks.Figures;
+import io.unidatum.exchange.benchmarks.Spread;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The figures of all turns.
+ *
+ * @param own those of this build.
+ * @param earlier those of the build that it is compared with: as many turns, or none.
+ */
+record TurnResults(List<Map<Figure, Double>> own, List<Map<Figure, Double>> earlier) {
+    static final String PREFIX = "path.durable.";
+    private static final double MAX_NOT_ACCEPTED_PERCENT = 2;
+    private static final String ROW = "%-31s %-10s %28s %28s %22s%n";
+
+    /**
+     * Returns this build's values relative to the earlier build's, or empty if one of those is missing or 0. Adjacent
+     * turns are compared, because a machine's speed drifts.
+     */
+    Optional<Spread> ratio(final Figure figure) {
+        if (earlier.isEmpty() || spread(earlier, figure).min() <= 0) {
+            return Optional.empty();
+        }
+        final Spread ratios = new Spread(own.size());
+        for (int turn = 0; turn < own.size(); turn++) {
+            ratios.add(own.get(turn).get(figure) / earlier.get(turn).get(figure));
+        }
+        return Optional.of(ratios);
+    }
+
+    /** Returns whether this build accepted nearly all orders of every measured load. */
+    boolean isValid() {
+        return spread(own, Turn.NOT_ACCEPTED).max() <= MAX_NOT_ACCEPTED_PERCENT;
+    }
+
+    void printTable() {
+        System.out.println();
+        System.out.printf(ROW, "median (range) of the turns", "", "this build", "earlier build", "ratio");
+        for (final Figure figure : own.get(0).keySet()) {
+            System.out.printf(
+                    ROW,
+                    figure.name(),
+                    figure.unit(),
+                    text(spread(own, figure)),
+                    earlier.isEmpty() ? "-" : text(spread(earlier, figure)),
+                    ratio(figure).map(TurnResults::text).orElse("-"));
+        }
+        System.out.println();
+    }
+
+    void printFigures() {
+        for (final Figure figure : own.get(0).keySet()) {
+            final String name = PREFIX + figure.name();
+            print(name, spread(own, figure), figure.unit());
+            if (!earlier.isEmpty()) {
+                print(name + "_from", spread(earlier, figure), figure.unit());
+            }
+            ratio(figure).ifPresent(ratios -> print(name + "_ratio", ratios, "x"));
+        }
+    }
+
+    private static Spread spread(final List<Map<Figure, Double>> turns, final Figure figure) {
+        final Spread spread = new Spread(turns.size());
+        turns.forEach(turn -> spread.add(turn.getOrDefault(figure, 0.0)));
+        return spread;
+    }
+
+    private static String text(final Spread spread) {
+        final String format = spread.median() < 20 ? "%.2f (%.2f to %.2f)" : "%,.0f (%,.0f to %,.0f)";
+        return String.format(Locale.ROOT, format, spread.median(), spread.min(), spread.max());
+    }
+
+    private static void print(final String name, final Spread spread, final String unit) {
+        Figures.print(name, spread.median(), unit);
+        Figures.print(name + "_min", spread.min(), unit);
+        Figures.print(name + "_max", spread.max(), unit);
+    }
+}
