@@ -20,7 +20,9 @@ final class SettlementSession {
     private static final long SLOW_BLOCK_MS = 10_000;
     private static final int SLOW_BLOCK_PART = 10;
     private static final long MAX_UPDATE_DELAY_MS = 50;
-    private static final int POSTS_PER_COMMIT = 2;
+
+    /** The ledger starts to commit when this many posts remain, so that the next window need not wait for it. */
+    private static final int POSTS_PER_COMMIT = 4;
 
     private final SettlementContext context;
     private final Database database;
