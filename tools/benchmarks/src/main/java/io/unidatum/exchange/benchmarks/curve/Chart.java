@@ -51,7 +51,7 @@ final class Chart {
     }
 
     /** Returns the distance between the labels of a linear axis: 1, 2 or 5 times a power of ten. */
-    static long tick(final double range) {
+    private static long tick(final double range) {
         for (long power = 1; ; power *= 10) {
             for (final int factor : List.of(1, 2, 5)) {
                 if (factor * power * MAX_LOAD_TICKS >= range) {

@@ -1,0 +1,62 @@
+package io.unidatum.exchange.benchmarks.curve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.benchmarks.Sample;
+import io.unidatum.exchange.benchmarks.path.Throughput;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class OverloadVerdictTest {
+    private static final long MS = 1_000_000;
+
+    @Test
+    void shouldPassQuickRefusalsAtFullThroughput() {
+        assertThat(problems(second(80, 120), 0, 0)).isEmpty();
+    }
+
+    @Test
+    void shouldFailIfThroughputFallsOrTheLedgerIsLeftBehind() {
+        assertThat(problems(second(79, 121), 0, 0)).containsExactly("throughput fell below 80 %");
+        assertThat(problems(second(100, 100), 300 * MS, 0)).containsExactly("throughput fell below 80 %");
+    }
+
+    @Test
+    void shouldFailIfTheExcessIsOnlyLeftForLater() {
+        assertThat(problems(second(200, 0), 1_000 * MS, 0)).containsExactly("no order was refused");
+    }
+
+    @Test
+    void shouldFailSlowResponses() {
+        final Sample sample = second(100, 100);
+        sample.refusalLatency(260 * MS);
+        sample.latency(1_100 * MS);
+
+        assertThat(problems(sample, 0, 0))
+                .containsExactly("p99 of refusals is above 250 ms", "p99 of accepted orders is above 1000 ms");
+    }
+
+    @Test
+    void shouldFailOtherErrorsAndElections() {
+        final Sample sample = second(100, 99);
+        sample.answered(false);
+
+        assertThat(problems(sample, 0, 1))
+                .containsExactly("orders neither accepted nor refused: 1", "there was an election");
+    }
+
+    private static Sample second(final int accepted, final int refused) {
+        final Sample sample = new Sample();
+        IntStream.range(0, accepted).forEach(order -> sample.answered(true));
+        IntStream.range(0, refused).forEach(order -> sample.refused());
+        sample.latency(900 * MS);
+        sample.refusalLatency(240 * MS);
+        sample.duration(1_000 * MS);
+        return sample;
+    }
+
+    private static List<String> problems(final Sample sample, final long catchUpNs, final long elections) {
+        return new OverloadVerdict(new Step(200, 100, new Throughput(sample, catchUpNs), elections)).problems();
+    }
+}
