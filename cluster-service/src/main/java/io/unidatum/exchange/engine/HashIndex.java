@@ -10,6 +10,9 @@ final class HashIndex {
     private static final int INITIAL_CAPACITY = 1 << 12;
     private static final long LOW = 0xffff_ffffL;
 
+    /** A smaller table is kept at most one eighth full, which shortens probe sequences and costs less than 1 MiB. */
+    private static final int SPARSE_CAPACITY = 1 << 17;
+
     /** Each slot holds the hash's low 32 bits in its upper half and the record number + 1 below; 0 if empty. */
     private long[] words = new long[INITIAL_CAPACITY];
 
@@ -40,7 +43,7 @@ final class HashIndex {
     }
 
     void add(final long hash, final int number) {
-        if (++size > words.length >>> 1) {
+        if (++size > maxSize()) {
             grow();
         }
         put(word(hash, number));
@@ -96,6 +99,10 @@ final class HashIndex {
             place = place + 1 & mask;
         }
         words[place] = word;
+    }
+
+    private int maxSize() {
+        return words.length < SPARSE_CAPACITY ? words.length / 8 : words.length / 2;
     }
 
     private void grow() {

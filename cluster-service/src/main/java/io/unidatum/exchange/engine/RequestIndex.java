@@ -17,6 +17,12 @@ final class RequestIndex {
     /** The average number of records per line above which the table grows. */
     private static final int MEAN_RECORDS = 4;
 
+    /**
+     * A table of fewer lines grows at half that average, which costs at most 4 MiB. Lines then rarely overflow, so a
+     * lookup rarely needs one that was not prefetched.
+     */
+    private static final int SPARSE_LINES = 1 << 17;
+
     private static final int NUMBER_BITS = 24;
     private static final int TICK_BITS = 28;
     private static final long NUMBER_MASK = (1L << NUMBER_BITS) - 1;
@@ -38,9 +44,11 @@ final class RequestIndex {
         int line = (int) hash & lineMask;
         while (true) {
             final int start = line << LINE_SHIFT;
-            for (int i = start + 1; i < start + LINE_WORDS; i++) {
-                if (((lines[i] ^ hash) & HASH_MASK) == 0 && isRecord(lines[i], idHigh, idLow, currentTick)) {
-                    return (int) (lines[i] & NUMBER_MASK);
+            // Constant bounds let the compiler unroll the loop completely.
+            for (int i = 1; i < LINE_WORDS; i++) {
+                final long word = lines[start + i];
+                if (((word ^ hash) & HASH_MASK) == 0 && isRecord(word, idHigh, idLow, currentTick)) {
+                    return (int) (word & NUMBER_MASK);
                 }
             }
             if (lines[start] < currentTick) {
@@ -62,9 +70,9 @@ final class RequestIndex {
         int line = (int) hash & lineMask;
         while (true) {
             final int start = line << LINE_SHIFT;
-            for (int i = start + 1; i < start + LINE_WORDS; i++) {
-                if (isFree(words[i], currentTick)) {
-                    words[i] = word;
+            for (int i = 1; i < LINE_WORDS; i++) {
+                if (isFree(words[start + i], currentTick)) {
+                    words[start + i] = word;
                     return;
                 }
             }
@@ -108,7 +116,8 @@ final class RequestIndex {
 
     /** Whether the table must grow to hold this many records. */
     boolean isSmallFor(final int records) {
-        return records > (lineMask + 1) * MEAN_RECORDS;
+        final int lines = lineMask + 1;
+        return records > lines * (lines < SPARSE_LINES ? MEAN_RECORDS / 2 : MEAN_RECORDS);
     }
 
     /** Replaces the table with an empty one of twice the size. The caller must add all records again. */
