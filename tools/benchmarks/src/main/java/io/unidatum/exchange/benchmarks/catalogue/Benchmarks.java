@@ -141,7 +141,7 @@ public final class Benchmarks implements TaskCatalogue {
                         FOLDER       folder for all data; default: a temporary one
                         FROM         a commit or a distribution's folder: instead of the parts, that build and this
                                      one take turns at FILE_SYNC_LEVEL=1; none: this build alone. The defaults are
-                                     then TURNS=3, WARMUP_S=60, DURATION_S=10 and TRADES=50; SESSIONS counts pairs
+                                     then TURNS=3, WARMUP_S=55, DURATION_S=10 and TRADES=50; SESSIONS counts pairs
                         PREPARE      no: with FROM, do not bring the builds' class caches up to date; default: yes
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
                         """,
@@ -156,7 +156,7 @@ public final class Benchmarks implements TaskCatalogue {
                         RATE         the sustainable load in orders per second; default: measured
                         DURATION_S   timed seconds per load, twice as many from 200 %; default: 4
                         ONSET_S      seconds before a load above 100 % is timed; default: 4
-                        WARMUP_S     seconds of warm-up, a fifth of them for the second protocol; default: 70
+                        WARMUP_S     seconds of warm-up over REST; the binary port gets a third as many; default: 66
                         CONNECTIONS  HTTP connections; default: 2000
                         SESSIONS     pairs of binary sessions, each with up to 240 orders in flight; default: 16
                         SVG          file for the chart; default: target/latency-curve.svg

@@ -28,9 +28,11 @@ public final class CurveProgram {
     private static final long MAX_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final Settings settings = Settings.ofEnvironment();
-    private final List<Protocol> protocols = settings.parts(List.of(Protocol.values()));
+    /** REST is last because it takes longest to warm up, and the protocols share most of an order's path. */
+    private final List<Protocol> protocols = settings.parts(List.of(Protocol.BINARY, Protocol.REST));
+
     private final List<Integer> loads = loads(settings);
-    private final long warmUpNs = TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 70, 0));
+    private final long warmUpNs = TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 66, 0));
     private final long durationNs = TimeUnit.SECONDS.toNanos(settings.number("DURATION_S", 4, 1));
     private final long onsetNs = TimeUnit.SECONDS.toNanos(settings.number("ONSET_S", 4, 0));
     private final long givenRate = settings.number("RATE", 0, 1);
@@ -60,9 +62,13 @@ public final class CurveProgram {
                     DurableExchange.start(Distribution.own(), cleanup.folder(settings, "bench-curve"), cleanup);
             exchange.raiseCapacity();
             for (final Protocol protocol : protocols) {
+                try (Traders traders = protocol.saturating(exchange)) {
+                    exchange.warmUp(traders, halfWarmUpNs(protocol));
+                }
+            }
+            for (final Protocol protocol : protocols) {
                 System.out.println(protocol.title());
-                // The protocols share most of an order's path, which the first one has warmed up.
-                final double sustainable = sustainable(exchange, protocol, curves.isEmpty() ? warmUpNs : warmUpNs / 5);
+                final double sustainable = sustainable(exchange, protocol);
                 curves.put(protocol, curve(exchange, protocol, sustainable));
                 printFigures(protocol, curves.get(protocol));
             }
@@ -71,10 +77,15 @@ public final class CurveProgram {
         System.out.println("The chart is in " + svg);
     }
 
-    private double sustainable(final DurableExchange exchange, final Protocol protocol, final long warmNs)
+    /** Half of a protocol's warm-up precedes all measurements, and half precedes its own. */
+    private long halfWarmUpNs(final Protocol protocol) {
+        return (protocol == Protocol.REST ? warmUpNs : warmUpNs / 3) / 2;
+    }
+
+    private double sustainable(final DurableExchange exchange, final Protocol protocol)
             throws IOException, InterruptedException {
         try (Traders traders = protocol.saturating(exchange)) {
-            exchange.warmUp(traders, warmNs);
+            exchange.warmUp(traders, halfWarmUpNs(protocol));
             if (givenRate > 0) {
                 return givenRate;
             }

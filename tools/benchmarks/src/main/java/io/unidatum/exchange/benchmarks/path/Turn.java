@@ -37,7 +37,7 @@ final class Turn {
 
     Turn(final Settings settings) {
         this.settings = settings;
-        warmUpNs = TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 60, 1));
+        warmUpNs = TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 55, 1));
         durationNs = TimeUnit.SECONDS.toNanos(settings.number("DURATION_S", 10, 1));
         connections = HttpParts.connections(settings);
         pairs = settings.count("SESSIONS", 4, 1);
@@ -75,6 +75,10 @@ final class Turn {
         }
         // Not earlier, because the first orders must follow the start at once.
         exchange.raiseCapacity();
+        // Batches warm up the nodes and the journal's readers much sooner than single orders do.
+        try (Traders traders = exchange.overBinary(pairs)) {
+            exchange.warmUp(traders, warmUpNs / 10);
+        }
         try (Traders traders = exchange.overRest(connections)) {
             exchange.warmUp(traders, warmUpNs - coldNs);
             fullLoad("rest64", traders, durationNs);
@@ -83,7 +87,7 @@ final class Turn {
 
     private void binary() throws IOException, InterruptedException, SQLException {
         try (Traders traders = exchange.overBinary(pairs)) {
-            exchange.warmUp(traders, warmUpNs / 10);
+            exchange.catchUp(traders.closed(durationNs / 10));
             fullLoad("binary", traders, durationNs / 2);
         }
     }
