@@ -11,7 +11,7 @@ import org.agrona.concurrent.NanoClock;
 /** Enforces permissions and order rate limits for all protocols, and refuses orders under overload. Thread safe. */
 public final class Admission {
     /** The text speaks only of this attempt, because another gateway may have sent an earlier one. */
-    private static final ApiException OVERLOAD = ApiError.unavailable(
+    static final ApiException OVERLOAD = ApiError.unavailable(
             "OVERLOADED",
             "the exchange is overloaded and this attempt was not sent: send it again later, with the same "
                     + "Idempotency-Key if an earlier attempt is in doubt; cancels are accepted");
@@ -87,7 +87,7 @@ public final class Admission {
         if (orders == 0) {
             return;
         }
-        if (access == Access.TRADE && isExcess(origin) && !recent.contains(fingerprint)) {
+        if (access == Access.TRADE && isExcess(origin, fingerprint)) {
             throw OVERLOAD;
         }
         try {
@@ -100,12 +100,14 @@ public final class Admission {
         }
     }
 
-    private boolean isExcess(final CommandOrigin origin) {
+    /** Whether an order must be refused with {@link #OVERLOAD}. */
+    boolean isExcess(final CommandOrigin origin, final long fingerprint) {
         // A counted order was admitted earlier, and may be the second half of a replacement.
         if (origin.isCounted() || origin.isReplayOnly()) {
             return false;
         }
-        return origin.isFromSession() ? isWindowFull.getAsBoolean() : isOverloaded();
+        final boolean isFull = origin.isFromSession() ? isWindowFull.getAsBoolean() : isOverloaded();
+        return isFull && !recent.contains(fingerprint);
     }
 
     private boolean isOverloaded() {

@@ -7,46 +7,54 @@ import org.agrona.concurrent.NanoClock;
  * Counts the order requests that await their HTTP response, and limits them under overload. Such requests can queue in
  * front of the cluster client's window, and clients open more connections when responses are slow.
  *
- * <p>As in CoDel, a queue that drains is left alone: the limit applies only once the backlog has stood above it for a
- * while. Each response then makes room for one request, so the cluster stays busy. Thread safe; does not allocate.
+ * <p>As in CoDel, a queue that drains is left alone: overload begins once the backlog has stood above the limit for a
+ * while. The backlog is then cut to a target delay, and each response makes room for one request, so the cluster stays
+ * busy. Thread safe; does not allocate.
  */
 public final class OrderBacklog {
     /** How long the backlog may stand above the limit before orders are refused. */
     static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** Until the JVM has compiled the order path, a backlog says nothing about the load that it can sustain. */
-    static final int WARM_UP_RESPONSES = 30_000;
-
-    /** Responses come in waves, so the backlog has drained only if it stays within the limit for this long. */
-    private static final long DRAINED_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    static final int WARM_UP_RESPONSES = 20_000;
 
     /** A longer time without a response is a stall, such as an election, rather than a sign of load. */
-    private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long STALL_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** At 80 % of the sustainable load, the backlog of a stall takes four times as long to drain as to build. */
     private static final int RECOVERY_FACTOR = 4;
 
     private static final long MAX_RECOVERY_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** An overload has ended when no order has been refused for this long. */
-    private static final long CALM_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Under overload, as many requests may wait as are answered in this time. */
+    private static final long TARGET_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** An overload ends after a period with at most this many refusals per 100 responses. */
+    private static final int CALM_PERCENT = 5;
 
     private final int limit;
     private final NanoClock clock;
     private int waiting;
     private long responses;
     private long lastProgressNs;
+    private long firstExcessNs;
     private long lastExcessNs;
     private long drainDeadlineNs;
-    private long lastRefusalNs;
+    private long periodStartNs;
+    private long responsesBeforePeriod;
+    private long refusals;
+    private long allowance;
     private volatile boolean isOverloaded;
 
-    /** {@code limit} is the number of requests that may wait under overload; 0 for no limit. */
+    /** {@code limit} is the number of requests that may keep waiting; 0 for no limit. */
     public OrderBacklog(final int limit, final NanoClock clock) {
         this.limit = limit == 0 ? Integer.MAX_VALUE : limit;
         this.clock = clock;
-        this.lastExcessNs = clock.nanoTime() - DRAINED_NS;
-        this.drainDeadlineNs = clock.nanoTime();
+        this.firstExcessNs = clock.nanoTime();
+        this.lastExcessNs = firstExcessNs;
+        this.drainDeadlineNs = firstExcessNs;
     }
 
     /** Records an admitted request. Exactly one call of {@link #onResponse} must follow. */
@@ -55,7 +63,8 @@ public final class OrderBacklog {
         if (waiting == 0) {
             lastProgressNs = nowNs;
         }
-        if (waiting == limit && nowNs - lastExcessNs >= DRAINED_NS) {
+        if (waiting == limit && hadDrained(nowNs)) {
+            firstExcessNs = nowNs;
             extendDeadline(nowNs + PATIENCE_NS);
         }
         waiting++;
@@ -78,33 +87,51 @@ public final class OrderBacklog {
         }
 
         final long silenceNs = nowNs - lastProgressNs;
+        final boolean aroseInSilence = firstExcessNs - lastProgressNs >= 0;
         lastProgressNs = nowNs;
         responses++;
-        if (silenceNs > STALL_NS) {
+        if (aroseInSilence || silenceNs > STALL_NS) {
             extendDeadline(nowNs + Math.min(RECOVERY_FACTOR * silenceNs, MAX_RECOVERY_NS));
         }
-        if (isExcess && responses > WARM_UP_RESPONSES && nowNs - drainDeadlineNs >= 0) {
-            lastRefusalNs = nowNs;
+        if (isExcess && !isOverloaded && responses > WARM_UP_RESPONSES && nowNs - drainDeadlineNs >= 0) {
+            startPeriod(nowNs, 0);
             isOverloaded = true;
         }
     }
 
-    /** Whether a new order must be refused. Each refusal prolongs the overload. */
+    /** Whether a new order must be refused. If so, it counts as a refusal. */
     boolean refuses() {
         return isOverloaded && refusesUnderOverload();
     }
 
     private synchronized boolean refusesUnderOverload() {
         final long nowNs = clock.nanoTime();
-        if (nowNs - lastRefusalNs >= CALM_NS) {
-            isOverloaded = false;
+        final long elapsedNs = nowNs - periodStartNs;
+        if (elapsedNs >= PERIOD_NS) {
+            final long answered = responses - responsesBeforePeriod;
+            final boolean wasIdle = elapsedNs >= 2 * PERIOD_NS;
+            isOverloaded = !wasIdle && 100 * refusals > CALM_PERCENT * answered;
+            startPeriod(nowNs, answered * TARGET_DELAY_NS / elapsedNs);
+        }
+        if (!isOverloaded || waiting < allowance) {
             return false;
         }
-        if (waiting < limit) {
-            return false;
-        }
-        lastRefusalNs = nowNs;
+        refusals++;
         return true;
+    }
+
+    private void startPeriod(final long nowNs, final long wantedAllowance) {
+        // A cluster whose round trip alone exceeds the target delay must still get enough work.
+        final int minAllowance = Math.max(1, limit / 4);
+        allowance = Math.max(minAllowance, Math.min(limit, wantedAllowance));
+        periodStartNs = nowNs;
+        responsesBeforePeriod = responses;
+        refusals = 0;
+    }
+
+    /** A busy event loop responds in waves, so a dip counts only if it is not brief compared with the excess. */
+    private boolean hadDrained(final long nowNs) {
+        return nowNs - lastExcessNs >= Math.min(PERIOD_NS, lastExcessNs - firstExcessNs);
     }
 
     private void extendDeadline(final long deadlineNs) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,9 @@ import java.util.stream.Stream;
  * response. Thread safe; never blocks.
  */
 public final class OrderService {
+    /** Wrapped in advance, because a dependent future would otherwise wrap it and fill in a stack trace. */
+    private static final CompletionException OVERLOAD = new CompletionException(Admission.OVERLOAD);
+
     private final OrderParser parser;
     private final BatchParser batchParser;
     private final Admission admission;
@@ -63,6 +67,13 @@ public final class OrderService {
         final NewOrderRequest request = parser.parseOrder(order);
         final List<NewOrderRequest> exits = ExitParser.parse(order, request);
         return withConnection(origin, checked -> place(checked, request, exits));
+    }
+
+    /** Places an order that has not been parsed yet. Under overload, it is refused without parsing or throwing. */
+    public CompletableFuture<Response> placeUnparsed(final CommandOrigin origin, final Supplier<ObjectNode> order) {
+        return admission.isExcess(origin, origin.requestId().fingerprint())
+                ? CompletableFuture.failedFuture(OVERLOAD)
+                : place(origin, order.get());
     }
 
     private CompletableFuture<Response> place(

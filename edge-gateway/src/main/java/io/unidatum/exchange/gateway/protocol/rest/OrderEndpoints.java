@@ -21,7 +21,7 @@ record OrderEndpoints(Core core) {
     private static final int MAX_LIMIT = 500;
 
     CompletableFuture<Reply> place(final ApiRequest request) {
-        return reply(core.orders().place(request.origin(Access.TRADE), request.json()));
+        return reply(core.orders().placeUnparsed(request.origin(Access.TRADE), request::json));
     }
 
     CompletableFuture<Reply> test(final ApiRequest request) {

@@ -72,11 +72,12 @@ class AdmissionTest {
 
     private void overload() {
         backlog.onRequest();
-        for (int i = 0; i < 2 * OrderBacklog.WARM_UP_RESPONSES; i++) {
+        for (int i = 0; i <= OrderBacklog.WARM_UP_RESPONSES; i++) {
             backlog.onRequest();
             nowNs += OrderBacklog.PATIENCE_NS / OrderBacklog.WARM_UP_RESPONSES;
             backlog.onResponse(true);
         }
+        assertThat(backlog.refuses()).isTrue();
     }
 
     private String order(final CommandOrigin origin) {

@@ -21,7 +21,23 @@ class OrderBacklogTest {
         overload();
 
         assertThat(run(1_000, 2 * CAPACITY, CAPACITY)).isEqualTo(new Counts(10_000, 10_000));
-        assertThat(waiting).isLessThanOrEqualTo(LIMIT);
+        assertThat(waiting).isEqualTo(49 * CAPACITY);
+    }
+
+    @Test
+    void shouldShortenTheBacklogWhenTheExchangeSlowsDown() {
+        overload();
+        run(3_000, 2 * CAPACITY, 4);
+
+        assertThat(waiting).isEqualTo(49 * 4);
+    }
+
+    @Test
+    void shouldForgetAnOverloadWhileIdle() {
+        overload();
+        run(2_000, 0, CAPACITY);
+
+        assertThat(run(1, 4_000, CAPACITY).refused()).isZero();
     }
 
     @Test
@@ -32,13 +48,34 @@ class OrderBacklogTest {
             run(1, 0, waiting);
         }
 
-        assertThat(run(100, 2 * CAPACITY, 0).refused()).isEqualTo(2_000 - LIMIT);
+        assertThat(run(100, 2 * CAPACITY, 0).refused()).isEqualTo(2_000 - LIMIT / 4);
+    }
+
+    @Test
+    void shouldNotMistakeSlowWavesForStalls() {
+        warmUp();
+        for (int wave = 0; wave < 6; wave++) {
+            run(900, 2, 0);
+            run(1, 0, waiting);
+        }
+
+        assertThat(run(900, 2, 0).refused()).isEqualTo(1_800 - LIMIT / 4);
+    }
+
+    @Test
+    void shouldAcceptFrequentBurstsThatDrain() {
+        warmUp();
+
+        for (int burst = 0; burst < 50; burst++) {
+            assertThat(run(1, 1_000, CAPACITY).refused()).isZero();
+            run(200, 0, CAPACITY);
+        }
     }
 
     @Test
     void shouldAcceptBurstsAgainAfterAnOverload() {
         overload();
-        run(1_100, 5, CAPACITY);
+        run(2_100, 5, CAPACITY);
 
         for (int burst = 0; burst < 5; burst++) {
             assertThat(run(1, 4_000, CAPACITY).refused()).isZero();
