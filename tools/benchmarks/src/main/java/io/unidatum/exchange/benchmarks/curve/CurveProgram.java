@@ -26,6 +26,10 @@ import java.util.concurrent.TimeUnit;
 public final class CurveProgram {
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long MAX_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final int MAX_REHEARSALS = 3;
+
+    /** A gateway forgets an overload after this long without orders. */
+    private static final long RECOVERY_MS = 2_000;
 
     private final Settings settings = Settings.ofEnvironment();
     /** REST is last because it takes longest to warm up, and the protocols share most of an order's path. */
@@ -34,7 +38,7 @@ public final class CurveProgram {
     private final List<Integer> loads = loads(settings);
     private final long warmUpNs = TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 66, 0));
     private final long durationNs = TimeUnit.SECONDS.toNanos(settings.number("DURATION_S", 4, 1));
-    private final long onsetNs = TimeUnit.SECONDS.toNanos(settings.number("ONSET_S", 4, 0));
+    private final long onsetNs = TimeUnit.SECONDS.toNanos(settings.number("ONSET_S", 5, 0));
     private final long givenRate = settings.number("RATE", 0, 1);
 
     private CurveProgram() {}
@@ -65,6 +69,7 @@ public final class CurveProgram {
                 try (Traders traders = protocol.saturating(exchange)) {
                     exchange.warmUp(traders, halfWarmUpNs(protocol));
                 }
+                rehearseOverload(exchange, protocol);
             }
             for (final Protocol protocol : protocols) {
                 System.out.println(protocol.title());
@@ -80,6 +85,18 @@ public final class CurveProgram {
     /** Half of a protocol's warm-up precedes all measurements, and half precedes its own. */
     private long halfWarmUpNs(final Protocol protocol) {
         return (protocol == Protocol.REST ? warmUpNs : warmUpNs / 3) / 2;
+    }
+
+    /** The first refusals make the JVM recompile the request path, which belongs to the warm-up. */
+    private void rehearseOverload(final DurableExchange exchange, final Protocol protocol)
+            throws IOException, InterruptedException {
+        try (Traders traders = protocol.crowd(exchange, settings)) {
+            long refusals = 0;
+            for (int i = 0; i < MAX_REHEARSALS && refusals == 0; i++) {
+                refusals = exchange.catchUp(traders.closed(onsetNs)).sample().refusals();
+            }
+        }
+        Thread.sleep(RECOVERY_MS);
     }
 
     private double sustainable(final DurableExchange exchange, final Protocol protocol)
@@ -124,8 +141,9 @@ public final class CurveProgram {
 
     /** Overload is timed after its onset, because the gateway queues a burst for a while before it refuses orders. */
     private Schedule schedule(final int percent, final long intervalNs) {
-        final long leadInNs = percent > 100 ? onsetNs : durationNs / 8;
-        final long timedNs = percent >= OverloadVerdict.PERCENT ? 2 * durationNs : durationNs;
+        final int factor = percent >= OverloadVerdict.PERCENT ? 2 : 1;
+        final long leadInNs = percent > 100 ? factor * onsetNs : durationNs / 8;
+        final long timedNs = factor * durationNs;
         return new Schedule(intervalNs, leadInNs + timedNs, TICK_NS, leadInNs, MAX_DELAY_NS);
     }
 
