@@ -54,7 +54,6 @@ import org.slf4j.LoggerFactory;
 /** A running edge gateway. Thread safe. */
 public final class EdgeGateway implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(EdgeGateway.class);
-    private static final long READER_IDLE_NS = TimeUnit.MICROSECONDS.toNanos(300);
     private static final Duration LEDGER_TIMEOUT = Duration.ofSeconds(3);
 
     private final GatewayContext ctx;
@@ -291,7 +290,7 @@ public final class EdgeGateway implements AutoCloseable {
                 hub::wantsOrders,
                 messages -> onMarketLoop(() -> take(hub, messages, subscriber.get()))));
         final AgentRunner runner = parts.keep(new AgentRunner(
-                driver.idle(READER_IDLE_NS),
+                driver.idle(),
                 ex -> LOGGER.error("event=feeds_error", ex),
                 null,
                 new CompositeAgent(views.agent(), subscriber.get())));

@@ -137,7 +137,7 @@ public final class LedgerAdapter implements AutoCloseable {
             adapter = new LedgerAdapter(
                     context,
                     new ArchiveSource(context.members, driver.aeronDirectoryName(), context.ownHost),
-                    driver.idle(0),
+                    driver.idle(),
                     WriteStep.Listener.NONE,
                     client);
         } catch (final RuntimeException ex) {

@@ -25,7 +25,6 @@ import org.slf4j.LoggerFactory;
 public final class MarketDataPublisher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MarketDataPublisher.class);
     private static final String COMPONENT = "market-data";
-    private static final long REST_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final MarketDataAgent agent;
     private final RedisWriter redis;
@@ -36,9 +35,7 @@ public final class MarketDataPublisher implements AutoCloseable {
     private final StatusServer statusServer;
 
     private MarketDataPublisher(final MarketDataContext context) throws IOException {
-        final ClientDriverContext ctx = context.driverContext();
-        ctx.restNs = REST_NS;
-        driver = ClientDriver.launch(ctx);
+        driver = ClientDriver.launch(context.driverContext());
         Aeron connected = null;
         try {
             connected = Aeron.connect(new Aeron.Context()
@@ -56,7 +53,7 @@ public final class MarketDataPublisher implements AutoCloseable {
             agent = new MarketDataAgent(context, driver.aeronDirectoryName(), feed, mailbox);
             redis = new RedisWriter(
                     context, mailbox, () -> agent.state() == PublisherState.LIVE ? agent.sequence() : -1);
-            runner = new AgentRunner(driver.idle(REST_NS), MarketDataPublisher::onError, null, agent);
+            runner = new AgentRunner(driver.idle(), MarketDataPublisher::onError, null, agent);
             statusServer = StatusServer.launch(context.bindHost, context.statusPort, COMPONENT, this::health, metrics);
         } catch (final IOException | RuntimeException ex) {
             CloseHelper.quietCloseAll(connected, driver, metrics);

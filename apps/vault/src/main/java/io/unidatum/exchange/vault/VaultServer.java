@@ -24,7 +24,7 @@ public final class VaultServer implements AutoCloseable {
     private static final String COMPONENT = "vault";
 
     /** Few events are urgent for the vault, so it sleeps between polls and reads them in batches. */
-    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final SignedFile file;
     private final Vault vault;
@@ -56,7 +56,7 @@ public final class VaultServer implements AutoCloseable {
                 new StatementSigner(context.seed, context.networks, withdrawals.totals(), SystemEpochClock.INSTANCE);
         endpoint = new VaultEndpoint(vault, statements, context.secret, withdrawals::knows, copy);
         runner = new AgentRunner(
-                driver.idle(0),
+                driver.idle(),
                 error -> LOGGER.error("event=agent_error agent={}", withdrawals.roleName(), error),
                 null,
                 withdrawals);

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.client;
 
+import io.unidatum.exchange.runtime.duty.WakeGroup;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.unidatum.exchange.runtime.IdleStrategies;
@@ -30,8 +31,10 @@ public final class ClientDriver implements AutoCloseable {
     private static final int INITIAL_WINDOW_LENGTH = 128 * 1024;
     private static final int IPC_TERM_LENGTH = 64 * 1024;
 
+    /** The longest sleep of an idle thread. It is well below the intervals of Aeron's keep-alives. */
+    private static final long MAX_WAIT_MS = 50;
+
     private final IdleStrategies idle;
-    private final List<LongSupplier> agentRests = new CopyOnWriteArrayList<>();
     private final DriverLoop loop;
     private final MediaDriver driver;
 
@@ -54,7 +57,7 @@ public final class ClientDriver implements AutoCloseable {
                 .publicationConnectionTimeoutNs(TimeUnit.SECONDS.toNanos(2))
                 .publicationLingerTimeoutNs(TimeUnit.SECONDS.toNanos(1));
         if (idle == IdleStrategies.ADAPTIVE) {
-            loop = DriverLoop.start("media-driver", ClientDriver::thread, () -> Math.max(ctx.restNs, maxAgentRestNs()));
+            loop = DriverLoop.start("media-driver", ClientDriver::thread, new WakeGroup(MAX_WAIT_MS), ctx.restNs);
             driver = loop.launch(context);
         } else {
             loop = null;
@@ -76,37 +79,31 @@ public final class ClientDriver implements AutoCloseable {
     /**
      * Creates an idle strategy for a background consumer thread, which sleeps until the driver wakes it.
      *
-     * @param restNs the pause after work in ns, which lets incoming data accumulate into a batch.
      * @return a strategy for use by a single thread.
      */
-    public IdleStrategy idle(final long restNs) {
-        return loop == null ? idle.create() : loop.group().newMember(() -> restNs);
+    public IdleStrategy idle() {
+        return loop == null ? idle.create() : loop.group().newMember();
     }
 
     /**
      * Runs an agent, which must not block for long. With the adaptive idle strategy it shares the driver's thread;
      * otherwise it gets its own.
      *
-     * @param restNs supplies the allowed pause after work in ns; evaluated for every pause.
      * @return a handle that stops the agent when closed.
      */
-    AutoCloseable run(final Agent agent, final LongSupplier restNs) {
+    AutoCloseable run(final Agent agent) {
         if (loop == null) {
             final AgentRunner runner = new AgentRunner(idle.create(), ClientDriver::onError, null, agent);
             AgentRunner.startOnThread(runner, ClientDriver::thread);
             return runner;
         }
-        agentRests.add(restNs);
         final AgentInvoker invoker = new AgentInvoker(ClientDriver::onError, null, agent);
         loop.submit(() -> {
             invoker.start();
             loop.add(invoker::invoke);
             return null;
         });
-        return () -> {
-            agentRests.remove(restNs);
-            loop.close(invoker);
-        };
+        return () -> loop.close(invoker);
     }
 
     /** Returns an idle strategy for one agent, which uses it to wait in the middle of a step. */
@@ -114,10 +111,22 @@ public final class ClientDriver implements AutoCloseable {
         return loop == null ? idle.create() : loop.waitInPlace();
     }
 
+    /** Whether the threads sleep when idle, so that every message costs wake-ups. */
+    boolean sleeps() {
+        return loop != null;
+    }
+
     /** Signals new work to the agents started by {@link #run}. */
     void wake() {
         if (loop != null) {
             loop.wake();
+        }
+    }
+
+    /** Lets an agent request its next duty cycle within a delay. */
+    void wakeAfter(final long delayNs) {
+        if (loop != null) {
+            loop.wakeAfter(delayNs);
         }
     }
 
@@ -129,15 +138,6 @@ public final class ClientDriver implements AutoCloseable {
             loop.close(driver);
             CloseHelper.close(loop);
         }
-    }
-
-    /** Uses the longest requested pause, so the busiest client determines the degree of batching. */
-    long maxAgentRestNs() {
-        long longest = 0;
-        for (final LongSupplier restNs : agentRests) {
-            longest = Math.max(longest, restNs.getAsLong());
-        }
-        return longest;
     }
 
     private static Thread thread(final Runnable task) {

@@ -40,13 +40,9 @@ public final class ClusterClient implements AutoCloseable {
     private static final long MAX_TIMEOUT_NS = TimeUnit.DAYS.toNanos(1);
     private static final int FIRST_RESPONSE_TEMPLATE_ID = 100;
 
-    /** Number of in-flight commands at which sends are batched, because every packet wakes each process on its path. */
-    private static final int BATCHING_THRESHOLD = 8;
-
-    private static final long BATCHING_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(250);
-
     private final SubmissionQueue submissions;
     private final ProvenSubmission proven;
+    private final SendPacer pacer;
     private final ClusterClientAgent agent;
     private final Runnable wake;
     private final AutoCloseable runner;
@@ -55,7 +51,9 @@ public final class ClusterClient implements AutoCloseable {
     private ClusterClient(final ClusterClientContext ctx) {
         submissions = new SubmissionQueue(ctx.windowSize);
         proven = new ProvenSubmission(submissions, ctx.key);
-        agent = new ClusterClientAgent(ctx, submissions);
+        // Polling threads have cores of their own, and are chosen for the lowest latency.
+        pacer = new SendPacer(ctx.driver != null && ctx.driver.sleeps());
+        agent = new ClusterClientAgent(ctx, submissions, pacer);
         if (ctx.driver == null) {
             final AgentRunner ownThread = new AgentRunner(
                     ctx.idle.create(), ex -> LOG.error("action=cluster-client-duty-cycle failed", ex), null, agent);
@@ -63,7 +61,7 @@ public final class ClusterClient implements AutoCloseable {
             runner = ownThread;
             wake = () -> {};
         } else {
-            runner = ctx.driver.run(agent, () -> submissions.pending() < BATCHING_THRESHOLD ? 0 : BATCHING_PAUSE_NS);
+            runner = ctx.driver.run(agent);
             wake = ctx.driver::wake;
         }
     }
@@ -286,7 +284,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     private boolean wakeIfSubmitted(final boolean isSubmitted) {
-        if (isSubmitted) {
+        if (isSubmitted && pacer.shouldWake(submissions.pending())) {
             wake.run();
         }
         return isSubmitted;

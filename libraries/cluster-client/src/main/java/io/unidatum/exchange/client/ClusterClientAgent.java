@@ -38,10 +38,10 @@ final class ClusterClientAgent implements Agent, EgressListener {
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long QUERY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long AERON_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int TAKE_LIMIT = 256;
 
     private final ClusterClientContext ctx;
     private final SubmissionQueue submissions;
+    private final SendPacer pacer;
     private final CommandWindow window;
     private final ClusterSession session;
     private final ClusterClock clock = new ClusterClock();
@@ -70,9 +70,10 @@ final class ClusterClientAgent implements Agent, EgressListener {
     private volatile long lastSequence;
     private volatile long clusterSessionId = Aeron.NULL_VALUE;
 
-    ClusterClientAgent(final ClusterClientContext ctx, final SubmissionQueue submissions) {
+    ClusterClientAgent(final ClusterClientContext ctx, final SubmissionQueue submissions, final SendPacer pacer) {
         this.ctx = ctx;
         this.submissions = submissions;
+        this.pacer = pacer;
         this.window = new CommandWindow(ctx.windowSize, ctx.resendIntervalNs, submissions::release);
         this.toWindow = window::add;
         final long nowNs = System.nanoTime();
@@ -99,7 +100,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
                 hasSessionResponse = false;
             }
         }
-        work += submissions.take(toWindow, TAKE_LIMIT);
+        work += takeSubmissions(nowNs);
         final boolean isOpen = session.isOpen();
         if (isOpen) {
             work += window.send(session, nowNs);
@@ -231,6 +232,19 @@ final class ClusterClientAgent implements Agent, EgressListener {
 
     long clusterTimeNs() {
         return clock.timeNs();
+    }
+
+    private int takeSubmissions(final long nowNs) {
+        final long holdNs = pacer.holdNs(window.size(), submissions.pending(), nowNs);
+        if (holdNs > 0) {
+            ctx.driver.wakeAfter(holdNs);
+            return 0;
+        }
+        final int taken = submissions.take(toWindow, SendPacer.FULL_GROUP);
+        if (taken > 0) {
+            pacer.onReleased(taken, nowNs);
+        }
+        return taken;
     }
 
     private void onResponse(

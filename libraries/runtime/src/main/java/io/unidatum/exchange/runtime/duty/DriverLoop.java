@@ -37,9 +37,17 @@ public final class DriverLoop implements AutoCloseable {
 
     private static final long BATCHING_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
+
+    /**
+     * Work count per wake-up above which a sender may be waiting for room in the receive window. A long pause would
+     * then limit the rate at which a reader catches up.
+     */
+    private static final long BACKLOG_THRESHOLD = 64 * 1024;
+
+    private static final long MAX_BACKLOG_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final int MAX_DRIVER_CYCLES = 16;
 
-    private final WakeGroup group = new WakeGroup();
+    private final WakeGroup group;
     private final SocketIdle idle;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Thread thread;
@@ -49,8 +57,9 @@ public final class DriverLoop implements AutoCloseable {
     private volatile boolean isInterrupted;
     private boolean hasEnded;
 
-    private DriverLoop(final String name, final ThreadFactory threads, final LongSupplier restNs) {
-        idle = group.add(new SocketIdle(group, () -> Math.max(batchingPauseNs(), restNs.getAsLong())));
+    private DriverLoop(final String name, final ThreadFactory threads, final WakeGroup group, final long restNs) {
+        this.group = group;
+        idle = group.add(new SocketIdle(group, () -> pauseNs(restNs)));
         this.thread = threads.newThread(this::run);
         thread.setName(name);
     }
@@ -61,17 +70,17 @@ public final class DriverLoop implements AutoCloseable {
      * @param threads creates the thread, whose uncaught exception handler receives any error that ends the loop.
      */
     public static DriverLoop start(final String name, final ThreadFactory threads) {
-        return start(name, threads, () -> 0);
+        return start(name, threads, new WakeGroup(), 0);
     }
 
     /**
      * Starts a loop that pauses after work, so that input accumulates into batches.
      *
      * @param threads creates the thread, whose uncaught exception handler receives any error that ends the loop.
-     * @param restNs supplies the pause in ns; evaluated for every pause.
+     * @param restNs the pause in ns, which is shortened while there is a backlog.
      */
-    public static DriverLoop start(final String name, final ThreadFactory threads, final LongSupplier restNs) {
-        final DriverLoop loop = new DriverLoop(name, threads, restNs);
+    public static DriverLoop start(final String name, final ThreadFactory threads, final WakeGroup group, final long restNs) {
+        final DriverLoop loop = new DriverLoop(name, threads, group, restNs);
         loop.thread.start();
         return loop;
     }
@@ -84,6 +93,11 @@ public final class DriverLoop implements AutoCloseable {
     /** Wakes this thread, and no other, for example after a command was submitted to one of its agents. */
     public void wake() {
         idle.wake();
+    }
+
+    /** Ends the next wait after a delay, rounded up to milliseconds. Must be called on the loop's thread. */
+    public void wakeAfter(final long delayNs) {
+        idle.limitNextWait(TimeUnit.NANOSECONDS.toMillis(delayNs) + 1);
     }
 
     /**
@@ -251,10 +265,11 @@ public final class DriverLoop implements AutoCloseable {
         return work - keepAliveWork;
     }
 
-    private long batchingPauseNs() {
-        final boolean isBusy = workSinceRest > BATCHING_THRESHOLD;
+    private long pauseNs(final long requestedNs) {
+        final long work = workSinceRest;
         workSinceRest = 0;
-        return isBusy ? BATCHING_PAUSE_NS : 0;
+        final long pauseNs = Math.max(requestedNs, work > BATCHING_THRESHOLD ? BATCHING_PAUSE_NS : 0);
+        return work > BACKLOG_THRESHOLD ? Math.min(pauseNs, MAX_BACKLOG_PAUSE_NS) : pauseNs;
     }
 
     private int runTasks() {

@@ -12,8 +12,19 @@ import org.agrona.concurrent.IdleStrategy;
 public final class WakeGroup {
     private static final long HURRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    private final long maxWaitMs;
     private volatile WakingIdle[] members = {};
     private volatile long hurriedUntilNs = System.nanoTime();
+
+    /** Creates a group whose threads check their timers at least every 10 ms. */
+    public WakeGroup() {
+        this(WaitSchedule.NORMAL_WAIT_MS);
+    }
+
+    /** Creates a group whose threads sleep for up to {@code maxWaitMs} once they have been idle for a while. */
+    public WakeGroup(final long maxWaitMs) {
+        this.maxWaitMs = maxWaitMs;
+    }
 
     /** Adds a member and returns its idle strategy, which only one thread may use. */
     public IdleStrategy newMember() {
@@ -32,7 +43,7 @@ public final class WakeGroup {
 
     /**
      * Adds a member whose work is signalled by an advancing position. Between duty cycles it is woken only if the
-     * position has changed or during a {@link #hurry}. It finds other work when its wait times out, within 10 ms.
+     * position has changed or during a {@link #hurry}. It finds other work when its wait times out.
      *
      * @param restNs as for {@link #newMember(LongSupplier)}.
      * @param position may be read by any thread in the group.
@@ -46,6 +57,10 @@ public final class WakeGroup {
     public void hurry() {
         hurriedUntilNs = System.nanoTime() + HURRY_NS;
         wakeOthers(null);
+    }
+
+    long maxWaitMs() {
+        return maxWaitMs;
     }
 
     boolean isHurried(final long nowNs) {

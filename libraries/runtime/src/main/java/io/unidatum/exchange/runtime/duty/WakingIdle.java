@@ -1,7 +1,6 @@
 package io.unidatum.exchange.runtime.duty;
 
 import java.lang.invoke.VarHandle;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
@@ -15,17 +14,12 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>Any thread may call {@link #wake}; all other methods are confined to the owning thread.
  */
 abstract class WakingIdle implements IdleStrategy {
-    /** Period after work during which waits stay short, comparable to the timeouts within a message exchange. */
-    private static final long RECENT_NS = TimeUnit.MILLISECONDS.toNanos(5);
-
-    private static final long RECENT_WAIT_MS = 1;
-    private static final long IDLE_WAIT_MS = 10;
-
     private final WakeGroup group;
     private final LongSupplier restNs;
+    private final WaitSchedule schedule;
     private boolean hasWorked = true;
     private boolean mayOthersWait;
-    private long workedNs;
+    private long nextWaitLimitMs = Long.MAX_VALUE;
     private volatile boolean isWaiting;
     private volatile boolean isInDutyCycle;
     private LongSupplier progress;
@@ -40,6 +34,7 @@ abstract class WakingIdle implements IdleStrategy {
     WakingIdle(final WakeGroup group, final LongSupplier restNs) {
         this.group = group;
         this.restNs = restNs;
+        this.schedule = new WaitSchedule(group.maxWaitMs(), System.nanoTime());
     }
 
     /** See {@link WakeGroup#newMember(LongSupplier, LongSupplier)}; to be called before it joins the group. */
@@ -91,6 +86,10 @@ abstract class WakingIdle implements IdleStrategy {
         isWaiting = false;
     }
 
+    final void limitNextWait(final long timeoutMs) {
+        nextWaitLimitMs = Math.min(nextWaitLimitMs, timeoutMs);
+    }
+
     final void wake() {
         // The work must be visible before the flag is read. The waiter sets the flag before it checks for work.
         VarHandle.fullFence();
@@ -129,8 +128,11 @@ abstract class WakingIdle implements IdleStrategy {
         final long nowNs = System.nanoTime();
         if (hasWorked) {
             hasWorked = false;
-            workedNs = nowNs;
+            schedule.onWork(nowNs);
         }
-        await(nowNs - workedNs < RECENT_NS || group.isHurried(nowNs) ? RECENT_WAIT_MS : IDLE_WAIT_MS);
+        final long timeoutMs = group.isHurried(nowNs) ? WaitSchedule.SHORT_WAIT_MS : schedule.timeoutMs(nowNs);
+        await(Math.min(timeoutMs, nextWaitLimitMs));
+        nextWaitLimitMs = Long.MAX_VALUE;
+        schedule.onWait(nowNs, System.nanoTime());
     }
 }
