@@ -2,7 +2,6 @@ package io.unidatum.exchange.marketdata;
 
 import io.aeron.Aeron;
 import io.unidatum.exchange.client.ClientDriver;
-import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.protocol.FeedLayout;
 import io.unidatum.exchange.runtime.Metrics;

@@ -1,15 +1,12 @@
 package io.unidatum.exchange.client;
 
-import io.unidatum.exchange.runtime.duty.WakeGroup;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.unidatum.exchange.runtime.IdleStrategies;
 import io.unidatum.exchange.runtime.duty.DriverLoop;
+import io.unidatum.exchange.runtime.duty.WakeGroup;
 import io.unidatum.exchange.runtime.time.ProcessClock;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;

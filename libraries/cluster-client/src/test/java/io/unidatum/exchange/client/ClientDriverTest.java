@@ -2,7 +2,6 @@ package io.unidatum.exchange.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.agrona.concurrent.Agent;
 import org.junit.jupiter.api.Test;
 
 class ClientDriverTest {
@@ -12,5 +11,4 @@ class ClientDriverTest {
         queue.closeAndTakeAll(0, place -> {});
         assertThat(queue.pending()).isZero();
     }
-
 }

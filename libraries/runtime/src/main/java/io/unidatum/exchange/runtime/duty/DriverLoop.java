@@ -14,7 +14,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
-import java.util.function.LongSupplier;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
@@ -36,7 +35,6 @@ public final class DriverLoop implements AutoCloseable {
     private static final long BATCHING_THRESHOLD = 3 * 1024;
 
     private static final long BATCHING_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
-
 
     /**
      * Work count per wake-up above which a sender may be waiting for room in the receive window. A long pause would
@@ -79,7 +77,8 @@ public final class DriverLoop implements AutoCloseable {
      * @param threads creates the thread, whose uncaught exception handler receives any error that ends the loop.
      * @param restNs the pause in ns, which is shortened while there is a backlog.
      */
-    public static DriverLoop start(final String name, final ThreadFactory threads, final WakeGroup group, final long restNs) {
+    public static DriverLoop start(
+            final String name, final ThreadFactory threads, final WakeGroup group, final long restNs) {
         final DriverLoop loop = new DriverLoop(name, threads, group, restNs);
         loop.thread.start();
         return loop;

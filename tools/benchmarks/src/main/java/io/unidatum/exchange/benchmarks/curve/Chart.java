@@ -70,8 +70,9 @@ final class Chart {
         svg.text(left, TOP - 13, "start", summary(last));
         svg.area(left + sustained, TOP, PLOT_WIDTH - sustained, BOTTOM - TOP, OVERLOAD);
         axes(left, range);
-        final double[] xs =
-                steps.stream().mapToDouble(step -> left + step.offered() * scale).toArray();
+        final double[] xs = steps.stream()
+                .mapToDouble(step -> left + step.offered() * scale)
+                .toArray();
         for (final Series series : SERIES) {
             final double[] ys = steps.stream()
                     .mapToDouble(step -> y(decade(step, series.percentile())))

@@ -15,7 +15,8 @@ import java.sql.SQLException;
 record StoredBytes(long postgres, long wal, long node) {
     static StoredBytes read(final RunningExchange exchange) throws SQLException {
         final Database database = new Database(exchange);
-        final JsonNode health = exchange.nodeHealth(exchange.cluster().leaderNow().orElse(0));
+        final JsonNode health =
+                exchange.nodeHealth(exchange.cluster().leaderNow().orElse(0));
         return new StoredBytes(
                 database.number("SELECT pg_database_size(current_database())"),
                 database.number("SELECT (pg_current_wal_insert_lsn() - '0/0')::bigint"),

@@ -95,7 +95,8 @@ final class Turn {
     private void loneOrders() throws IOException, InterruptedException {
         try (Traders trader = exchange.overRest(1)) {
             latency("lone", trader.closed(durationNs / 2));
-            try (Deliveries deliveries = new Deliveries(exchange.running().ports().webSocket(0), 1)) {
+            try (Deliveries deliveries =
+                    new Deliveries(exchange.running().ports().webSocket(0), 1)) {
                 trader.open(Schedule.even(trader.intervalNs(2.0 * tradesPerSecond), durationNs / 2));
                 latency("trade", deliveries.await(0));
             }
