@@ -1,0 +1,65 @@
+package io.unidatum.exchange.runtime.duty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class WaitScheduleTest {
+    private static final long MS = 1_000_000;
+
+    private final WaitSchedule schedule = new WaitSchedule(50, 0);
+    private long nowNs;
+
+    @Test
+    void shouldLengthenItsWaitsUpToTheLimit() {
+        assertThat(schedule.timeoutMs(0)).isOne();
+        assertThat(schedule.timeoutMs(3 * MS)).isEqualTo(6);
+        assertThat(schedule.timeoutMs(9 * MS)).isEqualTo(10);
+        assertThat(schedule.timeoutMs(100 * MS)).isEqualTo(25);
+        assertThat(schedule.timeoutMs(60_000 * MS)).isEqualTo(50);
+    }
+
+    @Test
+    void shouldNotPollWhileSignalsBringTheWork() {
+        runSteadily();
+
+        assertThat(timeoutAfterWork(3)).isEqualTo(10);
+        assertThat(timeoutAfterWork(10, 4)).isEqualTo(10);
+    }
+
+    @Test
+    void shouldPollOnceWorkHasWaitedForATimeout() {
+        runSteadily();
+
+        assertThat(timeoutAfterWork(10)).isOne();
+    }
+
+    @Test
+    void shouldPollOnceAReplyHasFollowedATimeout() {
+        runSteadily();
+
+        assertThat(timeoutAfterWork(10, 1)).isOne();
+    }
+
+    @Test
+    void shouldPollWhenWorkResumes() {
+        runSteadily();
+
+        assertThat(timeoutAfterWork(10, 10, 10, 10, 10, 4)).isOne();
+    }
+
+    private void runSteadily() {
+        for (int i = 0; i < 20; i++) {
+            timeoutAfterWork(3);
+        }
+    }
+
+    private long timeoutAfterWork(final long... waitsMs) {
+        for (final long waitMs : waitsMs) {
+            schedule.onWait(nowNs, nowNs + waitMs * MS);
+            nowNs += waitMs * MS;
+        }
+        schedule.onWork(nowNs);
+        return schedule.timeoutMs(nowNs);
+    }
+}
