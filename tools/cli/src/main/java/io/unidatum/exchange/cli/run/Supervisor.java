@@ -5,6 +5,8 @@ import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import io.unidatum.exchange.cli.settings.HeapSettings;
 import io.unidatum.exchange.runtime.Daemons;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,6 +27,8 @@ public final class Supervisor implements AutoCloseable {
     private static final long STEADY_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_MS = 50;
     private static final int MAX_DEATHS_WHILE_STARTING = 3;
+    private static final int PRIORITY_ATTEMPTS = 10;
+    private static final long PRIORITY_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** The exit code of a JVM with {@code -XX:+ExitOnOutOfMemoryError}. */
     private static final int OUT_OF_MEMORY_EXIT = 3;
@@ -99,6 +103,7 @@ public final class Supervisor implements AutoCloseable {
             }
             Thread.sleep(POLL_MS);
         }
+        schedulePriority(managed, 0, 1);
     }
 
     /**
@@ -135,6 +140,29 @@ public final class Supervisor implements AutoCloseable {
         process.onExit().thenAccept(ended -> died(managed, ended));
     }
 
+    /** A low priority is applied only once a process has started, because it would prolong the start. */
+    private synchronized void schedulePriority(final ManagedProcess managed, final long delayNs, final int attempt) {
+        if (!stopping) {
+            executor.schedule(() -> applyPriority(managed, attempt), delayNs, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private synchronized void applyPriority(final ManagedProcess managed, final int attempt) {
+        if (!managed.isAlive()) {
+            return;
+        }
+        try {
+            SessionPriority.apply(
+                    Path.of("/proc", Long.toString(managed.process().pid())));
+        } catch (final IOException ex) {
+            if (attempt < PRIORITY_ATTEMPTS) {
+                schedulePriority(managed, attempt * PRIORITY_BACKOFF_NS, attempt + 1);
+            } else {
+                console.accept(managed.spec().name() + " keeps its normal priority: " + ex.getMessage());
+            }
+        }
+    }
+
     private synchronized void died(final ManagedProcess managed, final Process ended) {
         if (stopping || managed.process() != ended) {
             return;
@@ -160,6 +188,7 @@ public final class Supervisor implements AutoCloseable {
         }
         try {
             launch(managed);
+            schedulePriority(managed, STEADY_NS, 1);
             console.accept(managed.spec().name() + " was restarted");
         } catch (final UserError ex) {
             console.accept(ex.getMessage());
