@@ -122,7 +122,7 @@ public final class OrderBacklog {
 
     private void startPeriod(final long nowNs, final long wantedAllowance) {
         // A cluster whose round trip alone exceeds the target delay must still get enough work.
-        final int minAllowance = Math.max(1, limit / 4);
+        final int minAllowance = Math.max(1, limit / 2);
         allowance = Math.max(minAllowance, Math.min(limit, wantedAllowance));
         periodStartNs = nowNs;
         responsesBeforePeriod = responses;

@@ -27,9 +27,9 @@ class OrderBacklogTest {
     @Test
     void shouldShortenTheBacklogWhenTheExchangeSlowsDown() {
         overload();
-        run(3_000, 2 * CAPACITY, 4);
+        run(3_000, 2 * CAPACITY, 6);
 
-        assertThat(waiting).isEqualTo(49 * 4);
+        assertThat(waiting).isEqualTo(49 * 6);
     }
 
     @Test
@@ -48,7 +48,7 @@ class OrderBacklogTest {
             run(1, 0, waiting);
         }
 
-        assertThat(run(100, 2 * CAPACITY, 0).refused()).isEqualTo(2_000 - LIMIT / 4);
+        assertThat(run(100, 2 * CAPACITY, 0).refused()).isEqualTo(2_000 - LIMIT / 2);
     }
 
     @Test
@@ -59,7 +59,7 @@ class OrderBacklogTest {
             run(1, 0, waiting);
         }
 
-        assertThat(run(900, 2, 0).refused()).isEqualTo(1_800 - LIMIT / 4);
+        assertThat(run(900, 2, 0).refused()).isEqualTo(1_800 - LIMIT / 2);
     }
 
     @Test
