@@ -2,9 +2,9 @@ package io.unidatum.exchange.benchmarks;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -14,14 +14,14 @@ public final class Load {
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(20);
 
     private final Sample sample = new Sample();
-    private final BlockingQueue<Line> free;
+    private final BlockingDeque<Line> free;
     private final CountDownLatch finished;
     private final long startNs = System.nanoTime();
     private final long durationNs;
     private final long leadInNs;
 
     /** {@code free} queues the idle lines of a fixed-rate load; if it is null, each line sends back to back. */
-    private Load(final int awaited, final long durationNs, final long leadInNs, final BlockingQueue<Line> free) {
+    private Load(final int awaited, final long durationNs, final long leadInNs, final BlockingDeque<Line> free) {
         finished = new CountDownLatch(awaited);
         this.durationNs = durationNs;
         this.leadInNs = leadInNs;
@@ -132,7 +132,7 @@ public final class Load {
     public static Sample open(final Collection<? extends Line> lines, final Schedule schedule)
             throws InterruptedException {
         final int count = schedule.requests();
-        final Load load = new Load(count, schedule.durationNs(), schedule.leadInNs(), new LinkedBlockingQueue<>(lines));
+        final Load load = new Load(count, schedule.durationNs(), schedule.leadInNs(), new LinkedBlockingDeque<>(lines));
         for (int i = 1; i <= count; i++) {
             final long dueNs = load.startNs + schedule.dueNs(i);
             for (long waitNs = dueNs - System.nanoTime(); waitNs > 0; waitNs = dueNs - System.nanoTime()) {
@@ -175,7 +175,8 @@ public final class Load {
             return;
         }
         if (free != null) {
-            free.add(line);
+            // Like a client's connection pool, reuse the most recent connection first.
+            free.addFirst(line);
         }
         finished.countDown();
     }

@@ -25,6 +25,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class CurveProgram {
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** Sending less often leaves more of the shared cores to the exchange, and is negligible in overload's latency. */
+    private static final long OVERLOAD_TICK_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private static final long MAX_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int MAX_REHEARSALS = 3;
 
@@ -73,8 +77,8 @@ public final class CurveProgram {
             }
             for (final Protocol protocol : protocols) {
                 System.out.println(protocol.title());
-                final double sustainable = sustainable(exchange, protocol);
-                curves.put(protocol, curve(exchange, protocol, sustainable));
+                final Capacity capacity = capacity(exchange, protocol);
+                curves.put(protocol, curve(exchange, protocol, capacity));
                 printFigures(protocol, curves.get(protocol));
             }
         }
@@ -99,12 +103,12 @@ public final class CurveProgram {
         Thread.sleep(RECOVERY_MS);
     }
 
-    private double sustainable(final DurableExchange exchange, final Protocol protocol)
+    private Capacity capacity(final DurableExchange exchange, final Protocol protocol)
             throws IOException, InterruptedException {
         try (Traders traders = protocol.saturating(exchange)) {
             exchange.warmUp(traders, halfWarmUpNs(protocol));
             if (givenRate > 0) {
-                return givenRate;
+                return new Capacity(givenRate, givenRate);
             }
             final Throughput result = exchange.catchUp(traders.closed(2 * durationNs));
             if (result.sample().accepted() == 0) {
@@ -116,11 +120,11 @@ public final class CurveProgram {
                     result.perSecond(),
                     result.acknowledgedPerSecond(),
                     result.catchUpMillis());
-            return result.perSecond();
+            return new Capacity(result.perSecond(), result.acknowledgedPerSecond());
         }
     }
 
-    private List<Step> curve(final DurableExchange exchange, final Protocol protocol, final double sustainable)
+    private List<Step> curve(final DurableExchange exchange, final Protocol protocol, final Capacity capacity)
             throws IOException, InterruptedException {
         final List<Step> steps = new ArrayList<>();
         try (Traders traders = protocol.crowd(exchange, settings)) {
@@ -128,10 +132,13 @@ public final class CurveProgram {
             exchange.catchUp(traders.closed(0));
             System.out.println(Step.HEADING);
             for (final int percent : loads) {
-                final Schedule schedule = schedule(percent, traders.intervalNs(sustainable * percent / 100));
+                final double offered = capacity.offered(percent);
+                final Schedule schedule = schedule(protocol, percent, traders.intervalNs(offered));
+                traders.readEvery(percent > 100 ? OVERLOAD_TICK_NS / 2 : 0);
                 final long elections = exchange.elections();
                 final Throughput result = exchange.catchUp(traders.open(schedule));
-                final Step step = new Step(percent, sustainable, result, exchange.elections() - elections);
+                final Step step =
+                        new Step(percent, capacity.sustainable(), offered, result, exchange.elections() - elections);
                 System.out.println(step.row());
                 steps.add(step);
             }
@@ -139,12 +146,13 @@ public final class CurveProgram {
         return steps;
     }
 
-    /** Overload is timed after its onset, because the gateway queues a burst for a while before it refuses orders. */
-    private Schedule schedule(final int percent, final long intervalNs) {
+    /** Overload of REST is timed after its onset, because the gateway queues a burst for a while before it refuses orders. */
+    private Schedule schedule(final Protocol protocol, final int percent, final long intervalNs) {
         final int factor = percent >= OverloadVerdict.PERCENT ? 2 : 1;
-        final long leadInNs = percent > 100 ? factor * onsetNs : durationNs / 8;
+        final long leadInNs = percent > 100 && protocol == Protocol.REST ? factor * onsetNs : durationNs / 8;
         final long timedNs = factor * durationNs;
-        return new Schedule(intervalNs, leadInNs + timedNs, TICK_NS, leadInNs, MAX_DELAY_NS);
+        return new Schedule(
+                intervalNs, leadInNs + timedNs, percent > 100 ? OVERLOAD_TICK_NS : TICK_NS, leadInNs, MAX_DELAY_NS);
     }
 
     private static void printFigures(final Protocol protocol, final List<Step> steps) {

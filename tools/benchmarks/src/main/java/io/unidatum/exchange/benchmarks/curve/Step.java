@@ -10,14 +10,15 @@ import java.util.Locale;
  *
  * @param percent the offered load relative to the sustainable load.
  * @param sustainable in orders per second.
+ * @param offered in orders per second; under overload, it can exceed the percentage.
  * @param elections the sum of the nodes' elections during the step.
  */
-record Step(int percent, double sustainable, Throughput result, long elections) {
+record Step(int percent, double sustainable, double offered, Throughput result, long elections) {
     static final String HEADING =
             "   load  offered/s accepted/s  refused   p50 ms   p99 ms p99.9 ms  catch-up ms  elections";
 
-    double offered() {
-        return sustainable * percent / 100;
+    Step(final int percent, final double sustainable, final Throughput result, final long elections) {
+        this(percent, sustainable, sustainable * percent / 100, result, elections);
     }
 
     Sample sample() {

@@ -8,12 +8,14 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.concurrent.locks.LockSupport;
 
 /** Reads from many sockets on one thread, to keep the load generator's own CPU use low. */
 final class Poller implements AutoCloseable {
     private final Selector selector = Selector.open();
     private final Thread thread = new Thread(this::run, "load-reader");
     private volatile IOException failure;
+    private volatile long pauseNs;
 
     Poller() throws IOException {
         thread.setDaemon(true);
@@ -30,6 +32,11 @@ final class Poller implements AutoCloseable {
 
     void start() {
         thread.start();
+    }
+
+    /** Sets a pause between reads. It saves wake-ups, and adds to the measured latency. */
+    void pause(final long ns) {
+        pauseNs = ns;
     }
 
     /** Throws if the reader thread has failed. */
@@ -57,6 +64,7 @@ final class Poller implements AutoCloseable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 selector.select(Poller::read);
+                LockSupport.parkNanos(pauseNs);
             }
         } catch (final UncheckedIOException ex) {
             failure = ex.getCause();

@@ -55,6 +55,11 @@ public final class Traders implements AutoCloseable {
         return Math.max(1, Math.round(ordersPerRequest * 1e9 / ordersPerSecond));
     }
 
+    /** Makes the thread that reads responses pause between reads. */
+    public void readEvery(final long intervalNs) {
+        poller.pause(intervalNs);
+    }
+
     /** Sends requests back to back on all connections, at least one on each. */
     public Sample closed(final long durationNs) throws InterruptedException {
         return Load.start(lines, durationNs).await();
