@@ -17,6 +17,7 @@ final class ManagedProcess {
     private Process process;
     private long startedNs;
     private int deaths;
+    private boolean isReady;
 
     ManagedProcess(final ProcessSpec spec) {
         this.spec = spec;
@@ -65,6 +66,16 @@ final class ManagedProcess {
             throw new UserError(spec.name() + " cannot be started: " + ex.getMessage());
         }
         startedNs = System.nanoTime();
+        isReady = false;
+    }
+
+    void onReady() {
+        isReady = true;
+    }
+
+    /** Whether the process runs and has finished starting. A restart is not probed, so its uptime decides. */
+    boolean hasStarted(final long steadyNs) {
+        return isAlive() && (isReady || System.nanoTime() - startedNs > steadyNs);
     }
 
     void signal() {

@@ -3,12 +3,16 @@ package io.unidatum.exchange.cli.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Makes the nice value of a session leader effective. With autogroup scheduling, Linux divides CPU time between sessions
+ * Makes the nice values of session leaders effective. With autogroup scheduling, Linux divides CPU time between sessions
  * first, and a process's nice value counts only within its session. See sched(7).
  */
 final class SessionPriority {
+    private static final Logger LOGGER = LoggerFactory.getLogger(SessionPriority.class);
+
     /** Indexes of fields in {@code /proc/PID/stat}, counted from the first field after the command name. */
     private static final int SESSION_FIELD = 3;
 
@@ -17,22 +21,46 @@ final class SessionPriority {
     private SessionPriority() {}
 
     /**
+     * Applies the priority of a process and its children. Call it periodically: each PostgreSQL backend starts a new
+     * session, and Linux limits the rate of these changes for users other than root.
+     */
+    static void applyWithChildren(final ProcessHandle parent) {
+        if (tryApply(parent)) {
+            parent.children().forEach(SessionPriority::tryApply);
+        }
+    }
+
+    /**
      * Copies a positive nice value from a process to the session that it leads. Any other session is left alone, since
      * it may be the user's terminal.
      *
      * @param process the process's folder in {@code /proc}.
-     * @throws IOException if the process has ended, or Linux refuses because it limits the rate of such changes.
+     * @return whether the process leads a session with a low priority.
      */
-    static void apply(final Path process) throws IOException {
+    static boolean apply(final Path process) throws IOException {
         final Path autogroup = process.resolve("autogroup");
         if (!Files.exists(autogroup)) {
-            return;
+            return false;
         }
         final String stat = Files.readString(process.resolve("stat"));
         final String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+        final String nice = fields[NICE_FIELD];
         final boolean isLeader = stat.startsWith(fields[SESSION_FIELD] + " ");
-        if (isLeader && Integer.parseInt(fields[NICE_FIELD]) > 0) {
-            Files.writeString(autogroup, fields[NICE_FIELD]);
+        if (!isLeader || Integer.parseInt(nice) <= 0) {
+            return false;
+        }
+        if (!Files.readString(autogroup).strip().endsWith(" nice " + nice)) {
+            Files.writeString(autogroup, nice);
+        }
+        return true;
+    }
+
+    private static boolean tryApply(final ProcessHandle process) {
+        try {
+            return apply(Path.of("/proc", Long.toString(process.pid())));
+        } catch (final IOException ex) {
+            LOGGER.debug("event=priority_unchanged pid={}", process.pid(), ex);
+            return false;
         }
     }
 }

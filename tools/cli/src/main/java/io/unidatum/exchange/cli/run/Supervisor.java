@@ -5,8 +5,6 @@ import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import io.unidatum.exchange.cli.settings.HeapSettings;
 import io.unidatum.exchange.runtime.Daemons;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,8 +25,7 @@ public final class Supervisor implements AutoCloseable {
     private static final long STEADY_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_MS = 50;
     private static final int MAX_DEATHS_WHILE_STARTING = 3;
-    private static final int PRIORITY_ATTEMPTS = 10;
-    private static final long PRIORITY_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long PRIORITY_INTERVAL_S = 2;
 
     /** The exit code of a JVM with {@code -XX:+ExitOnOutOfMemoryError}. */
     private static final int OUT_OF_MEMORY_EXIT = 3;
@@ -60,6 +57,7 @@ public final class Supervisor implements AutoCloseable {
         this.backoff = backoff;
         this.maxBackoff = maxBackoff;
         this.executor = Executors.newSingleThreadScheduledExecutor(Daemons.named("supervisor"));
+executor.scheduleWithFixedDelay(this::applyPriorities, PRIORITY_INTERVAL_S, PRIORITY_INTERVAL_S, TimeUnit.SECONDS);
     }
 
     /**
@@ -103,7 +101,9 @@ public final class Supervisor implements AutoCloseable {
             }
             Thread.sleep(POLL_MS);
         }
-        schedulePriority(managed, 0, 1);
+        synchronized (this) {
+            managed.onReady();
+        }
     }
 
     /**
@@ -140,25 +140,11 @@ public final class Supervisor implements AutoCloseable {
         process.onExit().thenAccept(ended -> died(managed, ended));
     }
 
-    /** A low priority is applied only once a process has started, because it would prolong the start. */
-    private synchronized void schedulePriority(final ManagedProcess managed, final long delayNs, final int attempt) {
-        if (!stopping) {
-            executor.schedule(() -> applyPriority(managed, attempt), delayNs, TimeUnit.NANOSECONDS);
-        }
-    }
-
-    private synchronized void applyPriority(final ManagedProcess managed, final int attempt) {
-        if (!managed.isAlive()) {
-            return;
-        }
-        try {
-            SessionPriority.apply(
-                    Path.of("/proc", Long.toString(managed.process().pid())));
-        } catch (final IOException ex) {
-            if (attempt < PRIORITY_ATTEMPTS) {
-                schedulePriority(managed, attempt * PRIORITY_BACKOFF_NS, attempt + 1);
-            } else {
-                console.accept(managed.spec().name() + " keeps its normal priority: " + ex.getMessage());
+    /** A low priority would prolong a process's start, so it applies only afterwards. */
+    private synchronized void applyPriorities() {
+        for (final ManagedProcess managed : processes.values()) {
+            if (managed.hasStarted(STEADY_NS)) {
+                SessionPriority.applyWithChildren(managed.process().toHandle());
             }
         }
     }
@@ -188,7 +174,6 @@ public final class Supervisor implements AutoCloseable {
         }
         try {
             launch(managed);
-            schedulePriority(managed, STEADY_NS, 1);
             console.accept(managed.spec().name() + " was restarted");
         } catch (final UserError ex) {
             console.accept(ex.getMessage());
