@@ -57,7 +57,8 @@ public final class Supervisor implements AutoCloseable {
         this.backoff = backoff;
         this.maxBackoff = maxBackoff;
         this.executor = Executors.newSingleThreadScheduledExecutor(Daemons.named("supervisor"));
-executor.scheduleWithFixedDelay(this::applyPriorities, PRIORITY_INTERVAL_S, PRIORITY_INTERVAL_S, TimeUnit.SECONDS);
+        executor.scheduleWithFixedDelay(
+                this::applyPriorities, PRIORITY_INTERVAL_S, PRIORITY_INTERVAL_S, TimeUnit.SECONDS);
     }
 
     /**
