@@ -146,7 +146,7 @@ public final class CurveProgram {
         return steps;
     }
 
-    /** Overload of REST is timed after its onset, because the gateway queues a burst for a while before it refuses orders. */
+    /** Overload of REST is timed after its onset, because the gateway first queues it like a burst. */
     private Schedule schedule(final Protocol protocol, final int percent, final long intervalNs) {
         final int factor = percent >= OverloadVerdict.PERCENT ? 2 : 1;
         final long leadInNs = percent > 100 && protocol == Protocol.REST ? factor * onsetNs : durationNs / 8;

@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the nice values of session leaders effective. With autogroup scheduling, Linux divides CPU time between sessions
+ * Makes the nice values of session leaders effective. With autogroup scheduling, Linux divides time between sessions
  * first, and a process's nice value counts only within its session. See sched(7).
  */
 final class SessionPriority {
