@@ -118,7 +118,8 @@ final class Scripts {
         final BooleanSupplier isRecorded = () -> cluster.logOf(second).lastTerm() > term;
         cluster.world.messages.drop(message -> message.from() == second.machine
                 && (!second.isAt("LEADER_LOG_REPLICATION") || isRecorded.getAsBoolean()));
-        links.drop(followers, all, REQUEST_VOTE);
+        // The first leader still receives vote requests. It refuses them, but learns the term that it must exceed.
+        links.drop(followers, followers, REQUEST_VOTE);
         delay.lift();
         await("the second leader records its term", isRecorded);
         links.reconnect();
