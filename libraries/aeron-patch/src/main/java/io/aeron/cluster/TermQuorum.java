@@ -16,6 +16,7 @@ final class TermQuorum {
     private final int leaderIndex;
     private final long activityTimeoutNs;
     private final long[] matchPositions;
+    private final boolean[] isReporting;
     private long leadershipTermId;
     private long termBaseLogPosition;
     private long committedPosition;
@@ -25,6 +26,7 @@ final class TermQuorum {
         this.activityTimeoutNs = activityTimeoutNs;
         leaderIndex = indexOf(thisMemberId);
         matchPositions = new long[members.length];
+        isReporting = new boolean[members.length];
     }
 
     /** Discards everything that was reported before this member won the given term. */
@@ -33,6 +35,7 @@ final class TermQuorum {
         this.termBaseLogPosition = termBaseLogPosition;
         committedPosition = 0;
         Arrays.fill(matchPositions, UNMATCHED);
+        Arrays.fill(isReporting, false);
     }
 
     void onCanvassPosition(
@@ -41,6 +44,7 @@ final class TermQuorum {
         if (index >= 0) {
             final boolean isMatched = RaftRules.isLogOfTerm(logTermId, promisedTermId, leadershipTermId);
             matchPositions[index] = isMatched ? logPosition : UNMATCHED;
+            isReporting[index] = false;
         }
     }
 
@@ -50,6 +54,8 @@ final class TermQuorum {
         if (index < 0 || !RaftRules.isReportOfTerm(reportTermId, leadershipTermId)) {
             return false;
         }
+
+        isReporting[index] = true;
 
         // An unpatched follower reports the inherited log before it records the term. No follower gets beyond the base
         // of the term without recording it.
@@ -69,6 +75,20 @@ final class TermQuorum {
             }
         }
         return committedPosition;
+    }
+
+    /**
+     * Returns whether a majority sends regular reports in this term. A follower whose last message was a canvass does
+     * not: it may have confirmed the term, but has yet to replay its log.
+     */
+    boolean isQuorumReporting(final long nowNs) {
+        int count = 0;
+        for (int i = 0; i < members.length; i++) {
+            if (i == leaderIndex || (isReporting[i] && members[i].isActive(nowNs, activityTimeoutNs))) {
+                count++;
+            }
+        }
+        return count >= ClusterMember.quorumThreshold(members.length);
     }
 
     private boolean isMatchedByQuorum(final long position, final long nowNs) {

@@ -79,6 +79,22 @@ class TermQuorumTest {
         assertThat(quorum.position(END, NOW_NS + TIMEOUT_NS)).isEqualTo(BASE);
     }
 
+    @Test
+    void shouldTakeAFollowerForReportingOnlyAfterARecentReportSinceItsCanvass() {
+        final TermQuorum quorum = quorumOf(3);
+        quorum.onAppendPosition(1, TERM, BASE);
+        quorum.onCanvassPosition(1, TERM, BASE, TERM);
+        quorum.onAppendPosition(2, TERM - 1, BASE);
+        assertThat(quorum.isQuorumReporting(NOW_NS)).isFalse();
+
+        quorum.onAppendPosition(1, TERM, BASE);
+        assertThat(quorum.isQuorumReporting(NOW_NS)).isTrue();
+        assertThat(quorum.isQuorumReporting(NOW_NS + TIMEOUT_NS)).isFalse();
+
+        quorum.beginTerm(TERM + 1, BASE);
+        assertThat(quorum.isQuorumReporting(NOW_NS)).isFalse();
+    }
+
     private static TermQuorum quorumOf(final int size) {
         final ClusterMember[] members = IntStream.range(0, size)
                 .mapToObj(id -> ClusterMember.parseEndpoints(id, "a,b,c,d,e").timeOfLastAppendPositionNs(NOW_NS))
