@@ -167,7 +167,6 @@ public final class EdgeGateway implements AutoCloseable {
         }
         GatewayHealthMetrics.register(metrics, monitor);
         final RestApi api = new RestApi(ctx, vertx, parts, monitor, metrics);
-        api.openInternal();
         rest = api.open(
                 trading,
                 views.readModel(),
@@ -175,6 +174,8 @@ public final class EdgeGateway implements AutoCloseable {
                 load,
                 tracing,
                 webSocket);
+        // Vert.x assigns event loops in turn. Opened earlier, this port would push REST onto the WebSocket's loop.
+        api.openInternal();
         parts.keep(load, served -> served.drain(ctx.limits.drainTime, ctx.tlsByProxy));
         LOGGER.info(
                 "event=gateway_started rest={}:{} websocket={}:{} binary={} development_mode={}",

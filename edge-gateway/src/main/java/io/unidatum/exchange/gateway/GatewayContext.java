@@ -93,8 +93,8 @@ public final class GatewayContext extends ComponentContext {
     /** The secret with which webhook senders authenticate; empty disables webhooks. */
     public String webhookSecret = "";
 
-    /** The number of event loops that serve REST. */
-    public int restEventLoops = 1;
+    /** The number of event loops that serve REST. Each connection stays on one of them. */
+    public int restEventLoops = 2;
 
     /** The version reported by {@code /health}. */
     public String version = "development";

@@ -31,6 +31,8 @@ import io.unidatum.exchange.web.DocsPages;
 import io.unidatum.exchange.web.Pages;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -122,7 +124,7 @@ final class RestApi {
                 "GATEWAY_STATUS_PORT");
     }
 
-    /** Opens the REST port on each event loop in turn, and returns the first loop's verticle. */
+    /** Opens the REST port on all of its event loops, and returns the first loop's verticle. */
     RestVerticle open(
             final Trading trading,
             final ReadModel readModel,
@@ -144,24 +146,19 @@ final class RestApi {
             }
             router.get("/api/v1/websocket").handler(request -> webSocket.accept(request.request()));
         };
-        RestVerticle first = null;
-        int port = ctx.restPort;
+        final List<RestVerticle> verticles = new ArrayList<>();
         for (int i = 0; i < ctx.restEventLoops; i++) {
-            final RestVerticle verticle = new RestVerticle(
-                    ctx.http(port),
+            verticles.add(new RestVerticle(
+                    ctx.http(ctx.restPort),
                     trading.authenticator(),
                     endpoints,
                     trading.rateLimit(),
                     load,
                     requests,
                     tracing,
-                    besides);
-            parts.deploy(vertx, verticle, "REST", port, "REST_PORT");
-            if (first == null) {
-                first = verticle;
-                port = verticle.port();
-            }
+                    besides));
         }
-        return first;
+        parts.deployAll(vertx, verticles, "REST", ctx.restPort, "REST_PORT");
+        return verticles.get(0);
     }
 }

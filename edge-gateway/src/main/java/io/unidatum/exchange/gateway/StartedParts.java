@@ -1,17 +1,24 @@
 package io.unidatum.exchange.gateway;
 
+import io.netty.channel.EventLoopGroup;
 import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
 import java.net.BindException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +34,7 @@ final class StartedParts implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final Deque<Runnable> sessionPorts = new ConcurrentLinkedDeque<>();
     private final String host;
+    private int usedLoops;
 
     /** Thrown when a port cannot be bound. The message names the port and its setting. */
     static final class PortTakenException extends IllegalStateException {
@@ -59,8 +67,21 @@ final class StartedParts implements AutoCloseable {
      */
     Runnable deploy(
             final Vertx vertx, final Deployable verticle, final String name, final int port, final String setting) {
+        return deployAll(vertx, List.of(verticle), name, port, setting);
+    }
+
+    /** Like {@link #deploy}, for verticles that share a port. They stop together, so their grace periods overlap. */
+    Runnable deployAll(
+            final Vertx vertx,
+            final List<? extends Deployable> verticles,
+            final String name,
+            final int port,
+            final String setting) {
+        final Supplier<Deployable> instances = verticles.iterator()::next;
+        skipToUnusedLoop(vertx);
+        usedLoops += verticles.size();
         try {
-            final String id = vertx.deployVerticle(verticle)
+            final String id = vertx.deployVerticle(instances, new DeploymentOptions().setInstances(verticles.size()))
                     .toCompletionStage()
                     .toCompletableFuture()
                     .get(START_SECONDS, TimeUnit.SECONDS);
@@ -85,6 +106,20 @@ final class StartedParts implements AutoCloseable {
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while starting " + name, ex);
+        }
+    }
+
+    /**
+     * Vert.x hands out event loops in turn, and not only to verticles. Without this correction, two ports could share a
+     * loop while another loop stays idle.
+     */
+    private void skipToUnusedLoop(final Vertx vertx) {
+        final EventLoopGroup group = ((VertxInternal) vertx).nettyEventLoopGroup();
+        final List<Executor> loops = new ArrayList<>();
+        group.forEach(loops::add);
+        final int upcoming = loops.indexOf(group.next()) + 1;
+        for (int i = 0; i < Math.floorMod(usedLoops - upcoming, loops.size()); i++) {
+            group.next();
         }
     }
 

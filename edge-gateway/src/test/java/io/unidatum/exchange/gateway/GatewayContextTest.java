@@ -130,7 +130,7 @@ class GatewayContextTest {
         return client.send(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString());
     }
 
-    private static GatewayContext context() {
+    static GatewayContext context() {
         final GatewayContext ctx = new GatewayContext();
         ctx.members = MemberEndpoints.parse("127.0.0.1", FreePorts.basePort(1));
         ctx.neighbours.feeds = List.of("127.0.0.1:" + FreePorts.basePort(1));

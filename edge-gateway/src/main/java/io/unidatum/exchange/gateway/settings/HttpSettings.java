@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.settings;
 
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.SocketAddress;
 import java.util.List;
 
 /**
@@ -18,6 +19,11 @@ public record HttpSettings(
         TlsFiles tls,
         String version,
         boolean simulatedTraders) {
+    /** Returns the address for servers that share the port. With a plain port 0, each would bind its own. */
+    public SocketAddress sharedAddress() {
+        return port == 0 ? SocketAddress.sharedRandomPort(1, host) : SocketAddress.inetSocketAddress(port, host);
+    }
+
     /** Returns the options common to the REST and WebSocket servers, without TLS. */
     public HttpServerOptions serverOptions() {
         return new HttpServerOptions()
