@@ -11,7 +11,7 @@ import org.agrona.concurrent.NanoClock;
 /** Enforces permissions and order rate limits for all protocols, and refuses orders under overload. Thread safe. */
 public final class Admission {
     /** The text speaks only of this attempt, because another gateway may have sent an earlier one. */
-    static final ApiException OVERLOAD = ApiError.unavailable(
+    public static final ApiException OVERLOAD = ApiError.unavailable(
             "OVERLOADED",
             "the exchange is overloaded and this attempt was not sent: send it again later, with the same "
                     + "Idempotency-Key if an earlier attempt is in doubt; cancels are accepted");
@@ -101,7 +101,11 @@ public final class Admission {
     }
 
     /** Whether an order must be refused with {@link #OVERLOAD}. */
-    boolean isExcess(final CommandOrigin origin, final long fingerprint) {
+    public boolean isExcess(final CommandOrigin origin) {
+        return isExcess(origin, origin.requestId().fingerprint());
+    }
+
+    private boolean isExcess(final CommandOrigin origin, final long fingerprint) {
         // A counted order was admitted earlier, and may be the second half of a replacement.
         if (origin.isCounted() || origin.isReplayOnly()) {
             return false;

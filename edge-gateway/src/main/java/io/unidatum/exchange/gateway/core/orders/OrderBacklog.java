@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.core.orders;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
@@ -8,8 +9,8 @@ import org.agrona.concurrent.NanoClock;
  * front of the cluster client's window, and clients open more connections when responses are slow.
  *
  * <p>As in CoDel, a queue that drains is left alone: overload begins once the backlog has stood above the limit for a
- * while. The backlog is then cut to a target delay, and each response makes room for one request, so the cluster stays
- * busy. Thread safe; does not allocate.
+ * while. From then on, each response makes room for one request, so the cluster stays busy. An event loop that falls
+ * behind admits fewer, so that its refusals and cancels remain quick. Thread safe.
  */
 public final class OrderBacklog {
     /** How long the backlog may stand above the limit before orders are refused. */
@@ -26,8 +27,8 @@ public final class OrderBacklog {
 
     private static final long MAX_RECOVERY_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** Under overload, as many requests may wait as are answered in this time. */
-    private static final long TARGET_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    /** Under overload, an event loop admits orders only during this much of each pass over its sockets. */
+    static final long MAX_LOOP_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -36,6 +37,7 @@ public final class OrderBacklog {
 
     private final int limit;
     private final NanoClock clock;
+    private final ThreadLocal<LoopDelay> loopDelay = new ThreadLocal<>();
     private int waiting;
     private long responses;
     private long lastProgressNs;
@@ -45,7 +47,6 @@ public final class OrderBacklog {
     private long periodStartNs;
     private long responsesBeforePeriod;
     private long refusals;
-    private long allowance;
     private volatile boolean isOverloaded;
 
     /** {@code limit} is the number of requests that may keep waiting; 0 for no limit. */
@@ -55,6 +56,11 @@ public final class OrderBacklog {
         this.firstExcessNs = clock.nanoTime();
         this.lastExcessNs = firstExcessNs;
         this.drainDeadlineNs = firstExcessNs;
+    }
+
+    /** Registers the calling thread as an event loop that receives orders. {@code loop} queues a task on it. */
+    public void watchLoop(final Executor loop) {
+        loopDelay.set(new LoopDelay(loop));
     }
 
     /** Records an admitted request. Exactly one call of {@link #onResponse} must follow. */
@@ -94,9 +100,23 @@ public final class OrderBacklog {
             extendDeadline(nowNs + Math.min(RECOVERY_FACTOR * silenceNs, MAX_RECOVERY_NS));
         }
         if (isExcess && !isOverloaded && responses > WARM_UP_RESPONSES && nowNs - drainDeadlineNs >= 0) {
-            startPeriod(nowNs, 0);
+            startPeriod(nowNs);
             isOverloaded = true;
         }
+    }
+
+    /** Whether a new order would probably be refused. Unlike {@link #refuses}, this counts nothing. */
+    public boolean isFull() {
+        return isOverloaded && (isLoopBehind() || isAtLimit());
+    }
+
+    private boolean isLoopBehind() {
+        final LoopDelay delay = loopDelay.get();
+        return delay != null && delay.measureNs(clock.nanoTime()) > MAX_LOOP_DELAY_NS;
+    }
+
+    private synchronized boolean isAtLimit() {
+        return waiting >= limit;
     }
 
     /** Whether a new order must be refused. If so, it counts as a refusal. */
@@ -111,19 +131,16 @@ public final class OrderBacklog {
             final long answered = responses - responsesBeforePeriod;
             final boolean wasIdle = elapsedNs >= 2 * PERIOD_NS;
             isOverloaded = !wasIdle && 100 * refusals > CALM_PERCENT * answered;
-            startPeriod(nowNs, answered * TARGET_DELAY_NS / elapsedNs);
+            startPeriod(nowNs);
         }
-        if (!isOverloaded || waiting < allowance) {
+        if (!isFull()) {
             return false;
         }
         refusals++;
         return true;
     }
 
-    private void startPeriod(final long nowNs, final long wantedAllowance) {
-        // A cluster whose round trip alone exceeds the target delay must still get enough work.
-        final int minAllowance = Math.max(1, limit / 2);
-        allowance = Math.max(minAllowance, Math.min(limit, wantedAllowance));
+    private void startPeriod(final long nowNs) {
         periodStartNs = nowNs;
         responsesBeforePeriod = responses;
         refusals = 0;

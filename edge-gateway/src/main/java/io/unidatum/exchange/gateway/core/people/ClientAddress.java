@@ -23,7 +23,8 @@ public final class ClientAddress {
         return of(request.headers(), request.connection().remoteAddress(), isBehindProxy);
     }
 
-    private static String of(final MultiMap headers, final SocketAddress peer, final boolean isBehindProxy) {
+    /** Returns the client address of a request with the given headers, which arrived from {@code peer}. */
+    public static String of(final MultiMap headers, final SocketAddress peer, final boolean isBehindProxy) {
         final List<String> forwarded = isBehindProxy ? headers.getAll(FORWARDED) : List.of();
         if (forwarded.isEmpty()) {
             return peer.hostAddress();

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.core.people;
 
 import io.unidatum.exchange.gateway.core.auth.Credentials;
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;
@@ -24,13 +25,17 @@ public final class SessionCookie {
 
     /** Extracts a request's credentials. The cookie is ignored unless {@link #ACCOUNT_HEADER} is present. */
     public static Credentials credentials(final HttpServerRequest request) {
-        final String account = request.getHeader(ACCOUNT_HEADER);
+        return credentials(request.headers(), request.headers().contains(ACCOUNT_HEADER) ? read(request) : null);
+    }
+
+    /** Extracts the credentials from headers. {@code session} is the cookie's token, or null without a session. */
+    public static Credentials credentials(final MultiMap headers, final String session) {
         return new Credentials(
-                request.getHeader("X-API-Key"),
-                request.getHeader("X-Timestamp"),
-                request.getHeader("X-Signature"),
-                account == null ? request.getHeader("X-Test-Account") : account,
-                account == null ? null : read(request),
+                headers.get("X-API-Key"),
+                headers.get("X-Timestamp"),
+                headers.get("X-Signature"),
+                headers.get(session == null ? "X-Test-Account" : ACCOUNT_HEADER),
+                session,
                 null);
     }
 

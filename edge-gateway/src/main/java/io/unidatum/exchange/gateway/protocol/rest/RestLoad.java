@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.orders.Admission;
 import io.unidatum.exchange.gateway.core.orders.OrderBacklog;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
@@ -27,6 +28,7 @@ public final class RestLoad {
 
     final AtomicInteger inFlight = new AtomicInteger();
     final OrderBacklog backlog;
+    final Admission admission;
     private final ClientChannels channels;
     private final SocketQuota quota;
     private final NanoClock clock;
@@ -40,7 +42,9 @@ public final class RestLoad {
             final Duration drainQuiet,
             final NanoClock clock,
             final ClientChannels channels,
-            final OrderBacklog backlog) {
+            final OrderBacklog backlog,
+            final Admission admission) {
+        this.admission = admission;
         this.backlog = backlog;
         this.clock = clock;
         this.channels = channels;
@@ -84,6 +88,11 @@ public final class RestLoad {
                 && (path.startsWith("/api/v1/orders")
                         || path.startsWith("/api/v1/quotes")
                         || path.startsWith("/api/v3/order"));
+    }
+
+    /** Whether orders are being refused because of overload, and for no other reason. */
+    boolean isShedding() {
+        return backlog.isFull() && !isDraining && !isHistoryLost;
     }
 
     /** Refuses all further requests, except for health and metrics. */

@@ -25,14 +25,11 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.HttpException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +38,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RestVerticle extends VerticleBase {
     private static final Logger LOGGER = LoggerFactory.getLogger(RestVerticle.class);
-    private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
     private static final int IDLE_SECONDS = 75;
     private static final long MARGIN_MS = 4_000;
     private static final int MAX_STREAMS = 100;
@@ -98,6 +94,7 @@ public final class RestVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
+        load.backlog.watchLoop(task -> context.runOnContext(done -> task.run()));
         bodyTimeouts = new Timeouts(vertx, BodyCollector.DEADLINE_MS);
         responseTimeouts = new Timeouts(vertx, deadlineMs);
         server = settings.tls()
@@ -118,9 +115,13 @@ public final class RestVerticle extends VerticleBase {
                                 // executed in order.
                                 .setHttp2ClearTextEnabled(true)
                                 .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)));
-        server.connectionHandler(connection -> load.onConnection(connection, authenticator.isBehindProxy()));
+        final EarlyRefusals refusals = new EarlyRefusals(authenticator, rateLimit, load, metrics);
+        server.connectionHandler(connection -> {
+            load.onConnection(connection, authenticator.isBehindProxy());
+            EarlyRefusalHandler.install(connection, refusals);
+        });
         server.requestHandler(router());
-        return server.listen().onSuccess(listening -> port = listening.actualPort());
+        return server.listen(settings.sharedAddress()).onSuccess(listening -> port = listening.actualPort());
     }
 
     @Override
@@ -181,10 +182,7 @@ public final class RestVerticle extends VerticleBase {
 
     /** Assigns the request id, sets the security headers and checks the origin. */
     private void prepare(final RoutingContext ctx) {
-        final String given = ctx.request().getHeader("X-Request-Id");
-        final String requestId = given != null && REQUEST_ID.matcher(given).matches()
-                ? given
-                : HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+        final String requestId = ResponseHeaders.requestId(ctx.request().headers());
         ctx.put("request_id", requestId);
         final long startNs = System.nanoTime();
         final HttpServerResponse response = ctx.response();

@@ -2,6 +2,8 @@ package io.unidatum.exchange.gateway.core.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -21,15 +23,30 @@ class OrderBacklogTest {
         overload();
 
         assertThat(run(1_000, 2 * CAPACITY, CAPACITY)).isEqualTo(new Counts(10_000, 10_000));
-        assertThat(waiting).isEqualTo(49 * CAPACITY);
+        assertThat(waiting).isEqualTo(LIMIT - CAPACITY);
     }
 
     @Test
-    void shouldShortenTheBacklogWhenTheExchangeSlowsDown() {
+    void shouldRefuseOrdersUntilAnOverloadedLoopGetsToItsTasks() {
         overload();
-        run(3_000, 2 * CAPACITY, 6);
+        final Queue<Runnable> tasks = new ArrayDeque<>();
+        backlog.watchLoop(tasks::add);
+        assertThat(backlog.refuses()).isFalse();
 
-        assertThat(waiting).isEqualTo(49 * 6);
+        nowNs += OrderBacklog.MAX_LOOP_DELAY_NS + 1;
+        assertThat(backlog.refuses()).isTrue();
+        assertThat(tasks).hasSize(1);
+
+        tasks.remove().run();
+        assertThat(backlog.refuses()).isFalse();
+    }
+
+    @Test
+    void shouldIgnoreASlowLoopWithoutOverload() {
+        warmUp();
+        backlog.watchLoop(task -> {});
+
+        assertThat(run(1_000, CAPACITY, CAPACITY).refused()).isZero();
     }
 
     @Test
@@ -48,7 +65,7 @@ class OrderBacklogTest {
             run(1, 0, waiting);
         }
 
-        assertThat(run(100, 2 * CAPACITY, 0).refused()).isEqualTo(2_000 - LIMIT / 2);
+        assertThat(run(100, 2 * CAPACITY, 0).refused()).isEqualTo(2_000 - LIMIT);
     }
 
     @Test
@@ -59,7 +76,7 @@ class OrderBacklogTest {
             run(1, 0, waiting);
         }
 
-        assertThat(run(900, 2, 0).refused()).isEqualTo(1_800 - LIMIT / 2);
+        assertThat(run(900, 2, 0).refused()).isEqualTo(1_800 - LIMIT);
     }
 
     @Test
