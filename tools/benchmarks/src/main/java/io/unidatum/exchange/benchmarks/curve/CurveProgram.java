@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -110,7 +111,8 @@ public final class CurveProgram {
             if (givenRate > 0) {
                 return new Capacity(givenRate, givenRate);
             }
-            final Throughput result = exchange.catchUp(traders.closed(2 * durationNs));
+            final long overloadNs = leadInNs(protocol, OverloadVerdict.PERCENT) + timedNs(OverloadVerdict.PERCENT);
+            final Throughput result = exchange.catchUp(traders.closed(overloadNs));
             if (result.sample().accepted() == 0) {
                 throw new IllegalStateException("the exchange accepted no order");
             }
@@ -131,7 +133,9 @@ public final class CurveProgram {
             // A connection's first request costs more than later ones.
             exchange.catchUp(traders.closed(0));
             System.out.println(Step.HEADING);
-            for (final int percent : loads) {
+            for (final int percent : judgedFirst(loads)) {
+                // A collection during the step would count as the exchange's latency.
+                System.gc();
                 final double offered = capacity.offered(percent);
                 final Schedule schedule = schedule(protocol, percent, traders.intervalNs(offered));
                 traders.readEvery(percent > 100 ? OVERLOAD_TICK_NS / 2 : 0);
@@ -141,18 +145,42 @@ public final class CurveProgram {
                         new Step(percent, capacity.sustainable(), offered, result, exchange.elections() - elections);
                 System.out.println(step.row());
                 steps.add(step);
+                if (result.sample().refusals() > 0) {
+                    Thread.sleep(RECOVERY_MS);
+                }
             }
         }
+        steps.sort(Comparator.comparingInt(Step::percent));
         return steps;
     }
 
-    /** Overload of REST is timed after its onset, because the gateway first queues it like a burst. */
+    /**
+     * The judged step directly follows the measurement that it is compared with, because the sustainable load changes
+     * as the database grows.
+     */
+    private static List<Integer> judgedFirst(final List<Integer> loads) {
+        return loads.stream()
+                .sorted(Comparator.comparing(percent -> percent != OverloadVerdict.PERCENT))
+                .toList();
+    }
+
     private Schedule schedule(final Protocol protocol, final int percent, final long intervalNs) {
-        final int factor = percent >= OverloadVerdict.PERCENT ? 2 : 1;
-        final long leadInNs = percent > 100 && protocol == Protocol.REST ? factor * onsetNs : durationNs / 8;
-        final long timedNs = factor * durationNs;
-        return new Schedule(
-                intervalNs, leadInNs + timedNs, percent > 100 ? OVERLOAD_TICK_NS : TICK_NS, leadInNs, MAX_DELAY_NS);
+        final long leadInNs = leadInNs(protocol, percent);
+        final long tickNs = percent > 100 ? OVERLOAD_TICK_NS : TICK_NS;
+        return new Schedule(intervalNs, leadInNs + timedNs(percent), tickNs, leadInNs, MAX_DELAY_NS);
+    }
+
+    /** Overload of REST is timed after its onset, because the gateway first queues it like a burst. */
+    private long leadInNs(final Protocol protocol, final int percent) {
+        return percent > 100 && protocol == Protocol.REST ? lengthFactor(percent) * onsetNs : durationNs / 8;
+    }
+
+    private long timedNs(final int percent) {
+        return lengthFactor(percent) * durationNs;
+    }
+
+    private static int lengthFactor(final int percent) {
+        return percent >= OverloadVerdict.PERCENT ? 2 : 1;
     }
 
     private static void printFigures(final Protocol protocol, final List<Step> steps) {
