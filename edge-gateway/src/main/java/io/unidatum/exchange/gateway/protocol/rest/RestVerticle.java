@@ -389,13 +389,13 @@ public final class RestVerticle extends VerticleBase {
         if (response.ended() || response.closed()) {
             return;
         }
+        putRateLimit(ctx);
         if (retryAfterSeconds > 0) {
             response.putHeader("Retry-After", Integer.toString(retryAfterSeconds));
         }
         if (status == 401) {
             response.putHeader("WWW-Authenticate", "HMAC-SHA256");
         }
-        putRateLimit(ctx);
         response.setStatusCode(status);
         write(ctx, body);
         if (LOGGER.isDebugEnabled()) {
