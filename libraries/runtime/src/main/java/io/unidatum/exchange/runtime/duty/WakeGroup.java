@@ -28,24 +28,14 @@ public final class WakeGroup {
 
     /** Adds a member and returns its idle strategy, which only one thread may use. */
     public IdleStrategy newMember() {
-        return newMember(() -> 0);
-    }
-
-    /**
-     * Adds a member that pauses after work, so that its input accumulates into batches.
-     *
-     * @param restNs supplies the pause in ns; evaluated for every pause.
-     * @return an idle strategy that only one thread may use.
-     */
-    public IdleStrategy newMember(final LongSupplier restNs) {
-        return add(new ParkingIdle(this, restNs));
+        return add(new ParkingIdle(this, () -> 0));
     }
 
     /**
      * Adds a member whose work is signalled by an advancing position. Between duty cycles it is woken only if the
      * position has changed or during a {@link #hurry}. It finds other work when its wait times out.
      *
-     * @param restNs as for {@link #newMember(LongSupplier)}.
+     * @param restNs supplies the pause after work, in ns, during which input accumulates into batches.
      * @param position may be read by any thread in the group.
      * @return an idle strategy that only one thread may use.
      */

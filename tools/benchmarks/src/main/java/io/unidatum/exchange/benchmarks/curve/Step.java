@@ -17,10 +17,6 @@ record Step(int percent, double sustainable, double offered, Throughput result, 
     static final String HEADING =
             "   load  offered/s accepted/s  refused   p50 ms   p99 ms p99.9 ms  catch-up ms  elections";
 
-    Step(final int percent, final double sustainable, final Throughput result, final long elections) {
-        this(percent, sustainable, sustainable * percent / 100, result, elections);
-    }
-
     Sample sample() {
         return result.sample();
     }

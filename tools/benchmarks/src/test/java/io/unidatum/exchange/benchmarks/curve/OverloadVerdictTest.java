@@ -57,6 +57,6 @@ class OverloadVerdictTest {
     }
 
     private static List<String> problems(final Sample sample, final long catchUpNs, final long elections) {
-        return new OverloadVerdict(new Step(200, 100, new Throughput(sample, catchUpNs), elections)).problems();
+        return new OverloadVerdict(new Step(200, 100, 200, new Throughput(sample, catchUpNs), elections)).problems();
     }
 }
