@@ -159,7 +159,8 @@ public final class EdgeGateway implements AutoCloseable {
         fix.open(vertx, parts, views, trading, core, webSocket::loop, channels);
         startFeeds(driver, views, hub);
 
-        final RestLoad load = new RestLoad(ctx.limits.drainQuiet, ctx.nanoClock, channels, trading.backlog(), trading.admission());
+        final RestLoad load =
+                new RestLoad(ctx.limits.drainQuiet, ctx.nanoClock, channels, trading.backlog(), trading.admission());
         final HealthMonitor monitor = startHealth(vertx, client, views, hub, load);
         views.agent().historyLost().thenRun(() -> stopServing(load));
         if (views.history() != null) {

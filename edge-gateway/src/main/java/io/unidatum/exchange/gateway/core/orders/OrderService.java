@@ -71,9 +71,7 @@ public final class OrderService {
 
     /** Places an order that has not been parsed yet. Under overload, it is refused without parsing or throwing. */
     public CompletableFuture<Response> placeUnparsed(final CommandOrigin origin, final Supplier<ObjectNode> order) {
-        return admission.isExcess(origin)
-                ? CompletableFuture.failedFuture(OVERLOAD)
-                : place(origin, order.get());
+        return admission.isExcess(origin) ? CompletableFuture.failedFuture(OVERLOAD) : place(origin, order.get());
     }
 
     private CompletableFuture<Response> place(

@@ -83,8 +83,7 @@ final class EarlyRefusalHandler extends ChannelDuplexHandler {
     }
 
     private boolean tryRefuse(final ChannelHandlerContext ctx, final LastHttpContent body) {
-        final String response =
-                body.decoderResult().isSuccess() ? refusals.response(held, body.content(), peer) : null;
+        final String response = body.decoderResult().isSuccess() ? refusals.response(held, body.content(), peer) : null;
         if (response == null) {
             return false;
         }

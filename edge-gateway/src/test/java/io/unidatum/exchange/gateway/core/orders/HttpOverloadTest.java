@@ -148,7 +148,8 @@ class HttpOverloadTest {
 
     @Test
     void shouldLeaveSpecialRequestsToTheRouter() throws IOException {
-        assertThat(exchange(order(TEST_ACCOUNT, "Origin: https://other.example"))).contains("ORIGIN_NOT_ALLOWED");
+        assertThat(exchange(order(TEST_ACCOUNT, "Origin: https://other.example")))
+                .contains("ORIGIN_NOT_ALLOWED");
         assertThat(exchange(order(TEST_ACCOUNT, "Expect: 100-continue"))).startsWith("HTTP/1.1 100");
         assertThat(response()).startsWith(ROUTED);
         assertThat(exchange(order(TEST_ACCOUNT))).startsWith(REFUSED);
