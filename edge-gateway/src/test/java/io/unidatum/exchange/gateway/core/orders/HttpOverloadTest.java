@@ -85,10 +85,14 @@ class HttpOverloadTest {
 
         final RestVerticle server = server();
         vertx.deployVerticle(server).await();
-        socket = new Socket(HOST, server.port());
+        connect(server.port());
+        assertThat(exchange(get("/api/v1/ping"))).startsWith("HTTP/1.1 200");
+    }
+
+    private void connect(final int port) throws IOException {
+        socket = new Socket(HOST, port);
         socket.setSoTimeout(30_000);
         input = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
-        assertThat(exchange(get("/api/v1/ping"))).startsWith("HTTP/1.1 200");
     }
 
     @AfterEach
@@ -135,6 +139,16 @@ class HttpOverloadTest {
         assertThat(exchange(requests)).startsWith(REFUSED);
         assertThat(response()).startsWith("HTTP/1.1 200");
         assertThat(response()).contains("third");
+        assertThat(exchange(order(TEST_ACCOUNT))).startsWith(REFUSED);
+    }
+
+    @Test
+    void shouldNotOvertakeTheResponseToAConnectionsFirstRequest() throws IOException {
+        socket.close();
+        connect(socket.getPort());
+
+        assertThat(exchange(get("/metrics") + order(TEST_ACCOUNT))).startsWith("HTTP/1.1 200");
+        assertThat(response()).startsWith(ROUTED);
         assertThat(exchange(order(TEST_ACCOUNT))).startsWith(REFUSED);
     }
 
