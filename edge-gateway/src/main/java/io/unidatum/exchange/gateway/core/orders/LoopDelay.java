@@ -1,28 +1,40 @@
 package io.unidatum.exchange.gateway.core.orders;
 
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Measures for how long an event loop has been reading requests without getting to its tasks. This reveals the requests
- * that wait in its sockets, where they cannot be counted. Confined to that loop.
+ * Tells when an overloaded event loop falls behind. Requests that wait in its sockets cannot be counted, but each waits
+ * for about one pass of the loop over them. Admitting orders only at the start of a pass keeps the passes short.
+ * Confined to that loop.
  */
 final class LoopDelay {
-    private final Executor loop;
-    private boolean isProbeQueued;
-    private long queuedNs;
-    private final Runnable probe = () -> isProbeQueued = false;
+    /** The part of a pass in which orders are admitted. */
+    static final long BUDGET_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    LoopDelay(final Executor loop) {
+    /** A longer pass leaves so many requests waiting that the next one gets the reduced budget. */
+    static final long LONG_PASS_NS = TimeUnit.MILLISECONDS.toNanos(70);
+
+    static final long REDUCED_BUDGET_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private final Executor loop;
+    private boolean isInPass;
+    private long passStartNs;
+    private long budgetNs;
+
+    LoopDelay(final Executor loop, final long nowNs) {
         this.loop = loop;
+        this.passStartNs = nowNs;
     }
 
-    /** Returns the time since the first call in the loop's current iteration. */
-    long measureNs(final long nowNs) {
-        if (!isProbeQueued) {
-            isProbeQueued = true;
-            queuedNs = nowNs;
-            loop.execute(probe);
+    /** Whether the current pass has used up its budget. A pass ends when the loop gets to its queued tasks. */
+    boolean isBehind(final long nowNs) {
+        if (!isInPass) {
+            isInPass = true;
+            budgetNs = nowNs - passStartNs > LONG_PASS_NS ? REDUCED_BUDGET_NS : BUDGET_NS;
+            passStartNs = nowNs;
+            loop.execute(() -> isInPass = false);
         }
-        return nowNs - queuedNs;
+        return nowNs - passStartNs > budgetNs;
     }
 }

@@ -27,9 +27,6 @@ public final class OrderBacklog {
 
     private static final long MAX_RECOVERY_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** Under overload, an event loop admits orders only during this much of each pass over its sockets. */
-    static final long MAX_LOOP_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
-
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** An overload ends after a period with at most this many refusals per 100 responses. */
@@ -60,7 +57,7 @@ public final class OrderBacklog {
 
     /** Registers the calling thread as an event loop that receives orders. {@code loop} queues a task on it. */
     public void watchLoop(final Executor loop) {
-        loopDelay.set(new LoopDelay(loop));
+        loopDelay.set(new LoopDelay(loop, clock.nanoTime()));
     }
 
     /** Records an admitted request. Exactly one call of {@link #onResponse} must follow. */
@@ -112,7 +109,7 @@ public final class OrderBacklog {
 
     private boolean isLoopBehind() {
         final LoopDelay delay = loopDelay.get();
-        return delay != null && delay.measureNs(clock.nanoTime()) > MAX_LOOP_DELAY_NS;
+        return delay != null && delay.isBehind(clock.nanoTime());
     }
 
     private synchronized boolean isAtLimit() {

@@ -33,12 +33,28 @@ class OrderBacklogTest {
         backlog.watchLoop(tasks::add);
         assertThat(backlog.refuses()).isFalse();
 
-        nowNs += OrderBacklog.MAX_LOOP_DELAY_NS + 1;
+        nowNs += LoopDelay.BUDGET_NS;
+        assertThat(backlog.refuses()).isFalse();
+        nowNs++;
         assertThat(backlog.refuses()).isTrue();
         assertThat(tasks).hasSize(1);
 
         tasks.remove().run();
         assertThat(backlog.refuses()).isFalse();
+    }
+
+    @Test
+    void shouldAdmitFewerOrdersAfterALongPass() {
+        overload();
+        final Queue<Runnable> tasks = new ArrayDeque<>();
+        backlog.watchLoop(tasks::add);
+        backlog.refuses();
+        nowNs += LoopDelay.LONG_PASS_NS + 1;
+        tasks.remove().run();
+
+        assertThat(backlog.refuses()).isFalse();
+        nowNs += LoopDelay.REDUCED_BUDGET_NS + 1;
+        assertThat(backlog.refuses()).isTrue();
     }
 
     @Test
