@@ -86,6 +86,14 @@ class HeapModelsTest {
     }
 
     @Test
+    void shouldCollectASmallGatewayWithG1UnlessTheOperatorChoosesACollector() {
+        assertThat(launch("gateway", "GATEWAY_HEAP_MB", "640")).contains("-XX:-UseSerialGC -XX:+UseG1GC");
+        assertThat(launch("gateway", "EXCHANGE_JAVA_OPTS", "-XX:-UseSerialGC -XX:+UseZGC"))
+                .contains("UseZGC")
+                .doesNotContain("UseG1GC");
+    }
+
+    @Test
     void shouldLeaveAnUpgradedExchangeRoomAboveWhatItHolds() {
         final Capacity usage = Capacity.NONE.with(Resource.ACCOUNTS, 900_000).with(Resource.ORDERS, 4_000_000);
 

@@ -61,7 +61,7 @@ final class CapacityCases {
     private static void leak(final AlarmTestExchange target) throws IOException, IllegalConnectorArgumentsException {
         final RunningExchange exchange = target.exchange();
         // The young generation stops growing once the old one is full, so it needs its whole size from the start.
-        final String options = DebuggedThread.DEBUGGABLE.get(JVM) + " -Xms" + SMALL_HEAP_MB + "m";
+        final String options = DebuggedThread.DEBUGGABLE.get(JVM) + " -XX:+UseSerialGC -Xms" + SMALL_HEAP_MB + "m";
         target.restartGateway(Map.of(HEAP, Integer.toString(SMALL_HEAP_MB), JVM, options));
         target.awaitHealthField(exchange::health, "/components/gateway/status", "UP");
         final long pid = exchange.processes().pid(GATEWAY);

@@ -68,10 +68,12 @@ final class EdgeCases {
         return AlarmCase.when(
                         "the gateway's heap has hardly any room for new objects, under a flood of orders",
                         target -> {
-                            target.restartGateway(Map.of(JVM, "-Xmn1m"));
+                            target.restartGateway(Map.of(JVM, "-XX:+UseSerialGC -Xmn1m"));
                             target.begin(new OrderFlood(target.exchange(), CLIENTS));
                         },
                         "LongCollections")
-                .follow("give the process more heap", target -> target.restart(GATEWAY, Map.of(JVM, "-Xmn64m")));
+                .follow(
+                        "give the process more heap",
+                        target -> target.restart(GATEWAY, Map.of(JVM, "-XX:+UseSerialGC -Xmn64m")));
     }
 }
