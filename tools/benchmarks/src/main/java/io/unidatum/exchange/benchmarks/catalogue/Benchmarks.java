@@ -155,6 +155,7 @@ public final class Benchmarks implements TaskCatalogue {
                         LOADS        percentages of the sustainable load; default: 10,25,50,75,90,110,150,200
                         RATE         the sustainable load in orders per second; default: measured
                         DURATION_S   timed seconds per load, twice as many from 200 %; default: 4
+                        TURNS        turns at 200 % over REST, each after finding the sustainable load; default: 5
                         ONSET_S      seconds before a load above 100 % is timed, twice as many from 200 %; default: 5
                         WARMUP_S     seconds of warm-up over REST; the binary port gets a third as many; default: 66
                         CONNECTIONS  HTTP connections; default: 2000

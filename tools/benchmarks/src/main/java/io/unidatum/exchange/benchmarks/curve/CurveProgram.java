@@ -44,6 +44,7 @@ public final class CurveProgram {
     private final long warmUpNs = TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 66, 0));
     private final long durationNs = TimeUnit.SECONDS.toNanos(settings.number("DURATION_S", 4, 1));
     private final long onsetNs = TimeUnit.SECONDS.toNanos(settings.number("ONSET_S", 5, 0));
+    private final int restTurns = settings.count("TURNS", 5, 1);
     private final long givenRate = settings.number("RATE", 0, 1);
 
     private CurveProgram() {}
@@ -78,9 +79,7 @@ public final class CurveProgram {
             }
             for (final Protocol protocol : protocols) {
                 System.out.println(protocol.title());
-                final Capacity capacity = capacity(exchange, protocol);
-                curves.put(protocol, curve(exchange, protocol, capacity));
-                printFigures(protocol, curves.get(protocol));
+                curves.put(protocol, curve(exchange, protocol));
             }
         }
         Files.writeString(svg, Chart.draw(curves));
@@ -104,15 +103,60 @@ public final class CurveProgram {
         Thread.sleep(RECOVERY_MS);
     }
 
-    private Capacity capacity(final DurableExchange exchange, final Protocol protocol)
+    private List<Step> curve(final DurableExchange exchange, final Protocol protocol)
             throws IOException, InterruptedException {
         try (Traders traders = protocol.saturating(exchange)) {
             exchange.warmUp(traders, halfWarmUpNs(protocol));
-            if (givenRate > 0) {
-                return new Capacity(givenRate, givenRate);
+        }
+        System.out.println(Step.HEADING);
+        final List<Step> steps = new ArrayList<>();
+        final Capacity capacity;
+        if (loads.contains(OverloadVerdict.PERCENT)) {
+            final OverloadVerdict verdict = overload(exchange, protocol);
+            verdict.print(protocol.figure());
+            steps.add(verdict.medianTurn());
+            capacity = verdict.medianTurn().capacity();
+        } else {
+            capacity = capacity(exchange, protocol);
+        }
+        try (Traders traders = crowd(exchange, protocol)) {
+            for (final int percent : loads) {
+                if (percent != OverloadVerdict.PERCENT) {
+                    steps.add(step(exchange, protocol, traders, capacity, percent));
+                }
             }
-            final long overloadNs = leadInNs(protocol, OverloadVerdict.PERCENT) + timedNs(OverloadVerdict.PERCENT);
-            final Throughput result = exchange.catchUp(traders.closed(overloadNs));
+        }
+        steps.sort(Comparator.comparingInt(Step::percent));
+        Figures.print(protocol.figure() + "sustainable_per_second", capacity.sustainable(), "orders/s");
+        steps.forEach(step -> step.printFigures(protocol.figure()));
+        return steps;
+    }
+
+    /**
+     * Alternates between finding the sustainable load and offering twice as much. REST takes several turns: its
+     * refusals are costly, so a change in the machine's speed between the two has a large effect.
+     */
+    private OverloadVerdict overload(final DurableExchange exchange, final Protocol protocol)
+            throws IOException, InterruptedException {
+        final int count = protocol == Protocol.REST ? restTurns : 1;
+        final List<Step> turns = new ArrayList<>();
+        for (int turn = 0; turn < count; turn++) {
+            final Capacity capacity = capacity(exchange, protocol);
+            try (Traders traders = crowd(exchange, protocol)) {
+                turns.add(step(exchange, protocol, traders, capacity, OverloadVerdict.PERCENT));
+            }
+        }
+        return new OverloadVerdict(turns);
+    }
+
+    private Capacity capacity(final DurableExchange exchange, final Protocol protocol)
+            throws IOException, InterruptedException {
+        if (givenRate > 0) {
+            return new Capacity(givenRate, givenRate);
+        }
+        try (Traders traders = protocol.saturating(exchange)) {
+            exchange.catchUp(traders.closed(0));
+            final Throughput result = exchange.catchUp(traders.closed(timedNs(OverloadVerdict.PERCENT)));
             if (result.sample().accepted() == 0) {
                 throw new IllegalStateException("the exchange accepted no order");
             }
@@ -126,42 +170,33 @@ public final class CurveProgram {
         }
     }
 
-    private List<Step> curve(final DurableExchange exchange, final Protocol protocol, final Capacity capacity)
+    private Traders crowd(final DurableExchange exchange, final Protocol protocol)
             throws IOException, InterruptedException {
-        final List<Step> steps = new ArrayList<>();
-        try (Traders traders = protocol.crowd(exchange, settings)) {
-            // A connection's first request costs more than later ones.
-            exchange.catchUp(traders.closed(0));
-            System.out.println(Step.HEADING);
-            for (final int percent : judgedFirst(loads)) {
-                // A collection during the step would count as the exchange's latency.
-                System.gc();
-                final double offered = capacity.offered(percent);
-                final Schedule schedule = schedule(protocol, percent, traders.intervalNs(offered));
-                traders.readEvery(percent > 100 ? OVERLOAD_TICK_NS / 2 : 0);
-                final long elections = exchange.elections();
-                final Throughput result = exchange.catchUp(traders.open(schedule));
-                final Step step =
-                        new Step(percent, capacity.sustainable(), offered, result, exchange.elections() - elections);
-                System.out.println(step.row());
-                steps.add(step);
-                if (result.sample().refusals() > 0) {
-                    Thread.sleep(RECOVERY_MS);
-                }
-            }
-        }
-        steps.sort(Comparator.comparingInt(Step::percent));
-        return steps;
+        final Traders traders = protocol.crowd(exchange, settings);
+        // A connection's first request costs more than later ones.
+        exchange.catchUp(traders.closed(0));
+        return traders;
     }
 
-    /**
-     * The judged step directly follows the measurement that it is compared with, because the sustainable load changes
-     * as the database grows.
-     */
-    private static List<Integer> judgedFirst(final List<Integer> loads) {
-        return loads.stream()
-                .sorted(Comparator.comparing(percent -> percent != OverloadVerdict.PERCENT))
-                .toList();
+    private Step step(
+            final DurableExchange exchange,
+            final Protocol protocol,
+            final Traders traders,
+            final Capacity capacity,
+            final int percent)
+            throws InterruptedException {
+        // A collection during the step would count as the exchange's latency.
+        System.gc();
+        final Schedule schedule = schedule(protocol, percent, traders.intervalNs(capacity.offered(percent)));
+        traders.readEvery(percent > 100 ? OVERLOAD_TICK_NS / 2 : 0);
+        final long elections = exchange.elections();
+        final Throughput result = exchange.catchUp(traders.open(schedule));
+        final Step step = new Step(percent, capacity, result, exchange.elections() - elections);
+        System.out.println(step.row());
+        if (result.sample().refusals() > 0) {
+            Thread.sleep(Math.max(0, RECOVERY_MS - (long) result.catchUpMillis()));
+        }
+        return step;
     }
 
     private Schedule schedule(final Protocol protocol, final int percent, final long intervalNs) {
@@ -181,15 +216,5 @@ public final class CurveProgram {
 
     private static int lengthFactor(final int percent) {
         return percent >= OverloadVerdict.PERCENT ? 2 : 1;
-    }
-
-    private static void printFigures(final Protocol protocol, final List<Step> steps) {
-        Figures.print(protocol.figure() + "sustainable_per_second", steps.get(0).sustainable(), "orders/s");
-        for (final Step step : steps) {
-            step.printFigures(protocol.figure());
-            if (step.percent() == OverloadVerdict.PERCENT) {
-                new OverloadVerdict(step).print(protocol.figure());
-            }
-        }
     }
 }

@@ -1,12 +1,16 @@
 package io.unidatum.exchange.benchmarks.curve;
 
 import io.unidatum.exchange.benchmarks.Figures;
-import io.unidatum.exchange.benchmarks.Sample;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
-/** Judges the step at twice the sustainable load. */
-record OverloadVerdict(Step step) {
+/**
+ * Judges the turns at twice the sustainable load. Speeds count by their median; an election or an unanswered order
+ * counts in any turn.
+ */
+record OverloadVerdict(List<Step> turns) {
     static final int PERCENT = 200;
     private static final int MAX_REFUSAL_MS = 250;
     private static final int MAX_ACCEPTANCE_MS = 1_000;
@@ -15,22 +19,22 @@ record OverloadVerdict(Step step) {
     /** Returns an empty list if the exchange passed. */
     List<String> problems() {
         final List<String> problems = new ArrayList<>();
-        if (step.sample().refusals() == 0) {
+        if (median(turn -> turn.sample().refusals()) == 0) {
             problems.add("no order was refused");
         }
-        if (step.sample().refusalMicros(99) / 1e3 > MAX_REFUSAL_MS) {
+        if (median(OverloadVerdict::refusalP99Micros) / 1e3 > MAX_REFUSAL_MS) {
             problems.add("p99 of refusals is above " + MAX_REFUSAL_MS + " ms");
         }
-        if (step.millis(99) > MAX_ACCEPTANCE_MS) {
+        if (median(turn -> turn.millis(99)) > MAX_ACCEPTANCE_MS) {
             problems.add("p99 of accepted orders is above " + MAX_ACCEPTANCE_MS + " ms");
         }
         if (unanswered() > 0) {
             problems.add("orders neither accepted nor refused: " + unanswered());
         }
-        if (100 * throughput() < MIN_THROUGHPUT_PERCENT) {
+        if (100 * median(OverloadVerdict::throughput) < MIN_THROUGHPUT_PERCENT) {
             problems.add("throughput fell below " + MIN_THROUGHPUT_PERCENT + " %");
         }
-        if (step.elections() != 0) {
+        if (elections() != 0) {
             problems.add("there was an election");
         }
         return problems;
@@ -42,21 +46,51 @@ record OverloadVerdict(Step step) {
                 ? "PASSED: the excess was refused quickly, throughput held, and there was no election"
                 : "FAILED: " + String.join("; ", problems);
         System.out.println("Twice the sustainable load " + verdict);
-        Figures.print(prefix + "overload_throughput", throughput(), "x");
-        Figures.print(prefix + "overload_refusal_p50_us", step.sample().refusalMicros(50), "us");
-        Figures.print(prefix + "overload_refusal_p99_us", step.sample().refusalMicros(99), "us");
+        printSpread(prefix + "overload_throughput", OverloadVerdict::throughput, "x");
+        printSpread(prefix + "overload_refusal_p50_us", turn -> turn.sample().refusalMicros(50), "us");
+        printSpread(prefix + "overload_refusal_p99_us", OverloadVerdict::refusalP99Micros, "us");
         Figures.print(prefix + "overload_unanswered", unanswered(), "orders");
-        Figures.print(prefix + "overload_elections", step.elections(), "elections");
+        Figures.print(prefix + "overload_elections", elections(), "elections");
         Figures.print(prefix + "overload_passed", problems.isEmpty() ? 1 : 0, "bool");
     }
 
-    private double throughput() {
-        return step.result().perSecond() / step.sustainable();
+    /** Returns the turn with the median throughput, which represents the step in the curve. */
+    Step medianTurn() {
+        return sortedBy(OverloadVerdict::throughput).get(turns.size() / 2);
+    }
+
+    private void printSpread(final String name, final ToDoubleFunction<Step> figure, final String unit) {
+        final List<Step> sorted = sortedBy(figure);
+        Figures.print(name, median(figure), unit);
+        Figures.print(name + "_min", figure.applyAsDouble(sorted.get(0)), unit);
+        Figures.print(name + "_max", figure.applyAsDouble(sorted.get(sorted.size() - 1)), unit);
+    }
+
+    private double median(final ToDoubleFunction<Step> figure) {
+        return figure.applyAsDouble(sortedBy(figure).get(turns.size() / 2));
+    }
+
+    private List<Step> sortedBy(final ToDoubleFunction<Step> figure) {
+        return turns.stream().sorted(Comparator.comparingDouble(figure)).toList();
+    }
+
+    private long elections() {
+        return turns.stream().mapToLong(Step::elections).sum();
     }
 
     /** Orders that timed out, got another error or could not be sent. */
     private long unanswered() {
-        final Sample sample = step.sample();
-        return sample.requests() - sample.accepted() - sample.refusals();
+        return turns.stream()
+                .map(Step::sample)
+                .mapToLong(sample -> sample.requests() - sample.accepted() - sample.refusals())
+                .sum();
+    }
+
+    private static double throughput(final Step turn) {
+        return turn.result().perSecond() / turn.sustainable();
+    }
+
+    private static double refusalP99Micros(final Step turn) {
+        return turn.sample().refusalMicros(99);
     }
 }

@@ -9,13 +9,20 @@ import java.util.Locale;
  * One point of a curve.
  *
  * @param percent the offered load relative to the sustainable load.
- * @param sustainable in orders per second.
- * @param offered in orders per second; under overload, it can exceed the percentage.
  * @param elections the sum of the nodes' elections during the step.
  */
-record Step(int percent, double sustainable, double offered, Throughput result, long elections) {
+record Step(int percent, Capacity capacity, Throughput result, long elections) {
     static final String HEADING =
             "   load  offered/s accepted/s  refused   p50 ms   p99 ms p99.9 ms  catch-up ms  elections";
+
+    /** Returns the offered orders per second. Under overload, they can exceed the percentage. */
+    double offered() {
+        return capacity.offered(percent);
+    }
+
+    double sustainable() {
+        return capacity.sustainable();
+    }
 
     Sample sample() {
         return result.sample();

@@ -44,6 +44,6 @@ class ChartTest {
         final Sample sample = new Sample();
         sample.answered(true);
         sample.latency(TimeUnit.MICROSECONDS.toNanos(micros));
-        return new Step(percent, 1_000, 10 * percent, new Throughput(sample, 0), 0);
+        return new Step(percent, new Capacity(1_000, 1_000), new Throughput(sample, 0), 0);
     }
 }

@@ -46,6 +46,16 @@ class OverloadVerdictTest {
                 .containsExactly("orders neither accepted nor refused: 1", "there was an election");
     }
 
+    @Test
+    void shouldJudgeThroughputByTheMedianTurnButElectionsByAll() {
+        final Step median = turn(second(79, 121), 0, 0);
+        final OverloadVerdict verdict =
+                new OverloadVerdict(List.of(median, turn(second(120, 80), 0, 1), turn(second(70, 130), 0, 0)));
+
+        assertThat(verdict.medianTurn()).isSameAs(median);
+        assertThat(verdict.problems()).containsExactly("throughput fell below 80 %", "there was an election");
+    }
+
     private static Sample second(final int accepted, final int refused) {
         final Sample sample = new Sample();
         IntStream.range(0, accepted).forEach(order -> sample.answered(true));
@@ -57,6 +67,10 @@ class OverloadVerdictTest {
     }
 
     private static List<String> problems(final Sample sample, final long catchUpNs, final long elections) {
-        return new OverloadVerdict(new Step(200, 100, 200, new Throughput(sample, catchUpNs), elections)).problems();
+        return new OverloadVerdict(List.of(turn(sample, catchUpNs, elections))).problems();
+    }
+
+    private static Step turn(final Sample sample, final long catchUpNs, final long elections) {
+        return new Step(200, new Capacity(100, 100), new Throughput(sample, catchUpNs), elections);
     }
 }
