@@ -181,6 +181,12 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
         return ReduceOnly.allowedLots(state.positions, order);
     }
 
+    /** Positions belong to accounts. Earlier versions used the firm, and their logs must replay unchanged. */
+    @Override
+    public long positionKey(final EngineOrder order) {
+        return state.knowsVersion10() ? order.account.id : order.owner();
+    }
+
     @Override
     public void onGuarded(final EngineOrder order, final long quantity) {
         if (order.isResting()) {

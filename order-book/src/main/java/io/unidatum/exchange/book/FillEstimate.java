@@ -14,8 +14,8 @@ final class FillEstimate<T extends BookOrder> {
     private static final int MAX_RETAINED = 1024;
 
     private final MatchListener<T> listener;
-    /** Simulated fill quantity by owner. Used only if the side has guarded orders. */
-    private Long2LongHashMap plannedByOwner = new Long2LongHashMap(0);
+    /** Simulated fill quantity by position. Used only if the side has guarded orders. */
+    private Long2LongHashMap plannedByPosition = new Long2LongHashMap(0);
 
     /** Orders at the current level that would be refilled; {@code planned} holds their simulated fills so far. */
     private BookOrder[] refilled = new BookOrder[INITIAL_CAPACITY];
@@ -67,7 +67,7 @@ final class FillEstimate<T extends BookOrder> {
      * the number of orders and refills.
      */
     private long withGuards(final T taker, final PriceLadder<T> makers, final long worstPrice, final long wanted) {
-        plannedByOwner.clear();
+        plannedByPosition.clear();
         long left = wanted;
         for (boolean any = makers.toBest(); any && mayTrade(makers, worstPrice); any = makers.toWorse()) {
             int count = 0;
@@ -118,14 +118,17 @@ final class FillEstimate<T extends BookOrder> {
         if (!order.guarded || open == 0) {
             return open;
         }
-        final long ahead = order.owner == 0 ? alreadyPlanned : plannedByOwner.get(order.owner);
+        final long position = listener.positionKey((T) order);
+        final long ahead = position == 0 ? alreadyPlanned : plannedByPosition.get(position);
         return Math.max(0, Math.min(open, listener.allowed((T) order) - ahead));
     }
 
     /** Records a simulated fill and returns its quantity. */
+    @SuppressWarnings("unchecked")
     private long plan(final BookOrder order, final long quantity) {
-        if (order.owner != 0 && quantity != 0) {
-            plannedByOwner.put(order.owner, plannedByOwner.get(order.owner) + quantity);
+        final long position = listener.positionKey((T) order);
+        if (position != 0 && quantity != 0) {
+            plannedByPosition.put(position, plannedByPosition.get(position) + quantity);
         }
         return quantity;
     }
@@ -142,8 +145,8 @@ final class FillEstimate<T extends BookOrder> {
             planned = new long[MAX_RETAINED];
             refilled = new BookOrder[MAX_RETAINED];
         }
-        if (plannedByOwner.size() > MAX_RETAINED) {
-            plannedByOwner = new Long2LongHashMap(0);
+        if (plannedByPosition.size() > MAX_RETAINED) {
+            plannedByPosition = new Long2LongHashMap(0);
         }
     }
 

@@ -48,13 +48,23 @@ public interface MatchListener<T extends BookOrder> {
 
     /**
      * Returns the maximum quantity that a guarded order may trade now. Called before each match of such an order, and
-     * by {@link MatchingBook#fillable}, which itself subtracts the owner's earlier simulated fills.
+     * by {@link MatchingBook#fillable}, which itself subtracts earlier simulated fills of the same position.
      *
      * @param order the guarded order.
      * @return 0 or more; may exceed the order's open quantity.
      */
     default long allowed(final T order) {
         return Long.MAX_VALUE;
+    }
+
+    /**
+     * Identifies the position that an order's fills change. Override this if an owner has several positions.
+     *
+     * @param order a resting order.
+     * @return a key shared by all orders of the position, or 0 if the order shares it with no other.
+     */
+    default long positionKey(final T order) {
+        return order.owner();
     }
 
     /**

@@ -16,11 +16,14 @@ import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
+import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests firms and their sub-accounts. The maker's firm starts with one sub-account that holds 10 DEC and 1,000 USD. */
 class FirmTest {
@@ -117,6 +120,24 @@ class FirmTest {
         market.assertRejected(
                 RejectReason.POSITION_LIMIT,
                 exchange.trade(desk, OrderMessage.limit(BUY, "2", "100").reduceOnly()));
+    }
+
+    /** Version 9 keeps its wrong result, so that the logs of earlier builds replay unchanged. */
+    @ParameterizedTest
+    @CsvSource({"9, 0", "10, 4"})
+    void shouldFillAgainstAReduceOnlyOrderBehindAnotherAccountOfItsFirm(final int version, final String filled) {
+        final Exchange other = new Market().exchange;
+        accept(other.operate(c -> c.setEncodingVersion(version)));
+        final long sub = other.trade(MAKER, c -> c.setSubAccount(0, "desk")).orderId();
+        accept(other.trade(MAKER, c -> c.transfer(MAKER, sub, DEC, d("2"))));
+        accept(other.limit(TAKER, SELL, "2", "100"));
+        accept(other.limit(MAKER, BUY, "2", "100"));
+        accept(other.limit(sub, SELL, "2", "100"));
+        accept(other.trade(MAKER, OrderMessage.limit(SELL, "2", "100").reduceOnly()));
+
+        final OrderMessage order = OrderMessage.limit(BUY, "4", "100").in(TimeInForce.FOK);
+
+        assertThat(other.trade(TAKER, order).filledQuantity()).isEqualTo(d(filled));
     }
 
     @Test

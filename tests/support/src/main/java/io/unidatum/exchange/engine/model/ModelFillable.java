@@ -52,14 +52,14 @@ final class ModelFillable {
             }
             final long quantity = Math.min(maker.visible, taker.leaves - filled);
             filled += quantity;
-            traded.merge(maker.order.account, quantity, Long::sum);
+            traded.merge(holder(maker.order), quantity, Long::sum);
             take(makers, quantity);
         }
         return filled;
     }
 
     /** As {@link ModelMatching#mayReduce}, but accounts for the simulated fills so far. */
-    private static boolean cut(final Copy maker, final Map<ModelAccount, Long> traded) {
+    private boolean cut(final Copy maker, final Map<ModelAccount, Long> traded) {
         if (!maker.order.reduceOnly) {
             return true;
         }
@@ -67,13 +67,18 @@ final class ModelFillable {
         final long allowed = order.account
                 .position(order.instrument)
                 .reducible(order.side)
-                .subtract(Exact.of(traded.getOrDefault(order.account, 0L)))
+                .subtract(Exact.of(traded.getOrDefault(holder(order), 0L)))
                 .max(Exact.of(0))
                 .min(Exact.of(maker.leaves))
                 .longValueExact();
         maker.leaves = allowed;
         maker.visible = Math.min(maker.visible, allowed);
         return allowed > 0;
+    }
+
+    /** Earlier encoding versions count the fills of a whole firm against the position of each of its accounts. */
+    private ModelAccount holder(final ModelOrder order) {
+        return exchange.state.encodingVersion < 10 ? order.account.master : order.account;
     }
 
     private static void take(final List<Copy> makers, final long quantity) {
