@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that an order without a grace period is cancelled when its client disconnects, but never because of a disk
@@ -44,19 +46,23 @@ class CancelOnDisconnectTest {
         CloseHelper.quietCloseAll(gateway, driver, cluster);
     }
 
-    @Test
+    /**
+     * If a second session is lost, the report that it carried still executes and ties the connection to that session.
+     * Resending the report only replays its outcome, so the third session needs a report of its own.
+     */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
     @Slow
-    void shouldKeepOrdersWhenTheLeadersDiskStandsStill() {
+    void shouldKeepOrdersWhenTheLeadersDiskStandsStill(final int lostSessions) {
         launch();
         placeOrder();
         final long session = gateway.clusterSessionId();
 
         cluster.holdDisk(0, true);
-        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(7);
-        await("the disk to stand still for 7 s", () -> System.nanoTime() - endNs > 0);
+        await("the loss of the sessions", () -> gateway.clusterSessionId() >= session + lostSessions);
         cluster.holdDisk(0, false);
 
-        await("another session", () -> toldThrough != session);
+        awaitReportInSessionAfter(session);
         passSeconds(GATEWAY_GONE_S / 2, gateway);
         await("the end of the old session", () -> health("sessions") == 1);
         passSeconds(GATEWAY_GONE_S, gateway);
@@ -73,7 +79,7 @@ class CancelOnDisconnectTest {
         cluster.abort(0);
         cluster.start(0);
 
-        await("another session", () -> toldThrough != session);
+        awaitReportInSessionAfter(session);
         passSeconds(GATEWAY_GONE_S, gateway);
         assertThat(health("openOrders")).isEqualTo(1);
     }
@@ -130,6 +136,12 @@ class CancelOnDisconnectTest {
             client.journalEnd(TIMEOUT_NS).join();
         }
         cluster.awaitSameJournals();
+    }
+
+    private void awaitReportInSessionAfter(final long lostSession) {
+        await(
+                "a report in the current session",
+                () -> toldThrough != lostSession && toldThrough == gateway.clusterSessionId());
     }
 
     /** Waits for a condition. Meanwhile it reports the connection as open in each new session, as a gateway does. */
