@@ -45,6 +45,7 @@ import io.vertx.core.file.FileSystemOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.CompositeAgent;
 import org.slf4j.Logger;
@@ -58,6 +59,7 @@ public final class EdgeGateway implements AutoCloseable {
     private final GatewayContext ctx;
     private final StartedParts parts;
     private final FixPorts fix;
+    private LongSupplier clusterSessionId;
     private Views views;
     private ClientChannels channels;
     private RestVerticle rest;
@@ -112,6 +114,10 @@ public final class EdgeGateway implements AutoCloseable {
         parts.close();
     }
 
+    long clusterSessionId() {
+        return clusterSessionId.getAsLong();
+    }
+
     boolean isClosed() {
         return parts.isClosed();
     }
@@ -130,6 +136,7 @@ public final class EdgeGateway implements AutoCloseable {
         // The second half is kept for cancels, retries and the binary port, which limits its own share.
         clientContext.windowSize = 2 * ctx.limits.windowSize;
         final ClusterClient client = parts.keep(ClusterClient.launch(clientContext));
+        clusterSessionId = client::clusterSessionId;
         final Metrics metrics = parts.keep(new Metrics("gateway"));
         final Tracing tracing = parts.keep(Tracing.launch("gateway", ctx.trace));
 

@@ -266,6 +266,40 @@ class CancelOnDisconnectTest {
         }
     }
 
+    @Test
+    @Slow
+    void shouldKeepOrdersWhenADiskStallCostsTwoClusterSessions() {
+        try (Exchange exchange = Exchange.launchDurable();
+                EdgeGateway ownGateway = exchange.gateway(ctx -> {});
+                WsClient socket = connect(ownGateway)) {
+            final RestClient client = new RestClient(ownGateway.restPort()).as(FIRST_ACCOUNT);
+            final String id = open(socket, FIRST_ACCOUNT, "\"grace_ms\":0")
+                    .get("connection_id")
+                    .asText();
+            final String orderId = client.with("X-Connection-Id", id)
+                    .post("/api/v1/orders", STANDARD_ORDER)
+                    .text("order_id");
+
+            final long firstSession = ownGateway.clusterSessionId();
+            exchange.cluster().holdDisk(0, true);
+            await().until(() -> ownGateway.clusterSessionId() >= firstSession + 2);
+            exchange.cluster().holdDisk(0, false);
+            await().until(() -> client.post("/api/v1/orders", STANDARD_ORDER).status() == 201);
+
+            // The abandoned sessions time out after 10 s, and their connections close after another 10 s.
+            await().during(Duration.ofSeconds(22))
+                    .pollInterval(Duration.ofMillis(200))
+                    .until(() ->
+                            "new".equals(client.get("/api/v1/orders/" + orderId).text("status")));
+            assertThat(client.get("/api/v1/account/risk")
+                            .json()
+                            .at("/connections/0/state")
+                            .asText())
+                    .isEqualTo("open");
+            assertThat(socket.isClosed()).isFalse();
+        }
+    }
+
     private static WsClient connect(final EdgeGateway to) {
         final WsClient client = WsClient.connect(to.webSocketPort());
         client.next("welcome");

@@ -47,8 +47,8 @@ final class Exchange implements AutoCloseable {
     private final int feedPort;
     private MarketDataPublisher publisher;
 
-    private Exchange(final int members, final int redisPort) {
-        cluster = ExchangeTestCluster.launch(members);
+    private Exchange(final ExchangeTestCluster cluster, final int redisPort) {
+        this.cluster = cluster;
         cluster.bootstrap(ACCOUNTS);
         feedPort = FreePorts.basePort(1);
         startPublisher(redisPort);
@@ -65,11 +65,16 @@ final class Exchange implements AutoCloseable {
 
     /** Launches an exchange without Redis. */
     static Exchange launch(final int members) {
-        return new Exchange(members, NO_REDIS);
+        return launch(members, NO_REDIS);
     }
 
     static Exchange launch(final int members, final int redisPort) {
-        return new Exchange(members, redisPort);
+        return new Exchange(ExchangeTestCluster.launch(members), redisPort);
+    }
+
+    /** Launches one node that flushes its log. Its archive has its own thread, so a stalled disk blocks nothing else. */
+    static Exchange launchDurable() {
+        return new Exchange(ExchangeTestCluster.launch(1, ctx -> ctx.fileSyncLevel = 1), NO_REDIS);
     }
 
     ExchangeTestCluster cluster() {
