@@ -1,19 +1,15 @@
 package io.unidatum.exchange.gateway;
 
-import io.netty.channel.EventLoopGroup;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import java.net.BindException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -78,7 +74,7 @@ final class StartedParts implements AutoCloseable {
             final int port,
             final String setting) {
         final Supplier<Deployable> instances = verticles.iterator()::next;
-        skipToUnusedLoop(vertx);
+        EventLoops.skipTo(vertx, usedLoops);
         usedLoops += verticles.size();
         try {
             final String id = vertx.deployVerticle(instances, new DeploymentOptions().setInstances(verticles.size()))
@@ -106,20 +102,6 @@ final class StartedParts implements AutoCloseable {
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while starting " + name, ex);
-        }
-    }
-
-    /**
-     * Vert.x hands out event loops in turn, and not only to verticles. Without this correction, two ports could share a
-     * loop while another loop stays idle.
-     */
-    private void skipToUnusedLoop(final Vertx vertx) {
-        final EventLoopGroup group = ((VertxInternal) vertx).nettyEventLoopGroup();
-        final List<Executor> loops = new ArrayList<>();
-        group.forEach(loops::add);
-        final int upcoming = loops.indexOf(group.next()) + 1;
-        for (int i = 0; i < Math.floorMod(usedLoops - upcoming, loops.size()); i++) {
-            group.next();
         }
     }
 

@@ -14,10 +14,6 @@ import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.core.view.ReadModelAgent;
 import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -59,7 +55,7 @@ record Views(
                 driver.aeronDirectoryName(),
                 ctx.ownHost,
                 new ExchangeView(ctx.historyCacheBytes).listener(feed),
-                eventLoops(vertx),
+                EventLoops.of(vertx),
                 loaded -> {
                     feed.onLoaded(loaded);
                     return pastOrders.get().onLoaded(loaded);
@@ -81,12 +77,6 @@ record Views(
                 history,
                 new OrderFinder(readModel, history, ctx.limits.readWait),
                 feed);
-    }
-
-    private static List<Executor> eventLoops(final Vertx vertx) {
-        final List<Executor> loops = new ArrayList<>();
-        ((VertxInternal) vertx).nettyEventLoopGroup().forEach(loops::add);
-        return loops;
     }
 
     private static History history(
