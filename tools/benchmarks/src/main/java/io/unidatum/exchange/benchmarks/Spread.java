@@ -28,6 +28,13 @@ public final class Spread {
         return sorted()[count - 1];
     }
 
+    /** Prints the median as a figure, and the extremes as figures with the suffixes {@code _min} and {@code _max}. */
+    public void print(final String name, final String unit) {
+        Figures.print(name, median(), unit);
+        Figures.print(name + "_min", min(), unit);
+        Figures.print(name + "_max", max(), unit);
+    }
+
     private double[] sorted() {
         final double[] sorted = Arrays.copyOf(values, count);
         Arrays.sort(sorted);

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks.curve;
 
 import io.unidatum.exchange.benchmarks.Figures;
+import io.unidatum.exchange.benchmarks.Spread;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,9 +47,9 @@ record OverloadVerdict(List<Step> turns) {
                 ? "PASSED: the excess was refused quickly, throughput held, and there was no election"
                 : "FAILED: " + String.join("; ", problems);
         System.out.println("Twice the sustainable load " + verdict);
-        printSpread(prefix + "overload_throughput", OverloadVerdict::throughput, "x");
-        printSpread(prefix + "overload_refusal_p50_us", turn -> turn.sample().refusalMicros(50), "us");
-        printSpread(prefix + "overload_refusal_p99_us", OverloadVerdict::refusalP99Micros, "us");
+        spread(OverloadVerdict::throughput).print(prefix + "overload_throughput", "x");
+        spread(turn -> turn.sample().refusalMicros(50)).print(prefix + "overload_refusal_p50_us", "us");
+        spread(OverloadVerdict::refusalP99Micros).print(prefix + "overload_refusal_p99_us", "us");
         Figures.print(prefix + "overload_unanswered", unanswered(), "orders");
         Figures.print(prefix + "overload_elections", elections(), "elections");
         Figures.print(prefix + "overload_passed", problems.isEmpty() ? 1 : 0, "bool");
@@ -56,22 +57,20 @@ record OverloadVerdict(List<Step> turns) {
 
     /** Returns the turn with the median throughput, which represents the step in the curve. */
     Step medianTurn() {
-        return sortedBy(OverloadVerdict::throughput).get(turns.size() / 2);
-    }
-
-    private void printSpread(final String name, final ToDoubleFunction<Step> figure, final String unit) {
-        final List<Step> sorted = sortedBy(figure);
-        Figures.print(name, median(figure), unit);
-        Figures.print(name + "_min", figure.applyAsDouble(sorted.get(0)), unit);
-        Figures.print(name + "_max", figure.applyAsDouble(sorted.get(sorted.size() - 1)), unit);
+        return turns.stream()
+                .sorted(Comparator.comparingDouble(OverloadVerdict::throughput))
+                .toList()
+                .get(turns.size() / 2);
     }
 
     private double median(final ToDoubleFunction<Step> figure) {
-        return figure.applyAsDouble(sortedBy(figure).get(turns.size() / 2));
+        return spread(figure).median();
     }
 
-    private List<Step> sortedBy(final ToDoubleFunction<Step> figure) {
-        return turns.stream().sorted(Comparator.comparingDouble(figure)).toList();
+    private Spread spread(final ToDoubleFunction<Step> figure) {
+        final Spread spread = new Spread(turns.size());
+        turns.stream().mapToDouble(figure).forEach(spread::add);
+        return spread;
     }
 
     private long elections() {

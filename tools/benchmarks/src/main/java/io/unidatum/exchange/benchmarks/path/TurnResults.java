@@ -1,6 +1,5 @@
 package io.unidatum.exchange.benchmarks.path;
 
-import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Spread;
 import java.util.List;
 import java.util.Locale;
@@ -56,11 +55,11 @@ record TurnResults(List<Map<Figure, Double>> own, List<Map<Figure, Double>> earl
     void printFigures() {
         for (final Figure figure : own.get(0).keySet()) {
             final String name = PREFIX + figure.name();
-            print(name, spread(own, figure), figure.unit());
+            spread(own, figure).print(name, figure.unit());
             if (!earlier.isEmpty()) {
-                print(name + "_from", spread(earlier, figure), figure.unit());
+                spread(earlier, figure).print(name + "_from", figure.unit());
             }
-            ratio(figure).ifPresent(ratios -> print(name + "_ratio", ratios, "x"));
+            ratio(figure).ifPresent(ratios -> ratios.print(name + "_ratio", "x"));
         }
     }
 
@@ -73,11 +72,5 @@ record TurnResults(List<Map<Figure, Double>> own, List<Map<Figure, Double>> earl
     private static String text(final Spread spread) {
         final String format = spread.median() < 20 ? "%.2f (%.2f to %.2f)" : "%,.0f (%,.0f to %,.0f)";
         return String.format(Locale.ROOT, format, spread.median(), spread.min(), spread.max());
-    }
-
-    private static void print(final String name, final Spread spread, final String unit) {
-        Figures.print(name, spread.median(), unit);
-        Figures.print(name + "_min", spread.min(), unit);
-        Figures.print(name + "_max", spread.max(), unit);
     }
 }
