@@ -13,8 +13,6 @@ import java.util.Optional;
  */
 public record ProcessIdentity(long pid, String start) {
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
-    /** Index of the start time among the fields of {@code /proc/PID/stat} that follow the process's name. */
-    private static final int START_FIELD = 19;
 
     /** The identity of this process. */
     public static ProcessIdentity current() {
@@ -40,17 +38,12 @@ public record ProcessIdentity(long pid, String start) {
     }
 
     private static Optional<String> start(final long pid) {
-        final Path stat = Path.of("/proc", Long.toString(pid), "stat");
         if (Files.exists(BOOT_ID)) {
             try {
-                final String line = Files.readString(stat);
-                // The name is in parentheses and may itself hold any character.
-                final String[] fields =
-                        line.substring(line.lastIndexOf(')') + 2).strip().split(" ");
-                final boolean ended = fields[0].equals("Z") || fields[0].equals("X");
-                return ended
+                final ProcessStat stat = ProcessStat.read(Path.of("/proc", Long.toString(pid)));
+                return stat.hasEnded()
                         ? Optional.empty()
-                        : Optional.of(Files.readString(BOOT_ID).strip() + ":" + fields[START_FIELD]);
+                        : Optional.of(Files.readString(BOOT_ID).strip() + ":" + stat.startTicks());
             } catch (final IOException ex) {
                 return Optional.empty();
             }

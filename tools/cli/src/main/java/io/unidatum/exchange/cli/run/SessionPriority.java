@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.run;
 
+import io.unidatum.exchange.cli.running.ProcessStat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,11 +13,6 @@ import org.slf4j.LoggerFactory;
  */
 final class SessionPriority {
     private static final Logger LOGGER = LoggerFactory.getLogger(SessionPriority.class);
-
-    /** Indexes of fields in {@code /proc/PID/stat}, counted from the first field after the command name. */
-    private static final int SESSION_FIELD = 3;
-
-    private static final int NICE_FIELD = 16;
 
     private SessionPriority() {}
 
@@ -42,13 +38,11 @@ final class SessionPriority {
         if (!Files.exists(autogroup)) {
             return false;
         }
-        final String stat = Files.readString(process.resolve("stat"));
-        final String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        final String nice = fields[NICE_FIELD];
-        final boolean isLeader = stat.startsWith(fields[SESSION_FIELD] + " ");
-        if (!isLeader || Integer.parseInt(nice) <= 0) {
+        final ProcessStat stat = ProcessStat.read(process);
+        if (!stat.isSessionLeader() || stat.nice() <= 0) {
             return false;
         }
+        final String nice = Integer.toString(stat.nice());
         if (!Files.readString(autogroup).strip().endsWith(" nice " + nice)) {
             Files.writeString(autogroup, nice);
         }
