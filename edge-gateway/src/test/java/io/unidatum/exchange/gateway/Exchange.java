@@ -72,7 +72,7 @@ final class Exchange implements AutoCloseable {
         return new Exchange(ExchangeTestCluster.launch(members), redisPort);
     }
 
-    /** Launches one node that flushes its log. Its archive has its own thread, so a stalled disk blocks nothing else. */
+    /** Launches one node that flushes its log. It still accepts sessions while its disk is stalled. */
     static Exchange launchDurable() {
         return new Exchange(ExchangeTestCluster.launch(1, ctx -> ctx.fileSyncLevel = 1), NO_REDIS);
     }
