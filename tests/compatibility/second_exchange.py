@@ -9,7 +9,7 @@ import socket
 import subprocess
 import time
 
-LAUNCHER = pathlib.Path(__file__).resolve().parents[1] / "cli" / "target" / "exchange" / "bin" / "exchange"
+LAUNCHER = pathlib.Path(__file__).resolve().parents[2] / "tools/cli/target/exchange/bin/exchange"
 PORTS = "REST WS BINARY FIX POSTGRES REDIS MARKET_DATA MARKET_DATA_STATUS LEDGER_STATUS ACCOUNTS".split()
 PORTS += ["ETHEREUM_DEVNET", "VAULT"]
 # The cluster's members take the first 30, and some parts those after their own.
