@@ -4,6 +4,7 @@ import io.unidatum.exchange.runtime.settings.Checks;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -46,6 +47,8 @@ public record TlsFiles(String certFile, String keyFile) {
 
     private void secure(final NetServerOptions options) {
         options.setSsl(true)
+                // On an event loop, a burst of handshakes would stall the clients that are already connected.
+                .setSslEngineOptions(new JdkSSLEngineOptions().setUseWorkerThread(true))
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"))
                 .setKeyCertOptions(new PemKeyCertOptions().addCertPath(certFile).addKeyPath(keyFile));
     }
