@@ -149,7 +149,7 @@ components:
             type: {type: string, enum: [place]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64, description: "A message repeated with the same key within 25 s is executed only once"}
+            idempotency_key: {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it reaches the exchange within 25 s"}
             order: {$ref: "./openapi.yaml#/components/schemas/NewOrder"}
     PlaceOco:
       summary: Place two orders of which one cancels the other
@@ -162,7 +162,7 @@ components:
             type: {type: string, enum: [place_oco]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64, description: "A message repeated with the same key within 25 s is executed only once"}
+            idempotency_key: {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it reaches the exchange within 25 s"}
             order: {$ref: "./openapi.yaml#/paths/~1api~1v1~1orders~1oco/post/requestBody/content/application~1json/schema"}
     Amend:
       summary: Amend the order with this order_id or client_order_id
@@ -175,7 +175,7 @@ components:
             type: {type: string, enum: [amend]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64, description: "A message repeated with the same key within 25 s is executed only once"}
+            idempotency_key: {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it reaches the exchange within 25 s"}
             order_id: {type: string}
             client_order_id: {type: string}
             price: {$ref: "./openapi.yaml#/components/schemas/Amount"}
@@ -192,7 +192,7 @@ components:
             type: {type: string, enum: [cancel]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64, description: "A message repeated with the same key within 25 s is executed only once"}
+            idempotency_key: {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it reaches the exchange within 25 s"}
             order_id: {type: string}
             client_order_id: {type: string}
             symbol: {type: string}
@@ -207,7 +207,7 @@ components:
             type: {type: string, enum: [cancel_all]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64, description: "A message repeated with the same key within 25 s is executed only once"}
+            idempotency_key: {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it reaches the exchange within 25 s"}
             symbol: {type: string}
             side: {$ref: "./openapi.yaml#/components/schemas/Side"}
             firm: {type: boolean, description: "For a master account: include all sub-accounts"}
@@ -238,7 +238,7 @@ components:
             type: {type: string, enum: [batch]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64, description: "A message repeated with the same key within 25 s is executed only once"}
+            idempotency_key: {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it reaches the exchange within 25 s"}
             orders: {type: array, items: {$ref: "./openapi.yaml#/components/schemas/BatchEntry"}}
     Welcome:
       summary: The first message of each connection

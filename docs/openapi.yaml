@@ -1270,7 +1270,7 @@ components:
     minSequence: {name: min_sequence, in: query, schema: {type: integer, format: int64}, description: Wait until the gateway has processed this event}
     subAccount: {name: sub_account, in: query, schema: {type: string}, description: "For a master account: do this for the sub-account with this id"}
     firm: {name: firm, in: query, schema: {type: boolean}, description: "For a master account: include all sub-accounts. Lists then name each entry's account"}
-    idempotencyKey: {name: Idempotency-Key, in: header, schema: {type: string, maxLength: 64}, description: "A request repeated with the same key within 25 s is executed only once"}
+    idempotencyKey: {name: Idempotency-Key, in: header, schema: {type: string, maxLength: 64}, description: "A repeated request with the same key is executed only once if it reaches the exchange within 25 s. Send it within 14 s to allow for delays"}
     connection: {name: X-Connection-Id, in: header, schema: {type: string}, description: Cancel the order when this logical connection is lost}
 
   responses:
