@@ -29,12 +29,19 @@ public record TlsFiles(String certFile, String keyFile) {
             return vertx.createHttpServer(options);
         }
         secure(options);
+        // On an event loop, a burst of handshakes would stall the clients that are already connected.
+        options.setSslEngineOptions(new JdkSSLEngineOptions().setUseWorkerThread(true));
         final HttpServer server = vertx.createHttpServer(options.setUseAlpn(true));
         new CertificateRenewal(vertx, this, options.getSslOptions(), server::updateSSLOptions).schedule();
         return server;
     }
 
-    /** Creates a TCP server. If a certificate is configured, it uses TLS and follows renewals. */
+    /**
+     * Creates a TCP server. If a certificate is configured, it uses TLS and follows renewals.
+     *
+     * <p>Its few handshakes run on its own event loop. Vert.x has only one pool for them, in which a market maker that
+     * reconnects would wait behind thousands of HTTP clients.
+     */
     public NetServer netServer(final Vertx vertx, final NetServerOptions options) {
         if (!isPresent()) {
             return vertx.createNetServer(options);
@@ -47,8 +54,6 @@ public record TlsFiles(String certFile, String keyFile) {
 
     private void secure(final NetServerOptions options) {
         options.setSsl(true)
-                // On an event loop, a burst of handshakes would stall the clients that are already connected.
-                .setSslEngineOptions(new JdkSSLEngineOptions().setUseWorkerThread(true))
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"))
                 .setKeyCertOptions(new PemKeyCertOptions().addCertPath(certFile).addKeyPath(keyFile));
     }
