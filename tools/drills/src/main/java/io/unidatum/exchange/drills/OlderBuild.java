@@ -1,7 +1,6 @@
 package io.unidatum.exchange.drills;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,13 +8,13 @@ import java.util.List;
 import org.agrona.IoUtil;
 
 /**
- * Another build of the exchange: an existing distribution, or a commit built in a temporary Git worktree.
+ * Another build of the exchange: an existing distribution, or a commit built in a temporary clone.
  *
  * @param launcher the build's {@code bin/exchange}.
  */
-public record OlderBuild(Path launcher, Path repository, Path checkout) implements AutoCloseable {
+public record OlderBuild(Path launcher, Path checkout) implements AutoCloseable {
     /**
-     * Locates or compiles a build. Closing it deletes any temporary worktree.
+     * Locates or compiles a build. Closing it deletes any temporary clone.
      *
      * @param from a distribution folder or a commit.
      * @throws IllegalArgumentException if {@code from} is neither.
@@ -23,7 +22,7 @@ public record OlderBuild(Path launcher, Path repository, Path checkout) implemen
     public static OlderBuild of(final String from) throws IOException, InterruptedException {
         final Path given = Path.of(from).resolve("bin").resolve("exchange");
         if (Files.isExecutable(given)) {
-            return new OlderBuild(given.toAbsolutePath(), null, null);
+            return new OlderBuild(given.toAbsolutePath(), null);
         }
         final Path home = DrillSettings.launcher().getParent();
         final Path repository = Path.of(run(home, "git", "rev-parse", "--show-toplevel"));
@@ -35,10 +34,9 @@ public record OlderBuild(Path launcher, Path repository, Path checkout) implemen
                     "FROM=" + from + " is neither a distribution's folder nor a commit of " + repository, ex);
         }
         final Path checkout = Files.createTempDirectory("exchange-" + commit.substring(0, 8) + "-");
-        final OlderBuild build =
-                new OlderBuild(checkout.resolve("tools/cli/target/exchange/bin/exchange"), repository, checkout);
+        final OlderBuild build = new OlderBuild(checkout.resolve("tools/cli/target/exchange/bin/exchange"), checkout);
         try {
-            run(repository, "git", "worktree", "add", "--force", "--detach", checkout.toString(), commit);
+            checkOut(repository, commit, checkout);
             run(
                     checkout,
                     "./mvnw",
@@ -63,20 +61,22 @@ public record OlderBuild(Path launcher, Path repository, Path checkout) implemen
 
     @Override
     public void close() {
-        if (checkout == null) {
-            return;
-        }
-        IoUtil.delete(checkout.toFile(), true);
-        try {
-            run(repository, "git", "worktree", "prune");
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
+        if (checkout != null) {
+            IoUtil.delete(checkout.toFile(), true);
         }
     }
 
-    private static String run(final Path folder, final String... command) throws IOException, InterruptedException {
+    /**
+     * Checks out a commit into a clone of its own. In a linked worktree, the Maven plugin that names the build would
+     * report the commit of the main checkout.
+     */
+    static void checkOut(final Path repository, final String commit, final Path checkout)
+            throws IOException, InterruptedException {
+        run(checkout, "git", "clone", "--shared", "--no-checkout", repository.toString(), ".");
+        run(checkout, "git", "checkout", "--detach", commit);
+    }
+
+    static String run(final Path folder, final String... command) throws IOException, InterruptedException {
         final Process process = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
