@@ -7,7 +7,11 @@
   command fill as many frames as they need; the last of them has the flag lastOfCommand. The n-th event of a frame (from 0)
   has the global sequence firstSequence + n. Sequences of accounts and instruments start at 1 and have no gap either.
 
-  From encoding version 9 on there is one exception. After a restore or take-over, the global sequence skips the numbers
+  From encoding version 11 on, the events behind JournalFrame are packed (see the class MessagePacker), and a frame holds the
+  events of all commands of one Raft log entry that fit. The last event of each command is marked. lastOfCommand then says
+  that the frame's last event is marked. The class FrameEvents reads both forms.
+
+  From encoding version 9 on, the global sequence has one kind of gap. After a restore or take-over, the global sequence skips the numbers
   that lost events may have had. The first frame after the gap has the flag afterGap and holds a StateHashRecorded.
 
   chainHash of a frame covers all frames before it and is 0 in the first: next = ChainHash.extend(chainHash, all bytes of

@@ -18,10 +18,13 @@
   Schema version 1 needs encoding version 2 to be switched on (SetEncodingVersion): until then its commands, order types,
   times in force, flags and fields are UNSUPPORTED. Schema version 2 needs encoding version 3 in the same way, schema
   version 4 encoding version 5, schema version 5 encoding version 7, schema version 6 encoding version 8, schema version 7
-  encoding version 9, and schema version 8 encoding version 10.
+  encoding version 9, schema version 8 encoding version 10, and schema version 9 encoding version 11.
+
+  From encoding version 11 on, a sender may number its commands instead: see OpenSender. The request id of a numbered
+  command is its sender's epoch (high) and its number (low).
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.order" id="1" version="8" semanticVersion="1.8"
+                   package="io.unidatum.exchange.sbe.order" id="1" version="9" semanticVersion="1.9"
                    description="Order entry" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -40,6 +43,8 @@
             <validValue name="NOT_INITIALISED" description="The genesis command has not been given yet; not remembered">10</validValue>
             <validValue name="ALREADY_INITIALISED" description="The genesis command was given before">11</validValue>
             <validValue name="NOT_PROVEN" description="It needs its sender's signature, and has none or a wrong one; not remembered">12</validValue>
+            <validValue name="PASSED_OVER" sinceVersion="9" description="A higher number of its sender arrived first, so it never takes effect">13</validValue>
+            <validValue name="IN_DOUBT" sinceVersion="9" description="Its number is below the sender's window, or the epoch is unknown. This copy has no effect, but an earlier one may have had">14</validValue>
             <!-- 100 to 199: what the command names -->
             <validValue name="UNKNOWN_ACCOUNT">100</validValue>
             <validValue name="UNKNOWN_INSTRUMENT">101</validValue>
@@ -158,6 +163,24 @@
         <field name="memberId" id="2" type="uint8" description="0 to 15"/>
         <field name="state" id="3" type="SpaceState"/>
         <field name="freeBytes" id="4" type="int64" description="Still free below the node's limit; for the record"/>
+    </sbe:message>
+    <sbe:message name="OpenSender" id="5" sinceVersion="9" description="Starts an epoch in which a sender numbers its commands from
+        1; the outcome's orderId is the epoch. The sender is header.account with header.actor or, for account 0, the session's
+        key. Commands take effect in the order of their numbers, and the first outcome of a number is final. OVERLOADED if there
+        is no room for another sender. Role gateway.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="window" id="2" type="uint32" description="The number of recent outcomes to keep for retries: 1 to 16,384 for
+            an account, or to 65,536 for a key"/>
+    </sbe:message>
+    <sbe:message name="CommandGroup" id="6" sinceVersion="9" description="Consecutively numbered commands of the session's key,
+        answered by one GroupOutcome. The block is followed by `count` packed commands (see the class MessagePacker). A command
+        whose request id is zero is identified by its number alone. The request id of a marked command is the epoch and number
+        of an account's sender. Any other request id is also looked up among the remembered requests. Role gateway.">
+        <field name="epoch" id="1" type="int64"/>
+        <field name="firstNumber" id="2" type="int64" description="From 1. Lower numbers that have not arrived are passed over"/>
+        <field name="awaited" id="3" type="uint16" description="How many numbers before firstNumber may be sent again. The
+            outcomes of earlier ones are discarded"/>
+        <field name="count" id="4" type="uint16" description="1 to 256"/>
     </sbe:message>
 
     <!-- 10 to 29: trading; role gateway -->
@@ -599,5 +622,14 @@
         <field name="stopPrice" id="6" type="int64" description="First trigger; 0: none"/>
         <field name="hold" id="7" type="int64"/>
         <field name="exitHold" id="8" type="int64" description="What its exits would hold from the start"/>
+    </sbe:message>
+    <sbe:message name="GroupOutcome" id="104" sinceVersion="9" description="The response to a CommandGroup. The block is followed by
+        `count` packed CommandOutcomes, in the order of the commands. A marked outcome is a PASSED_OVER or IN_DOUBT that concerns
+        the number in the group, and not the command's own request id.">
+        <field name="epoch" id="1" type="int64"/>
+        <field name="firstNumber" id="2" type="int64"/>
+        <field name="count" id="3" type="uint16" description="0 if the group is refused"/>
+        <field name="refusal" id="4" type="RejectReason" description="Unless NONE, no command of this group was executed, and no
+            later command of this epoch will be"/>
     </sbe:message>
 </sbe:messageSchema>

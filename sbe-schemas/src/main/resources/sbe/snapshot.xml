@@ -13,16 +13,17 @@
   (by name), JournalCheckpointState (oldest first), JournalSpaceState (by member), SpendingLimitState (by key, asset),
   ChargedOrderState, ListedOrderState (both by account, order), VolumeTierState (by tier), MarketFeesState (by instrument,
   tier), FirmVolumeState (by account), VolumeDayState (by account, day), MakerProtectionState (by account, instrument),
-  MakerFillState (by account, instrument, slot); SnapshotEnd. One message is one Aeron
+  MakerFillState (by account, instrument, slot), FirmTimerState (by account), SenderState (by epoch), SenderOutcomeState (by
+  epoch, number); SnapshotEnd. One message is one Aeron
   fragment; all are fixed blocks.
   Until encoding version 3 is switched on, snapshots are written as version 2: without what schema version 2 added. Version 4,
   with what schema version 3 added, comes with encoding version 5; version 5 with encoding version 7, 6 with 8, 7 with 9,
-  and 8 with 10.
+  8 with 10, and 9 with 11.
   The state hash, algorithm 1, is ChainHash over all messages from SnapshotHeader up to SnapshotEnd, not included, starting
   from 0; SnapshotEnd carries it as the checksum.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.snapshot" id="4" version="7" semanticVersion="1.7"
+                   package="io.unidatum.exchange.sbe.snapshot" id="4" version="8" semanticVersion="1.8"
                    description="Snapshot" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
 
@@ -289,6 +290,31 @@
         <field name="usage" id="2" type="resourceCounts" description="What this snapshot holds, which may exceed a limit"/>
         <field name="forgottenDepositSequence" id="3" type="int64" description="Ids of deposits up to this event may be in the
             ledger only; 0: none"/>
+    </sbe:message>
+    <sbe:message name="SenderState" id="34" sinceVersion="8" description="An epoch of a sender that numbers its commands">
+        <field name="epoch" id="1" type="int64"/>
+        <field name="publicKey" id="2" type="hash256" description="Of a gateway; zeros if the sender is an account"/>
+        <field name="account" id="3" type="uint64" description="0 if the sender is a gateway"/>
+        <field name="actor" id="4" type="uint64"/>
+        <field name="oldestNumber" id="5" type="int64" description="Lower numbers are in doubt"/>
+        <field name="lastUsed" id="6" type="int64" description="Cluster time, ns"/>
+        <field name="window" id="7" type="uint32"/>
+    </sbe:message>
+    <sbe:message name="SenderOutcomeState" id="35" sinceVersion="8" description="The outcome of a number in a sender's window. A
+        number without one was passed over. The last is the high-water mark">
+        <field name="epoch" id="1" type="int64"/>
+        <field name="number" id="2" type="int64"/>
+        <field name="orderId" id="3" type="uint64"/>
+        <field name="filledQuantity" id="4" type="int64"/>
+        <field name="leavesQuantity" id="5" type="int64"/>
+        <field name="filledNotional" id="6" type="int64"/>
+        <field name="fee" id="7" type="int64"/>
+        <field name="firstSequence" id="8" type="int64"/>
+        <field name="lastSequence" id="9" type="int64"/>
+        <field name="time" id="10" type="int64"/>
+        <field name="rejectReason" id="11" type="uint16"/>
+        <field name="orderStatus" id="12" type="uint8"/>
+        <field name="cancelReason" id="13" type="uint8"/>
     </sbe:message>
     <sbe:message name="SnapshotEnd" id="20">
         <field name="messageCount" id="1" type="int64" description="Messages before this one"/>

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.Role;
@@ -18,7 +19,8 @@ final class AccessPolicy {
         this.senders = senders;
     }
 
-    RejectReason check(final Command command, final PrincipalKey principal) {
+    RejectReason check(final Command command) {
+        final PrincipalKey principal = command.principal();
         RejectReason reason = checkAuthority(command, principal);
         if (reason == RejectReason.NONE) {
             reason = checkValidity(command);
@@ -55,6 +57,7 @@ final class AccessPolicy {
     private boolean requestsRememberedOutcome(final Command command) {
         return command.validUntil() == ValidUntil.REPLAY_ONLY
                 && state.knowsVersion9()
+                && command.identity() == CommandIdentity.REQUEST_ID
                 && state.requests.find(command.requestIdHigh(), command.requestIdLow()) != RequestTable.NONE;
     }
 

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;

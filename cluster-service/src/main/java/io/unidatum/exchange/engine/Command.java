@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.ChainHash;
+import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
@@ -36,7 +37,9 @@ final class Command {
     private long validUntil;
     private long now;
     private long clusterSessionId;
+    private PrincipalKey principal;
     private Role role;
+    private CommandIdentity identity;
 
     /**
      * Decodes as much of the headers as is present. Bytes after the block are not checked; see {@link #isFixed}.
@@ -49,6 +52,7 @@ final class Command {
         length = sourceLength;
         hasProof = false;
         isTest = false;
+        identity = CommandIdentity.REQUEST_ID;
         clear(time);
         if (length < BLOCK) {
             return false;
@@ -108,6 +112,27 @@ final class Command {
         version = messageHeader.version();
         isTest = true;
         return true;
+    }
+
+    /**
+     * Determines how a command of a group is identified. A signed command always goes through the request store, which
+     * is what prevents the replay of its signature.
+     */
+    void identifyInGroup(final long epoch, final long number, final boolean isMarked) {
+        if (CommandProof.isNeeded(templateId, account)) {
+            return;
+        }
+        if (isMarked) {
+            identity = CommandIdentity.CLIENT_NUMBER;
+        } else if ((requestIdHigh | requestIdLow) == 0) {
+            identity = CommandIdentity.GATEWAY_NUMBER;
+            requestIdHigh = epoch;
+            requestIdLow = number;
+        }
+    }
+
+    CommandIdentity identity() {
+        return identity;
     }
 
     /** Whether the handler must stop after its checks, and change nothing. */
@@ -221,8 +246,15 @@ final class Command {
         return clusterSessionId;
     }
 
-    void clusterSessionId(final long id) {
+    /** The authenticated key of that session. */
+    PrincipalKey principal() {
+        return principal;
+    }
+
+    /** Sets the session for all commands of a log entry. */
+    void session(final long id, final PrincipalKey key) {
         clusterSessionId = id;
+        principal = key;
     }
 
     /** The role of the key that sent the command; null before the genesis. */

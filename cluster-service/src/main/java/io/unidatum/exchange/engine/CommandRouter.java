@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Role;
@@ -20,6 +21,7 @@ import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
+import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.RaiseIdsDecoder;
 import io.unidatum.exchange.sbe.order.RecordStateHashDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -119,6 +121,7 @@ final class CommandRouter {
         add(new ReplaceOrderDecoder(), 9, GATEWAY, new ReplaceOrderHandler(state, orders, acceptance, execution));
         add(new MassCancelDecoder(), 2, GATEWAY | OPERATOR, new MassCancelHandler(state, cancellation));
         add(new KillSwitchDecoder(), 2, GATEWAY | OPERATOR, new KillSwitchHandler(state, accounts, cancellation));
+        add(new OpenSenderDecoder(), EncodingVersions.GROUPS, GATEWAY, new OpenSenderHandler(state));
         add(new SetConnectionDecoder(), 2, GATEWAY, new SetConnectionHandler(state, connectionWatch));
         add(new SetDeadManTimerDecoder(), 2, GATEWAY, deadManTimer);
         add(new FirmMassCancelDecoder(), 9, GATEWAY | OPERATOR, new MassCancelHandler(state, cancellation));

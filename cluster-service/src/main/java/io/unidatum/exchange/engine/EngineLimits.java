@@ -17,6 +17,12 @@ final class EngineLimits {
     /** The hard limit on stored requests, including those that are admitted after the normal limit is reached. */
     static final int MAX_STORED_REQUESTS = 1 << 22;
 
+    /**
+     * The sum of the windows of all gateways that number their commands, and likewise that of all accounts. An outcome
+     * takes 80 bytes.
+     */
+    static final int MAX_SENDER_WINDOWS = 1 << 18;
+
     /** The default limit on a firm's open orders. */
     static final int MAX_OPEN_ORDERS_PER_ACCOUNT = 100_000;
 

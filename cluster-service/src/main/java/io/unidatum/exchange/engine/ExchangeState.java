@@ -19,6 +19,7 @@ final class ExchangeState {
     final AccountPositions positions = new AccountPositions();
     final OpenQuantities openQuantities = new OpenQuantities(positions);
     final Connections connections = new Connections();
+    final Senders senders = new Senders(barrier);
     final OrderPool orderPool = new OrderPool();
     final OpenOrders openOrders;
     final Deadlines deadlines = new Deadlines();
@@ -89,6 +90,11 @@ final class ExchangeState {
     /** Whether capacity limits are enabled. */
     boolean knowsVersion10() {
         return encodingVersion >= EncodingVersions.CAPACITY;
+    }
+
+    /** Whether commands may be numbered and sent in groups. */
+    boolean hasGroups() {
+        return encodingVersion >= EncodingVersions.GROUPS;
     }
 
     /** The account that receives every fee. It exists from the genesis on. */

@@ -1,8 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.engine.RequestAdmission.Verdict;
 import io.unidatum.exchange.protocol.Capacity;
-import io.unidatum.exchange.protocol.RejectMemory;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.protocol.StateExtract;
 import io.unidatum.exchange.protocol.StateQuery;
@@ -10,8 +8,6 @@ import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
-import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
-import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import io.unidatum.exchange.sbe.order.TestOrderDecoder;
@@ -23,8 +19,8 @@ import org.agrona.DirectBuffer;
  * outcomes of recent requests. It reads no clock, random source or configuration, so the same commands produce the same
  * journal frames and state hash on every node.
  *
- * <p>A command is checked in this order: format, authorisation, expiry, duplicate request id, and then its handler's
- * own rules. A rejected command writes no event and changes nothing except the stored outcome of the request.
+ * <p>A command is checked in this order: its number if it has one, format, authorisation, expiry, duplicate request id,
+ * and then its handler's own rules. A rejected command writes no event and changes nothing except its stored outcome.
  *
  * <p>Single-threaded. Trading commands do not allocate once the tables have reached their working size.
  */
@@ -39,11 +35,11 @@ public final class ExchangeStateMachine {
     private final JournalFramer framer;
     private final CommandRouter router;
     private final AccessPolicy access;
-    private final RequestAdmission admission;
+    private final CommandExecutor executor;
+    private final GroupExecutor groups;
     private final Lookahead lookahead;
     private final DueWork dueWork;
     private final TriggerCascade cascade;
-    private final SpendingEvents spendingEvents;
     private final BatchReader batch;
     private final BalancesPage balances;
     private final SnapshotWriter snapshotWriter;
@@ -79,15 +75,15 @@ public final class ExchangeStateMachine {
         final TradeSettlement settlement = new TradeSettlement(
                 state, new TradeEvents(framer), specialEvents, execution, new FirmVolumes(state, firmEvents));
         cascade = execution.cascade();
-        spendingEvents = new SpendingEvents(framer, origin);
         snapshotWriter = new SnapshotWriter(state, framer);
         stateHashRecorder = new RecordStateHashHandler(state, snapshotWriter, new AdminEvents(framer, origin));
         snapshotReader = new SnapshotReader(state, framer, settlement);
         router = new CommandRouter(
                 state, framer, origin, orderEvents, specialEvents, execution, settlement, snapshotWriter);
         access = new AccessPolicy(state, router, senders);
-        admission = new RequestAdmission(state);
+        executor = new CommandExecutor(state, framer, router, access, cascade, new SpendingEvents(framer, origin));
         lookahead = new Lookahead(state);
+        groups = new GroupExecutor(state, framer, executor, lookahead, responses, command, outcome);
         dueWork = router.dueWork();
         batch = new BatchReader(router);
         balances = new BalancesPage(state);
@@ -131,16 +127,13 @@ public final class ExchangeStateMachine {
         }
         final long now = advance(timestampNs);
         responses.clear();
-        command.clusterSessionId(clusterSessionId);
-        return process(now, principal, buffer, offset, length);
+        command.session(clusterSessionId, principal);
+        return groups.isGroup(buffer, offset, length)
+                ? groups.execute(buffer, offset, length)
+                : process(now, buffer, offset, length);
     }
 
-    private int process(
-            final long now,
-            final PrincipalKey principal,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
+    private int process(final long now, final DirectBuffer buffer, final int offset, final int length) {
         outcome.reset(now);
         if (!command.read(buffer, offset, length, now)) {
             return reject(RejectReason.MALFORMED);
@@ -149,42 +142,20 @@ public final class ExchangeStateMachine {
             return responses.writeTime(command, framer.lastSequence());
         }
         if (command.templateId() == BatchDecoder.TEMPLATE_ID) {
-            return processBatch(principal);
+            return processBatch();
         }
         if (command.templateId() == BalancesQueryDecoder.TEMPLATE_ID) {
-            return processBalancesQuery(principal);
+            return processBalancesQuery();
         }
         if (command.templateId() == TestOrderDecoder.TEMPLATE_ID) {
-            return processTestOrder(principal);
+            return processTestOrder();
         }
-        if (state.knowsVersion4()) {
-            command.stripProof();
-        }
-        if (!router.isWellFormed(command)) {
-            return reject(RejectReason.MALFORMED);
-        }
-        if (router.isDormant(command)) {
-            return reject(RejectReason.UNSUPPORTED);
-        }
-        final RejectReason refusal = access.check(command, principal);
-        if (refusal != RejectReason.NONE) {
-            return reject(refusal);
-        }
-
-        final long contentHash = command.contentHash();
-        final int record = state.requests.find(command.requestIdHigh(), command.requestIdLow());
-        if (record != RequestTable.NONE) {
-            return replay(record, contentHash);
-        }
-        final Verdict verdict = admission.admit(command);
-        if (verdict == Verdict.REFUSE) {
-            return reject(RejectReason.OVERLOADED);
-        }
-        return execute(contentHash, verdict);
+        executor.execute(command, outcome);
+        return responses.writeOutcome(command, outcome);
     }
 
     /** Handles BalancesQuery for a principal with any role. The query is read-only, so its outcome is not stored. */
-    private int processBalancesQuery(final PrincipalKey principal) {
+    private int processBalancesQuery() {
         if (!command.isFixed() || command.blockLength() < BalancesQueryDecoder.BLOCK_LENGTH) {
             return reject(RejectReason.MALFORMED);
         }
@@ -194,7 +165,7 @@ public final class ExchangeStateMachine {
         if (!state.knowsVersion3()) {
             return reject(RejectReason.UNSUPPORTED);
         }
-        if (state.principals.roleOf(principal) == null) {
+        if (state.principals.roleOf(command.principal()) == null) {
             return reject(RejectReason.NOT_AUTHORISED);
         }
         return balances.write(command, framer.lastSequence(), responses.buffer());
@@ -204,7 +175,7 @@ public final class ExchangeStateMachine {
      * Handles TestOrder by running the order's handler up to the point where it would accept the order. No encoding
      * version is required: the state is unchanged, exactly as on an older build that rejects the command as malformed.
      */
-    private int processTestOrder(final PrincipalKey principal) {
+    private int processTestOrder() {
         if (!command.openTest() || !router.isWellFormed(command)) {
             return reject(RejectReason.MALFORMED);
         }
@@ -213,7 +184,7 @@ public final class ExchangeStateMachine {
         if (router.isDormant(command) && command.templateId() != ReplaceOrderDecoder.TEMPLATE_ID) {
             return reject(RejectReason.UNSUPPORTED);
         }
-        RejectReason reason = access.check(command, principal);
+        RejectReason reason = access.check(command);
         if (reason == RejectReason.NONE) {
             reason = router.handler(command).onCommand(command, outcome);
         }
@@ -223,7 +194,7 @@ public final class ExchangeStateMachine {
     }
 
     /** Executes each command of a batch as if it had been sent on its own. */
-    private int processBatch(final PrincipalKey principal) {
+    private int processBatch() {
         final long now = command.now();
         if (!batch.read(command)) {
             return reject(RejectReason.MALFORMED);
@@ -239,7 +210,7 @@ public final class ExchangeStateMachine {
             }
             final int offset = batch.offset();
             final int length = batch.next();
-            responseLength = process(now, principal, batch.buffer(), offset, length);
+            responseLength = process(now, batch.buffer(), offset, length);
         }
         return responseLength;
     }
@@ -265,7 +236,7 @@ public final class ExchangeStateMachine {
         framer.begin(now, state.encodingVersion);
         router.connectionWatch().onSessionClosed(clusterSessionId, now);
         cascade.run();
-        endEvents();
+        executor.endEvents();
     }
 
     /**
@@ -280,6 +251,8 @@ public final class ExchangeStateMachine {
             return;
         }
         final long now = Math.max(state.time, timestampNs);
+        // A sender cannot know which of its commands were lost, so all its numbers are in doubt.
+        state.senders.clear();
         command.clear(now);
         framer.skipTo(now / NANOS_PER_MICRO);
         framer.begin(now, state.encodingVersion);
@@ -334,6 +307,14 @@ public final class ExchangeStateMachine {
      */
     public long nextDeadline() {
         return state.deadlines.next();
+    }
+
+    /**
+     * Sets whether groups of commands get a response, as they do at first. Only a leader sends responses, so the other
+     * nodes need not encode them. This has no effect on the state.
+     */
+    public void respondsToGroups(final boolean value) {
+        groups.isResponding(value);
     }
 
     /** The response to the last command, from offset 0, with its SBE header. The next command overwrites the buffer. */
@@ -516,55 +497,13 @@ public final class ExchangeStateMachine {
             framer.begin(now, state.encodingVersion);
             dueWork.apply(now);
             cascade.run();
-            endEvents();
+            executor.endEvents();
         }
         return now;
     }
 
-    private int execute(final long contentHash, final Verdict verdict) {
-        state.positions.dropUnused();
-        state.commandNumber++;
-        framer.begin(command.now(), state.encodingVersion);
-        final RejectReason reason = router.handler(command).onCommand(command, outcome);
-        final long lastOfHandler = framer.lastOfCommand();
-        if (state.knowsVersion6()) {
-            cascade.run(outcome);
-        } else {
-            cascade.run();
-        }
-        outcome.rejectReason = reason.value();
-        outcome.firstSequence = framer.firstOfCommand();
-        // Clients count cancelled orders from this sequence range, so exclude follow-on events in order lists.
-        final boolean isMassCancel = command.templateId() == MassCancelDecoder.TEMPLATE_ID
-                || command.templateId() == FirmMassCancelDecoder.TEMPLATE_ID;
-        outcome.lastSequence = isMassCancel ? lastOfHandler : framer.lastOfCommand();
-        endEvents();
-        if (RejectMemory.isRemembered(reason) && verdict != Verdict.EXECUTE_ONLY) {
-            final int record = state.requests.remember(command, contentHash, outcome);
-            if (verdict == Verdict.REMEMBER_IN_RESERVE) {
-                state.requests.chargeToReserve(record, admission.firmOf(command));
-            }
-        }
-        return responses.writeOutcome(command, outcome, false);
-    }
-
-    private void endEvents() {
-        state.budgets.announce(spendingEvents);
-        framer.end();
-    }
-
-    private int replay(final int record, final long contentHash) {
-        if (state.requests.contentHash(record) != contentHash) {
-            return reject(RejectReason.REQUEST_ID_REUSED);
-        }
-        // Read the outcome first: extending a record may move it and put another record in its slot.
-        state.requests.recall(record, outcome);
-        state.requests.extend(record, command.validUntil());
-        return responses.writeOutcome(command, outcome, true);
-    }
-
     private int reject(final RejectReason reason) {
-        outcome.rejectReason = reason.value();
-        return responses.writeOutcome(command, outcome, false);
+        outcome.reject(reason);
+        return responses.writeOutcome(command, outcome);
     }
 }

@@ -1,20 +1,25 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.LittleEndian.putByte;
-import static io.unidatum.exchange.engine.LittleEndian.putLong;
-import static io.unidatum.exchange.engine.LittleEndian.putShort;
+import static io.unidatum.exchange.protocol.LittleEndian.putByte;
+import static io.unidatum.exchange.protocol.LittleEndian.putLong;
+import static io.unidatum.exchange.protocol.LittleEndian.putShort;
 
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.protocol.LittleEndian;
+import io.unidatum.exchange.protocol.MessagePacker;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.event.JournalFrameEncoder;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Assigns sequences to events, packs them into frames and passes the frames to the sink. Framing is deterministic, and
- * a frame never contains events of more than one command.
+ * Assigns sequences to events, packs them into frames and passes the frames to the sink. Framing is deterministic. A
+ * frame holds the events of one command, or of consecutive commands of one group.
+ *
+ * <p>Callers write an event into a buffer of its own. It joins the frame when the next one is reserved or the command
+ * ends: unchanged before encoding version 11, and through a {@link MessagePacker} from then on.
  */
 final class JournalFramer {
     /** Schema versions for event headers. An event is marked with the version whose additions it uses. */
@@ -45,20 +50,30 @@ final class JournalFramer {
     private static final int LAST_OF_COMMAND = 1;
     private static final int AFTER_GAP = 2;
 
-    private final byte[] bytes = new byte[JournalLayout.MAX_FRAME_LENGTH];
-    private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+    /** A command starts a new frame unless this many bytes are free, so that only large commands span frames. */
+    private static final int ROOM_FOR_COMMAND = 1024;
+
+    private final byte[] event = new byte[MessagePacker.MAX_MESSAGE_LENGTH];
+    private final UnsafeBuffer eventBuffer = new UnsafeBuffer(event);
+    private final MessagePacker packer = new MessagePacker(FRAME_HEADER_LENGTH, JournalLayout.MAX_FRAME_LENGTH);
+    private final byte[] frame = packer.bytes();
+    private final UnsafeBuffer frameBuffer = new UnsafeBuffer(frame);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final JournalSink sink;
 
     private long time;
-    private int eventOffset;
-    private int eventBlockLength;
+
+    /** The length of the event that has not joined the frame yet; 0 if there is none. */
+    private int eventLength;
+
     private int eventVersion;
     /** Whether the last event's header still needs its block length and version overwritten. */
     private boolean isUnsealed;
 
     private int encodingVersion;
-    private int length;
+    private boolean isInGroup;
+    private int length = FRAME_HEADER_LENGTH;
+    private long firstSequence;
     private int count;
     private int gapFlag;
     private long sequenceBefore;
@@ -80,12 +95,25 @@ final class JournalFramer {
         gapFlag = AFTER_GAP;
     }
 
+    /** Lets the following commands share frames. They must all have the same time and encoding version. */
+    void beginGroup() {
+        isInGroup = true;
+    }
+
+    void endGroup() {
+        isInGroup = false;
+        if (count != 0) {
+            finishFrame(true);
+        }
+    }
+
     /** Begins a command's events. */
     void begin(final long commandTime, final int version) {
+        if (count != 0 && !packer.hasRoomFor(ROOM_FOR_COMMAND)) {
+            finishFrame(true);
+        }
         time = commandTime;
         encodingVersion = version;
-        length = 0;
-        count = 0;
         sequenceBefore = lastSequence;
     }
 
@@ -101,11 +129,10 @@ final class JournalFramer {
 
     /** As {@link #next(int)}, for an event that needs a later schema version. */
     int next(final int blockLength, final int version) {
-        final int at = reserve(blockLength);
-        eventBlockLength = blockLength;
+        reserve(blockLength);
         eventVersion = version;
         isUnsealed = true;
-        return at;
+        return 0;
     }
 
     /**
@@ -119,40 +146,31 @@ final class JournalFramer {
 
     /** As {@link #event(int, int)}, for an event that needs a later schema version. */
     int event(final int templateId, final int blockLength, final int version) {
-        final int at = reserve(blockLength);
-        putLong(bytes, at, LittleEndian.header(blockLength, templateId, JournalFrameEncoder.SCHEMA_ID, version));
-        return at + MessageHeaderEncoder.ENCODED_LENGTH;
+        reserve(blockLength);
+        putLong(event, 0, LittleEndian.header(blockLength, templateId, JournalFrameEncoder.SCHEMA_ID, version));
+        return MessageHeaderEncoder.ENCODED_LENGTH;
     }
 
-    /** The current frame, into which callers write the events reserved by {@link #event}. */
+    /** The array into which callers write the event reserved by {@link #event}. */
     byte[] bytes() {
-        return bytes;
+        return event;
     }
 
-    private int reserve(final int blockLength) {
-        sealEvent();
-        final int needed = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
-        if (count != 0 && length + needed > JournalLayout.MAX_FRAME_LENGTH) {
-            finishFrame(false);
-        }
-        if (count == 0) {
-            length = FRAME_HEADER_LENGTH;
-        }
-        eventOffset = length;
-        length += needed;
-        count++;
-        lastSequence++;
-        return eventOffset;
-    }
-
+    /** The buffer into which callers write the event reserved by {@link #next}. */
     MutableDirectBuffer buffer() {
-        return buffer;
+        return eventBuffer;
     }
 
     /** Ends a command's events. */
     void end() {
-        if (count != 0) {
-            sealEvent();
+        if (eventLength == 0) {
+            return;
+        }
+        appendEvent();
+        if (isPacked()) {
+            packer.mark();
+        }
+        if (!isInGroup) {
             finishFrame(true);
         }
     }
@@ -185,16 +203,43 @@ final class JournalFramer {
         position = journalPosition;
     }
 
-    private void sealEvent() {
+    private boolean isPacked() {
+        return encodingVersion >= EncodingVersions.GROUPS;
+    }
+
+    private void reserve(final int blockLength) {
+        if (eventLength != 0) {
+            appendEvent();
+        }
+        eventLength = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
+        lastSequence++;
+    }
+
+    private void appendEvent() {
         if (isUnsealed) {
-            header.wrap(buffer, eventOffset).blockLength(eventBlockLength).version(eventVersion);
+            header.wrap(eventBuffer, 0)
+                    .blockLength(eventLength - MessageHeaderEncoder.ENCODED_LENGTH)
+                    .version(eventVersion);
             isUnsealed = false;
         }
+        if (isPacked() ? !packer.hasRoomFor(eventLength) : length + eventLength > JournalLayout.MAX_FRAME_LENGTH) {
+            finishFrame(false);
+        }
+        if (count++ == 0) {
+            firstSequence = lastSequence;
+        }
+        if (isPacked()) {
+            packer.add(event, 0, eventLength);
+            length = packer.length();
+        } else {
+            System.arraycopy(event, 0, frame, length, eventLength);
+            length += eventLength;
+        }
+        eventLength = 0;
     }
 
     private void finishFrame(final boolean lastOfCommand) {
-        final long firstSequence = lastSequence - count + 1;
-        final byte[] to = bytes;
+        final byte[] to = frame;
         final int at = MessageHeaderEncoder.ENCODED_LENGTH;
         putLong(to, 0, FRAME_HEADER);
         putLong(to, at + JournalFrameEncoder.firstSequenceEncodingOffset(), firstSequence);
@@ -204,10 +249,11 @@ final class JournalFramer {
         putShort(to, at + JournalFrameEncoder.encodingVersionEncodingOffset(), encodingVersion);
         putByte(to, at + JournalFrameEncoder.flagsEncodingOffset(), (lastOfCommand ? LAST_OF_COMMAND : 0) | gapFlag);
         gapFlag = 0;
-        chainHash = ChainHash.extend(chainHash, buffer, 0, length);
+        chainHash = ChainHash.extend(chainHash, frameBuffer, 0, length);
         position = JournalPositions.after(position, length);
-        final int frameCount = count;
+        sink.onFrame(frameBuffer, 0, length, firstSequence, count, chainHash, position);
+        packer.clear();
+        length = FRAME_HEADER_LENGTH;
         count = 0;
-        sink.onFrame(buffer, 0, length, firstSequence, frameCount, chainHash, position);
     }
 }

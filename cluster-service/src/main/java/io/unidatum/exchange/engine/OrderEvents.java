@@ -1,10 +1,11 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.LittleEndian.putByte;
-import static io.unidatum.exchange.engine.LittleEndian.putInt;
-import static io.unidatum.exchange.engine.LittleEndian.putLong;
-import static io.unidatum.exchange.engine.LittleEndian.putShort;
+import static io.unidatum.exchange.protocol.LittleEndian.putByte;
+import static io.unidatum.exchange.protocol.LittleEndian.putInt;
+import static io.unidatum.exchange.protocol.LittleEndian.putLong;
+import static io.unidatum.exchange.protocol.LittleEndian.putShort;
 
+import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderStatus;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.OriginEncoder;
 
 /** Writes an event's origin, which identifies the command that caused it. */

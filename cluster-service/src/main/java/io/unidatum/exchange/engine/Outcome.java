@@ -21,6 +21,9 @@ final class Outcome {
     long lastSequence;
     long time;
 
+    /** Whether this is the stored outcome of an earlier copy of the command. */
+    boolean isReplayed;
+
     /** Clears the result of the previous command. */
     void reset(final long now) {
         rejectReason = RejectReason.NONE.value();
@@ -34,6 +37,11 @@ final class Outcome {
         firstSequence = 0;
         lastSequence = 0;
         time = now;
+        isReplayed = false;
+    }
+
+    void reject(final RejectReason reason) {
+        rejectReason = reason.value();
     }
 
     /** Copies the state of an open or filled order. */

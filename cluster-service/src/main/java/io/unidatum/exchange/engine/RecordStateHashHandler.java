@@ -35,7 +35,7 @@ final class RecordStateHashHandler implements CommandHandler {
     }
 
     private long itemCount() {
-        long count = 0;
+        long count = state.senders.itemCount();
         for (final Resource resource : Resource.values()) {
             count += state.capacity.usage(resource);
         }

@@ -9,6 +9,7 @@ import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
+import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
@@ -59,7 +60,10 @@ final class RequestAdmission {
                 && requests.reserveUsedBy(firm) < limits.share(Resource.REQUESTS)) {
             return Verdict.REMEMBER_IN_RESERVE;
         }
-        return isProtective ? Verdict.EXECUTE_ONLY : Verdict.REFUSE;
+        // Numbered commands must not depend on room in the store, and a second epoch does no harm.
+        return isProtective || command.templateId() == OpenSenderDecoder.TEMPLATE_ID
+                ? Verdict.EXECUTE_ONLY
+                : Verdict.REFUSE;
     }
 
     /** The id of the master of the command's account; 0 if the account is unknown. */

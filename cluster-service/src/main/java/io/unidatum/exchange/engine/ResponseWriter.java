@@ -1,22 +1,30 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.LittleEndian.putByte;
-import static io.unidatum.exchange.engine.LittleEndian.putLong;
-import static io.unidatum.exchange.engine.LittleEndian.putShort;
+import static io.unidatum.exchange.protocol.LittleEndian.putByte;
+import static io.unidatum.exchange.protocol.LittleEndian.putLong;
+import static io.unidatum.exchange.protocol.LittleEndian.putShort;
 
+import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.protocol.LittleEndian;
+import io.unidatum.exchange.protocol.MessagePacker;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeEncoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeEncoder;
+import io.unidatum.exchange.sbe.order.GroupOutcomeEncoder;
 import io.unidatum.exchange.sbe.order.OrderTestedEncoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Encodes the responses to commands. The outcomes of a batch are concatenated. */
+/** Encodes the responses to commands. The outcomes of a batch are concatenated, and those of a group are packed. */
 final class ResponseWriter {
     private static final int OUTCOME_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + CommandOutcomeEncoder.BLOCK_LENGTH;
-    private static final int CAPACITY = Math.max(BatchReader.MAX_COMMANDS * OUTCOME_LENGTH, BalancesPage.MAX_LENGTH);
-
+    private static final int GROUP_HEADER_LENGTH =
+            MessageHeaderEncoder.ENCODED_LENGTH + GroupOutcomeEncoder.BLOCK_LENGTH;
+    private static final int CAPACITY = Math.max(
+            GROUP_HEADER_LENGTH + CommandRules.MAX_GROUP_COMMANDS * MessagePacker.maxPackedLength(OUTCOME_LENGTH),
+            BalancesPage.MAX_LENGTH);
     private static final long OUTCOME_HEADER = LittleEndian.header(
             CommandOutcomeEncoder.BLOCK_LENGTH,
             CommandOutcomeEncoder.TEMPLATE_ID,
@@ -25,11 +33,14 @@ final class ResponseWriter {
     private static final int NOT_REPLAYED = BooleanType.FALSE.value();
     private static final int REPLAYED = BooleanType.TRUE.value();
 
-    private final byte[] bytes = new byte[CAPACITY];
+    private final MessagePacker packer = new MessagePacker(GROUP_HEADER_LENGTH, CAPACITY);
+    private final byte[] bytes = packer.bytes();
+    private final byte[] unpacked = new byte[OUTCOME_LENGTH];
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ClusterTimeEncoder timeEncoder = new ClusterTimeEncoder();
     private final OrderTestedEncoder testedEncoder = new OrderTestedEncoder();
+    private final GroupOutcomeEncoder groupEncoder = new GroupOutcomeEncoder();
     private int length;
 
     MutableDirectBuffer buffer() {
@@ -42,31 +53,37 @@ final class ResponseWriter {
     }
 
     /** Appends an outcome and returns the total length of the response so far. */
-    int writeOutcome(final Command command, final Outcome outcome, final boolean replayed) {
+    int writeOutcome(final Command command, final Outcome outcome) {
         if (length > CAPACITY - OUTCOME_LENGTH) {
             throw new IllegalStateException("no room for another response");
         }
-        final byte[] to = bytes;
-        final int at = length + MessageHeaderEncoder.ENCODED_LENGTH;
-        putLong(to, length, OUTCOME_HEADER);
-        putLong(to, at + CommandOutcomeEncoder.requestIdHighEncodingOffset(), command.requestIdHigh());
-        putLong(to, at + CommandOutcomeEncoder.requestIdLowEncodingOffset(), command.requestIdLow());
-        putLong(to, at + CommandOutcomeEncoder.accountEncodingOffset(), command.account());
-        putShort(to, at + CommandOutcomeEncoder.commandTemplateIdEncodingOffset(), command.templateId());
-        putShort(to, at + CommandOutcomeEncoder.rejectReasonEncodingOffset(), outcome.rejectReason);
-        putByte(to, at + CommandOutcomeEncoder.orderStatusEncodingOffset(), outcome.orderStatus);
-        putByte(to, at + CommandOutcomeEncoder.cancelReasonEncodingOffset(), outcome.cancelReason);
-        putByte(to, at + CommandOutcomeEncoder.replayedEncodingOffset(), replayed ? REPLAYED : NOT_REPLAYED);
-        putLong(to, at + CommandOutcomeEncoder.orderIdEncodingOffset(), outcome.orderId);
-        putLong(to, at + CommandOutcomeEncoder.filledQuantityEncodingOffset(), outcome.filledQuantity);
-        putLong(to, at + CommandOutcomeEncoder.leavesQuantityEncodingOffset(), outcome.leavesQuantity);
-        putLong(to, at + CommandOutcomeEncoder.filledNotionalEncodingOffset(), outcome.filledNotional);
-        putLong(to, at + CommandOutcomeEncoder.feeEncodingOffset(), outcome.fee);
-        putLong(to, at + CommandOutcomeEncoder.firstSequenceEncodingOffset(), outcome.firstSequence);
-        putLong(to, at + CommandOutcomeEncoder.lastSequenceEncodingOffset(), outcome.lastSequence);
-        putLong(to, at + CommandOutcomeEncoder.timeEncodingOffset(), outcome.time);
+        encode(command, outcome, bytes, length);
         length += OUTCOME_LENGTH;
         return length;
+    }
+
+    void beginGroup(final long epoch, final long firstNumber, final RejectReason refusal) {
+        packer.clear();
+        groupEncoder
+                .wrapAndApplyHeader(buffer, 0, header)
+                .epoch(epoch)
+                .firstNumber(firstNumber)
+                .refusal(refusal);
+    }
+
+    /** Appends an outcome to the group. It is marked if it rejects the number that the command has in the group. */
+    void addToGroup(final Command command, final Outcome outcome, final boolean rejectsNumber) {
+        encode(command, outcome, unpacked, 0);
+        packer.add(unpacked, 0, OUTCOME_LENGTH);
+        if (rejectsNumber) {
+            packer.mark();
+        }
+    }
+
+    /** Returns the length of the response. */
+    int endGroup() {
+        groupEncoder.count(packer.count());
+        return packer.length();
     }
 
     int writeTime(final Command command, final long lastSequence) {
@@ -91,5 +108,26 @@ final class ResponseWriter {
                 .hold(terms.hold)
                 .exitHold(terms.exitHold);
         return MessageHeaderEncoder.ENCODED_LENGTH + OrderTestedEncoder.BLOCK_LENGTH;
+    }
+
+    private static void encode(final Command command, final Outcome outcome, final byte[] to, final int offset) {
+        final int at = offset + MessageHeaderEncoder.ENCODED_LENGTH;
+        putLong(to, offset, OUTCOME_HEADER);
+        putLong(to, at + CommandOutcomeEncoder.requestIdHighEncodingOffset(), command.requestIdHigh());
+        putLong(to, at + CommandOutcomeEncoder.requestIdLowEncodingOffset(), command.requestIdLow());
+        putLong(to, at + CommandOutcomeEncoder.accountEncodingOffset(), command.account());
+        putShort(to, at + CommandOutcomeEncoder.commandTemplateIdEncodingOffset(), command.templateId());
+        putShort(to, at + CommandOutcomeEncoder.rejectReasonEncodingOffset(), outcome.rejectReason);
+        putByte(to, at + CommandOutcomeEncoder.orderStatusEncodingOffset(), outcome.orderStatus);
+        putByte(to, at + CommandOutcomeEncoder.cancelReasonEncodingOffset(), outcome.cancelReason);
+        putByte(to, at + CommandOutcomeEncoder.replayedEncodingOffset(), outcome.isReplayed ? REPLAYED : NOT_REPLAYED);
+        putLong(to, at + CommandOutcomeEncoder.orderIdEncodingOffset(), outcome.orderId);
+        putLong(to, at + CommandOutcomeEncoder.filledQuantityEncodingOffset(), outcome.filledQuantity);
+        putLong(to, at + CommandOutcomeEncoder.leavesQuantityEncodingOffset(), outcome.leavesQuantity);
+        putLong(to, at + CommandOutcomeEncoder.filledNotionalEncodingOffset(), outcome.filledNotional);
+        putLong(to, at + CommandOutcomeEncoder.feeEncodingOffset(), outcome.fee);
+        putLong(to, at + CommandOutcomeEncoder.firstSequenceEncodingOffset(), outcome.firstSequence);
+        putLong(to, at + CommandOutcomeEncoder.lastSequenceEncodingOffset(), outcome.lastSequence);
+        putLong(to, at + CommandOutcomeEncoder.timeEncodingOffset(), outcome.time);
     }
 }

@@ -29,6 +29,14 @@ final class SnapshotBarrier {
         return order;
     }
 
+    /** Preserves a sender, which may be null. Returns the sender. */
+    Sender preserve(final Sender sender) {
+        if (capture != null && sender != null) {
+            capture.preserve(sender);
+        }
+        return sender;
+    }
+
     void preserve(final Budget budget) {
         if (capture != null) {
             capture.preserve(budget);

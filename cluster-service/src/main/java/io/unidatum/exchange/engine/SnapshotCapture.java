@@ -35,6 +35,7 @@ final class SnapshotCapture {
     private final RegistrySnapshotWriter registries;
     private final WithdrawalSnapshotWriter withdrawals;
     private final SpendingSnapshot spending;
+    private final SenderSnapshot senders;
     private final long time;
 
     SnapshotCapture(final ExchangeState state, final SnapshotWriter writer, final KeyedSnapshotSink sink) {
@@ -45,6 +46,7 @@ final class SnapshotCapture {
         registries = new RegistrySnapshotWriter(output);
         withdrawals = new WithdrawalSnapshotWriter(output);
         spending = new SpendingSnapshot(state);
+        senders = new SenderSnapshot(state);
         accounts = new AccountCapture(state, output, key, totals);
         orders = new OrderCapture(state, output, key, totals, accounts);
         requests = new RequestCapture(state.requests, output, key);
@@ -60,6 +62,7 @@ final class SnapshotCapture {
         if (state.budgets.size() != 0) {
             scans.add(new SortedMapCapture<>(state.apiKeys.byId(), this::copyBudgets));
         }
+        scans.add(scanOf(state.senders.sorted().iterator(), this::preserve));
         scans.add(accounts);
         scans.add(orders);
         scans.add(scanOf(state.withdrawals.all().iterator(), this::copyWithdrawal));
@@ -85,6 +88,13 @@ final class SnapshotCapture {
             budget.snapshotNumber = state.barrier.number;
             key.set(budget.apiKeyId, budget.asset.id);
             spending.writeLimit(output, budget);
+        }
+    }
+
+    void preserve(final Sender sender) {
+        if (sender.snapshotNumber != state.barrier.number) {
+            sender.snapshotNumber = state.barrier.number;
+            senders.copy(output, sender, key);
         }
     }
 
@@ -129,7 +139,7 @@ final class SnapshotCapture {
         };
     }
 
-    /** Scans items that never change, and so need no barrier. */
+    /** Scans a collection that later commands do not change. */
     private static <T> Scan scanOf(final Iterator<T> items, final Consumer<T> copier) {
         return () -> {
             if (!items.hasNext()) {

@@ -13,6 +13,8 @@ import io.unidatum.exchange.sbe.snapshot.ListedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MakerFillStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MakerProtectionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MarketFeesStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.SenderOutcomeStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.SenderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotEndDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateDecoder;
@@ -37,6 +39,7 @@ final class SnapshotReader {
     private final ListSnapshot lists;
     private final FeeSnapshot fees;
     private final MakerSnapshot makers;
+    private final SenderSnapshot senders;
 
     private int lastPlace;
     private long count;
@@ -55,6 +58,7 @@ final class SnapshotReader {
         lists = new ListSnapshot(state);
         fees = new FeeSnapshot(state);
         makers = new MakerSnapshot(state);
+        senders = new SenderSnapshot(state);
     }
 
     boolean isComplete() {
@@ -103,6 +107,8 @@ final class SnapshotReader {
             case VolumeDayStateDecoder.TEMPLATE_ID -> VolumeDayStateDecoder.BLOCK_LENGTH;
             case MakerProtectionStateDecoder.TEMPLATE_ID -> MakerProtectionStateDecoder.BLOCK_LENGTH;
             case MakerFillStateDecoder.TEMPLATE_ID -> MakerFillStateDecoder.BLOCK_LENGTH;
+            case SenderStateDecoder.TEMPLATE_ID -> SenderStateDecoder.BLOCK_LENGTH;
+            case SenderOutcomeStateDecoder.TEMPLATE_ID -> SenderOutcomeStateDecoder.BLOCK_LENGTH;
             case SnapshotEndDecoder.TEMPLATE_ID -> SnapshotEndDecoder.BLOCK_LENGTH;
             default ->
                 Math.max(
@@ -140,6 +146,10 @@ final class SnapshotReader {
                 makers.read(new MakerProtectionStateDecoder().wrap(buffer, block, blockLength, version));
             case MakerFillStateDecoder.TEMPLATE_ID ->
                 makers.read(new MakerFillStateDecoder().wrap(buffer, block, blockLength, version));
+            case SenderStateDecoder.TEMPLATE_ID ->
+                senders.read(new SenderStateDecoder().wrap(buffer, block, blockLength, version));
+            case SenderOutcomeStateDecoder.TEMPLATE_ID ->
+                senders.read(new SenderOutcomeStateDecoder().wrap(buffer, block, blockLength, version));
             case SnapshotEndDecoder.TEMPLATE_ID -> {
                 end.wrap(buffer, block, blockLength, version);
                 readEnd();

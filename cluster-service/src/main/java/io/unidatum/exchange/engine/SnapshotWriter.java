@@ -22,6 +22,7 @@ final class SnapshotWriter {
 
     static final int WITH_LASTING_STOPS = 7;
     static final int WITH_CAPACITY = 8;
+    private static final int WITH_SENDERS = 9;
 
     private static final int WITH_LISTS_AND_LIMITS = 5;
 
@@ -93,14 +94,18 @@ final class SnapshotWriter {
         new FeeSnapshot(state).write(output);
         new MakerSnapshot(state).write(output, positions);
         allAccounts.stream().filter(account -> account.deadManCoversFirm).forEach(accounts::firmTimer);
+        new SenderSnapshot(state).write(output);
         return output;
     }
 
     /**
      * Returns the snapshot version, which follows the encoding version so that replaying an old log yields the same
-     * state hashes. Snapshot versions 1 to 8 start at encoding versions 1, 2, 3, 5, 7, 8, 9 and 10 respectively.
+     * state hashes. Snapshot versions 1 to 9 start at encoding versions 1, 2, 3, 5, 7, 8, 9, 10 and 11 respectively.
      */
     int version() {
+        if (state.hasGroups()) {
+            return WITH_SENDERS;
+        }
         if (state.knowsVersion10()) {
             return WITH_CAPACITY;
         }

@@ -1,9 +1,10 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.LittleEndian.putByte;
-import static io.unidatum.exchange.engine.LittleEndian.putInt;
-import static io.unidatum.exchange.engine.LittleEndian.putLong;
+import static io.unidatum.exchange.protocol.LittleEndian.putByte;
+import static io.unidatum.exchange.protocol.LittleEndian.putInt;
+import static io.unidatum.exchange.protocol.LittleEndian.putLong;
 
+import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.TradeKind;
 import io.unidatum.exchange.sbe.event.TradeEncoder;
 

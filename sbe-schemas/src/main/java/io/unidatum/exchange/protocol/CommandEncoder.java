@@ -25,6 +25,7 @@ import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
 import io.unidatum.exchange.sbe.order.NewOcoEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderListEncoder;
+import io.unidatum.exchange.sbe.order.OpenSenderEncoder;
 import io.unidatum.exchange.sbe.order.RaiseIdsEncoder;
 import io.unidatum.exchange.sbe.order.RecordStateHashEncoder;
 import io.unidatum.exchange.sbe.order.ReplaceOrderEncoder;
@@ -167,6 +168,10 @@ public final class CommandEncoder {
 
     public ReportJournalSpaceEncoder reportJournalSpace() {
         return begin(new ReportJournalSpaceEncoder());
+    }
+
+    public OpenSenderEncoder openSender() {
+        return begin(new OpenSenderEncoder());
     }
 
     public NewOrderEncoder newOrder() {
@@ -399,6 +404,7 @@ public final class CommandEncoder {
                     FirmMassCancelEncoder.TEMPLATE_ID,
                     SetFirmDeadManTimerEncoder.TEMPLATE_ID -> 7;
             case DepositEncoder.TEMPLATE_ID, SetCapacityEncoder.TEMPLATE_ID -> 8;
+            case OpenSenderEncoder.TEMPLATE_ID -> 9;
             default -> 4;
         };
     }

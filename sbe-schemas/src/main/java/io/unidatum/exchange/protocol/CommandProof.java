@@ -14,6 +14,7 @@ import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
+import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
@@ -43,6 +44,7 @@ public final class CommandProof {
     /** Bit set of the templates that need no proof: queries and frequent customer commands. */
     private static final long EXEMPT_TEMPLATES = 1L << ClusterTimeQueryDecoder.TEMPLATE_ID
             | 1L << BalancesQueryDecoder.TEMPLATE_ID
+            | 1L << OpenSenderDecoder.TEMPLATE_ID
             | 1L << NewOrderDecoder.TEMPLATE_ID
             | 1L << CancelOrderDecoder.TEMPLATE_ID
             | 1L << AmendOrderDecoder.TEMPLATE_ID

@@ -19,6 +19,18 @@ public final class CommandRules {
     /** Maximum number of commands in a batch. */
     public static final int MAX_BATCH_COMMANDS = 64;
 
+    /** Maximum number of commands in a CommandGroup. */
+    public static final int MAX_GROUP_COMMANDS = 256;
+
+    /** Maximum length of a CommandGroup in bytes, including its packed commands. */
+    public static final int MAX_GROUP_LENGTH = 16 * 1024;
+
+    /** Maximum number of outcomes that are kept for a gateway's numbered commands. */
+    public static final int MAX_GATEWAY_WINDOW = 1 << 16;
+
+    /** Maximum number of outcomes that are kept for the numbered commands of all senders of one firm. */
+    public static final int MAX_FIRM_WINDOW = 1 << 14;
+
     /** Maximum number of levels in a mass quote. */
     public static final int MAX_QUOTES = 64;
 

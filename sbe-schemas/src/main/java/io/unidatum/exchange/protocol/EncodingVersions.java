@@ -18,7 +18,7 @@ public final class EncodingVersions {
     public static final boolean IS_NEXT_BUILD = Boolean.getBoolean(NEXT_BUILD_PROPERTY);
 
     /** The highest version that this build supports. */
-    public static final int LAST = IS_NEXT_BUILD ? 11 : 10;
+    public static final int LAST = IS_NEXT_BUILD ? 12 : 11;
 
     /** Adds API key spending limits, order lists, and the rejection of stops that would trigger immediately. */
     public static final int LISTS_AND_LIMITS = 7;
@@ -32,8 +32,11 @@ public final class EncodingVersions {
     /** Adds capacity limits that an operator sets, and bounds the deposit ids that the cluster keeps. */
     public static final int CAPACITY = 10;
 
+    /** Adds numbered commands, which travel in groups, and packs the events of a group into one journal frame. */
+    public static final int GROUPS = 11;
+
     /** The highest snapshot version. Each snapshot version takes effect with a new event encoding version. */
-    public static final int LAST_SNAPSHOT = 8;
+    public static final int LAST_SNAPSHOT = 9;
 
     private EncodingVersions() {}
 }

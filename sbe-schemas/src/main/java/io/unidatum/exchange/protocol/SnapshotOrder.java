@@ -13,6 +13,8 @@ import io.unidatum.exchange.sbe.snapshot.MakerProtectionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MarketFeesStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OpenWithdrawalStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.RetentionStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.SenderOutcomeStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.SenderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotEndDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateDecoder;
@@ -46,6 +48,8 @@ public final class SnapshotOrder {
         MakerProtectionStateDecoder.TEMPLATE_ID,
         MakerFillStateDecoder.TEMPLATE_ID,
         FirmTimerStateDecoder.TEMPLATE_ID,
+        SenderStateDecoder.TEMPLATE_ID,
+        SenderOutcomeStateDecoder.TEMPLATE_ID,
     };
 
     private SnapshotOrder() {}

@@ -159,6 +159,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
             }
             final PrincipalKey principal = principals.get(session.id());
             isQueryable = false;
+            machine.respondsToGroups(cluster.role() == Cluster.Role.LEADER);
             final int responseLength = machine.onCommand(
                     timestamp, session.id(), principal == null ? PrincipalKey.NONE : principal, buffer, offset, length);
             versions.check(buffer, offset, length, machine.response(), responseLength);

@@ -38,6 +38,12 @@ public final class ClusterClientContext {
     /** Maximum number of in-flight commands, up to 65,536. Rounded up to a power of two. */
     public int windowSize = 4096;
 
+    /**
+     * Whether to number commands and send them in groups, once the cluster's encoding version allows it. They then take
+     * effect in the order of submission, whatever is resent. The key must have the gateway role.
+     */
+    public boolean numbersCommands;
+
     /** Timeout for one attempt to open a session. */
     public long connectTimeoutNs = TimeUnit.SECONDS.toNanos(3);
 

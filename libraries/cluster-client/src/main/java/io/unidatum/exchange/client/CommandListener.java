@@ -1,5 +1,6 @@
 package io.unidatum.exchange.client;
 
+import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 
 /**
@@ -12,4 +13,9 @@ public interface CommandListener {
 
     /** Called when no definitive response arrived in time. */
     void onFailure(CommandFailure failure);
+
+    /** How the cluster is to recognise copies of the command. It is asked once, when the command is submitted. */
+    default CommandIdentity identity() {
+        return CommandIdentity.REQUEST_ID;
+    }
 }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.ChainHash;
+import io.unidatum.exchange.protocol.FrameEvents;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.JournalSequences;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -32,6 +33,7 @@ final class RecordedJournal implements JournalSink {
     private final List<Event> events = new ArrayList<>();
     private final JournalFrameDecoder frame = new JournalFrameDecoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final FrameEvents frameEvents = new FrameEvents();
     private long lastSequence;
     private long chainHash;
     private long position;
@@ -86,15 +88,16 @@ final class RecordedJournal implements JournalSink {
         assertThat(positionAfter).isEqualTo(position);
         commandEnded = frame.flags().lastOfCommand();
 
-        int at = offset + MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-        for (int i = 0; i < count; i++) {
-            header.wrap(buffer, at);
-            at += MessageHeaderDecoder.ENCODED_LENGTH;
-            events.add(EventDecoder.decode(header.templateId(), buffer, at, header.blockLength(), header.version()));
-            at += header.blockLength();
+        assertThat(frameEvents.wrap(frame, offset + length)).isNull();
+        while (frameEvents.next()) {
+            final MessageHeaderDecoder event = frameEvents.header();
+            events.add(EventDecoder.decode(
+                    event.templateId(),
+                    frameEvents.buffer(),
+                    frameEvents.offset() + MessageHeaderDecoder.ENCODED_LENGTH,
+                    event.blockLength(),
+                    event.version()));
         }
-        assertThat(at).isEqualTo(offset + length);
-
         final byte[] bytes = new byte[length];
         buffer.getBytes(offset, bytes);
         frames.add(new Frame(bytes));

@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.engine.model.ModelEvent;
 import io.unidatum.exchange.protocol.ChainHash;
+import io.unidatum.exchange.protocol.FrameEvents;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
@@ -29,6 +30,7 @@ final class Tape implements JournalSink {
     private final List<ModelEvent> events = new ArrayList<>();
     private final JournalFrameDecoder frame = new JournalFrameDecoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final FrameEvents frameEvents = new FrameEvents();
     private long lastSequence;
     private long chainHash;
     private long position;
@@ -72,15 +74,13 @@ final class Tape implements JournalSink {
         require(chainHashAfter == chainHash, "hash after it");
         require(positionAfter == position, "position after it");
         commandEnded = frame.flags().lastOfCommand();
-        int at = offset + MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-        for (int i = 0; i < count; i++) {
-            header.wrap(buffer, at);
-            final byte[] event = new byte[MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength()];
-            buffer.getBytes(at, event);
+        final String fault = frameEvents.wrap(frame, offset + length);
+        require(fault == null, "events: " + fault);
+        while (frameEvents.next()) {
+            final byte[] event = new byte[frameEvents.length()];
+            frameEvents.buffer().getBytes(frameEvents.offset(), event);
             events.add(new ModelEvent(event));
-            at += event.length;
         }
-        require(at == offset + length, "end");
         final byte[] bytes = new byte[length];
         buffer.getBytes(offset, bytes);
         frames.add(new Frame(bytes));

@@ -2,6 +2,7 @@ package io.unidatum.exchange.client.journal;
 
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.FrameEvents;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.JournalSequences;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -18,10 +19,10 @@ public final class FrameReader {
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final JournalFrameDecoder frame = new JournalFrameDecoder();
+    private final FrameEvents events = new FrameEvents();
     private DirectBuffer buffer;
     private int offset;
     private int length;
-    private int eventsOffset;
     private long firstSequence;
     private long chainHash;
     private long time;
@@ -57,7 +58,6 @@ public final class FrameReader {
         }
         requireRoom(HEADER_LENGTH, header.blockLength(), "frame block");
         frame.wrap(buffer, offset + HEADER_LENGTH, header.blockLength(), header.version());
-        eventsOffset = HEADER_LENGTH + header.blockLength();
         firstSequence = frame.firstSequence();
         chainHash = frame.chainHash();
         time = frame.time();
@@ -70,7 +70,10 @@ public final class FrameReader {
         if (count < 1 || firstSequence < 1 || firstSequence > Long.MAX_VALUE - count) {
             throw new MalformedFrameException("frame of " + count + " events from sequence " + firstSequence);
         }
-        requireEvents();
+        final String fault = events.wrap(frame, offset + length);
+        if (fault != null) {
+            throw new MalformedFrameException(fault);
+        }
         return this;
     }
 
@@ -114,39 +117,19 @@ public final class FrameReader {
         if (firstSequence > afterSequence && frame.flags().afterGap()) {
             handler.onGap(firstSequence);
         }
-        int at = eventsOffset;
-        for (int i = 0; i < count; i++) {
-            header.wrap(buffer, offset + at);
-            final int blockLength = header.blockLength();
-            final long sequence = firstSequence + i;
+        events.rewind();
+        for (long sequence = firstSequence; events.next(); sequence++) {
             if (sequence > afterSequence) {
+                final MessageHeaderDecoder event = events.header();
                 handler.onEvent(
                         sequence,
                         time,
-                        header.templateId(),
-                        buffer,
-                        offset + at + HEADER_LENGTH,
-                        blockLength,
-                        header.version());
+                        event.templateId(),
+                        events.buffer(),
+                        events.offset() + HEADER_LENGTH,
+                        event.blockLength(),
+                        event.version());
             }
-            at += HEADER_LENGTH + blockLength;
-        }
-    }
-
-    private void requireEvents() {
-        int at = eventsOffset;
-        for (int i = 0; i < count; i++) {
-            requireRoom(at, HEADER_LENGTH, "header of event");
-            header.wrap(buffer, offset + at);
-            if (header.schemaId() != JournalFrameDecoder.SCHEMA_ID) {
-                throw new MalformedFrameException("event of schema " + header.schemaId());
-            }
-            at += HEADER_LENGTH;
-            requireRoom(at, header.blockLength(), "block of event");
-            at += header.blockLength();
-        }
-        if (at != length) {
-            throw new MalformedFrameException((length - at) + " bytes after the last event");
         }
     }
 

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.engine;
+package io.unidatum.exchange.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
