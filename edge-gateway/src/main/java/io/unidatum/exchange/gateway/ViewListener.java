@@ -98,10 +98,10 @@ final class ViewListener extends AccountFeed {
     }
 
     @Override
-    public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
+    public void onFrameEnd(final long lastSequence) {
         minNotional.encodingVersion(view().encodingVersion());
         shortcut.onFrameEnd();
-        super.onFrameEnd(lastSequence, lastOfCommand);
+        super.onFrameEnd(lastSequence);
         // Run after the account listeners, so that a superseded session receives the event before it is closed.
         frameConnections.forEach(connectionSink);
         frameConnections.clear();

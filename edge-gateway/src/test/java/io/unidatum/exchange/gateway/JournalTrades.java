@@ -74,8 +74,7 @@ final class JournalTrades implements JournalHandler {
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
         reached = lastSequence;
     }
 }

@@ -4,19 +4,12 @@ import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
-import io.unidatum.exchange.client.journal.JournalReaderContext;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.util.List;
 
 /** Reads the journal from the cluster members' archives. */
 final class ArchiveSource implements JournalSource {
-    /**
-     * The maximum number of frames per poll. A frame can hold about 50 events, so this is kept low to prevent a batch
-     * from growing far beyond its row limit in one poll.
-     */
-    private static final int FRAGMENT_LIMIT = 8;
-
     private final JournalAccess journal;
 
     ArchiveSource(final List<MemberEndpoints> members, final String aeronDirectoryName, final String replayHost) {
@@ -25,10 +18,7 @@ final class ArchiveSource implements JournalSource {
 
     @Override
     public Feed open(final JournalPoint startAfter, final JournalHandler handler) {
-        final JournalReaderContext ctx = journal.readerContext(startAfter, handler);
-        ctx.fragmentLimit = FRAGMENT_LIMIT;
-        final JournalReader reader = new JournalReader(ctx);
-        return new ReaderFeed(reader);
+        return new ReaderFeed(new JournalReader(journal.readerContext(startAfter, handler)));
     }
 
     private record ReaderFeed(JournalReader reader) implements Feed {

@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the journal from the position stored in PostgreSQL, and fills batches with complete commands. Reading starts
- * one frame early: that frame's hash and position prove that the database's rows came from this journal.
+ * one frame early: that frame's hash and position prove that the database's rows came from this journal. A batch ends
+ * with a frame, because only that has a position to store.
  *
  * <p>A very large command, such as a mass cancel, is split between frames, so that memory and transactions stay
  * bounded. Such commands consist of order events and trades, each of which leaves the ledger balanced.
@@ -148,8 +149,12 @@ final class JournalFollower implements Agent, JournalHandler {
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+    public void onCommandEnd(final long lastSequence) {
+        commandEvents = 0;
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
         final JournalPoint point = new JournalPoint(lastSequence, position, chainHash);
         if (lastSequence <= origin.stored().sequence()) {
             verify(point);
@@ -157,12 +162,9 @@ final class JournalFollower implements Agent, JournalHandler {
         }
         batch.frameEnd(point, frameTime);
         received = point;
-        if (lastOfCommand) {
-            commandEvents = 0;
-        }
         // Never end a batch right after OrderAccepted: the event with the order's terms follows, and fills the same
         // row.
-        mayEndBatch = lastOfCommand
+        mayEndBatch = commandEvents == 0
                 || commandEvents > MAX_ATOMIC_EVENTS && lastTemplateId != OrderAcceptedDecoder.TEMPLATE_ID;
         if (mayEndBatch && batch.rows() >= maxBatchRows) {
             tryHandOver();

@@ -150,8 +150,7 @@ final class PlainLedger implements JournalHandler {
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastFrameSequence, final long position, final long chainHash, final boolean lastOfCommand) {}
+    public void onFrameEnd(final long lastFrameSequence, final long position, final long chainHash) {}
 
     private void onAccepted(final long sequence, final OrderAcceptedDecoder event) {
         final Order order = new Order();

@@ -59,6 +59,10 @@ final class StepwiseLedger implements AutoCloseable {
         return writer.state().committed().sequence();
     }
 
+    long received() {
+        return follower.received().sequence();
+    }
+
     /** Steps until the condition holds. */
     void stepUntil(final BooleanSupplier condition) {
         final long deadline = System.nanoTime() + DEADLINE_NS;

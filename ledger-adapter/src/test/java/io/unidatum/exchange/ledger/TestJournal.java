@@ -15,6 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** An in-memory substitute for the archived journal. One thread appends, and any number of feeds read. */
 final class TestJournal implements JournalSource {
     private final List<Frame> frames = new CopyOnWriteArrayList<>();
+    private final FrameReader appended = new FrameReader();
     private volatile JournalPoint end = JournalPoint.START;
     private volatile int limit = Integer.MAX_VALUE;
     private volatile int framesPerPoll = 4;
@@ -24,7 +25,7 @@ final class TestJournal implements JournalSource {
         final byte[] bytes = new byte[length];
         buffer.getBytes(offset, bytes);
         final UnsafeBuffer copy = new UnsafeBuffer(bytes);
-        final FrameReader frame = new FrameReader().wrap(copy, 0, length);
+        final FrameReader frame = appended.wrap(copy, 0, length);
         if (!frame.follows(end.sequence()) || frame.chainHash() != end.chainHash()) {
             throw new IllegalStateException("the frame does not follow");
         }
@@ -98,7 +99,7 @@ final class TestJournal implements JournalSource {
                 reader.wrap(new UnsafeBuffer(frame.bytes), 0, frame.bytes.length)
                         .deliver(0, handler);
                 final JournalPoint after = frame.after;
-                handler.onFrameEnd(after.sequence(), after.position(), after.chainHash(), frame.lastOfCommand);
+                handler.onFrameEnd(after.sequence(), after.position(), after.chainHash());
                 point = after;
                 next++;
                 work++;

@@ -125,8 +125,12 @@ final class MarketDataAgent implements Agent, FollowedState, JournalHandler {
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+    public void onCommandEnd(final long lastSequence) {
+        markets.onCommandEnd();
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
         point = new JournalPoint(lastSequence, position, chainHash);
         if (saved != null && lastSequence >= saved.sequence()) {
             if (lastSequence != saved.sequence() || chainHash != saved.chainHash()) {
@@ -134,7 +138,7 @@ final class MarketDataAgent implements Agent, FollowedState, JournalHandler {
             }
             saved = null;
         }
-        markets.onFrameEnd(lastOfCommand);
+        markets.onFrameEnd();
     }
 
     @Override

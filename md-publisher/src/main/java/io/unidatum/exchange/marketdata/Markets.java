@@ -174,13 +174,17 @@ final class Markets implements EventListener {
         add(instrumentCreated.instrumentId(), instrumentCreated.symbol());
     }
 
-    /** Flushes changes to the listener at the end of a command, or earlier if there are too many. */
-    void onFrameEnd(final boolean lastOfCommand) {
-        if (!lastOfCommand && changes < MAX_CHANGES) {
-            return;
-        }
+    /** Flushes the command's changes to the listener. */
+    void onCommandEnd() {
         changes = 0;
         flush();
+    }
+
+    /** Flushes the changes of an unfinished command if there are too many. */
+    void onFrameEnd() {
+        if (changes >= MAX_CHANGES) {
+            onCommandEnd();
+        }
     }
 
     /** Offers unflushed changes to the listener. Returns true if it consumed them all. */

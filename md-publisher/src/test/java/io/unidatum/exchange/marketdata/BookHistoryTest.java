@@ -95,9 +95,13 @@ class BookHistoryTest implements JournalHandler, MarketListener {
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
-        markets.onFrameEnd(lastOfCommand);
+    public void onCommandEnd(final long lastSequence) {
+        markets.onCommandEnd();
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
+        markets.onFrameEnd();
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.marketdata;
 
+import io.unidatum.exchange.client.journal.FrameReader;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.JournalLayout;
-import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.event.JournalFrameEncoder;
 import java.util.ArrayList;
@@ -26,23 +26,8 @@ final class EventScript {
 
         /** Hands the frame's events to a handler, as the reader would. */
         void deliver(final JournalHandler handler) {
-            final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
-            final MessageHeaderDecoder header = new MessageHeaderDecoder();
-            int offset = FRAME_HEADER;
-            for (int i = 0; i < count; i++) {
-                header.wrap(buffer, offset);
-                offset += MessageHeaderDecoder.ENCODED_LENGTH;
-                handler.onEvent(
-                        firstSequence + i,
-                        time,
-                        header.templateId(),
-                        buffer,
-                        offset,
-                        header.blockLength(),
-                        header.version());
-                offset += header.blockLength();
-            }
-            handler.onFrameEnd(lastSequence(), positionAfter, hashAfter, last);
+            new FrameReader().wrap(new UnsafeBuffer(bytes), 0, bytes.length).deliver(0, handler);
+            handler.onFrameEnd(lastSequence(), positionAfter, hashAfter);
         }
     }
 

@@ -225,9 +225,13 @@ class FeedTest implements JournalHandler {
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
-        markets.onFrameEnd(lastOfCommand);
+    public void onCommandEnd(final long lastSequence) {
+        markets.onCommandEnd();
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
+        markets.onFrameEnd();
     }
 
     /**

@@ -1,6 +1,9 @@
 package io.unidatum.exchange.marketdata;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.unidatum.exchange.node.TestJournal;
+import io.unidatum.exchange.protocol.FrameEvents;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TradeKind;
@@ -14,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Replays a recorded journal order by order, and computes books from the orders that are left. */
@@ -27,6 +31,7 @@ final class JournalOracle {
     private final Map<Long, Resting> resting = new HashMap<>();
     private final Map<Long, List<LastTrade>> trades = new HashMap<>();
     private final Map<Long, Long> sequences = new HashMap<>();
+    private final FrameEvents events = new FrameEvents();
     private long lastSequence;
 
     JournalOracle(final List<TestJournal.Frame> frames) {
@@ -61,20 +66,17 @@ final class JournalOracle {
 
     private void apply(final TestJournal.Frame frame) {
         final UnsafeBuffer buffer = new UnsafeBuffer(frame.bytes());
-        final MessageHeaderDecoder header = new MessageHeaderDecoder();
-        final JournalFrameDecoder frameHeader = new JournalFrameDecoder();
-        frameHeader.wrapAndApplyHeader(buffer, 0, header);
-        int offset = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-        for (int i = 0; i < frame.count(); i++) {
-            header.wrap(buffer, offset);
-            apply(header, frameHeader.time(), buffer, offset);
-            offset += MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+        final JournalFrameDecoder frameHeader =
+                new JournalFrameDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
+        assertThat(events.wrap(frameHeader, buffer.capacity())).isNull();
+        while (events.next()) {
+            apply(events.header(), frameHeader.time(), events.buffer(), events.offset());
         }
         lastSequence = frame.firstSequence() + frame.count() - 1;
     }
 
     private void apply(
-            final MessageHeaderDecoder header, final long time, final UnsafeBuffer buffer, final int offset) {
+            final MessageHeaderDecoder header, final long time, final DirectBuffer buffer, final int offset) {
         switch (header.templateId()) {
             case OrderRestedDecoder.TEMPLATE_ID -> {
                 final OrderRestedDecoder event = new OrderRestedDecoder();

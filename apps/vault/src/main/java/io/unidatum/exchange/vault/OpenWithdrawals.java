@@ -139,8 +139,7 @@ final class OpenWithdrawals implements Agent, FollowedState, JournalHandler {
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
         sequence = lastSequence;
     }
 

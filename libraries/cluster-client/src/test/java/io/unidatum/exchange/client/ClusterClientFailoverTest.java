@@ -214,8 +214,7 @@ class ClusterClientFailoverTest {
             }
 
             @Override
-            public void onFrameEnd(
-                    final long lastSequence, final long position, final long hash, final boolean lastOfCommand) {
+            public void onFrameEnd(final long lastSequence, final long position, final long hash) {
                 sequence[0] = lastSequence;
             }
         };

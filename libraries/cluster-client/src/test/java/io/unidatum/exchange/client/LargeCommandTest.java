@@ -13,6 +13,7 @@ import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;
@@ -44,7 +45,8 @@ class LargeCommandTest implements JournalHandler {
     @Test
     void shouldKeepSessionsAndReadersDuringAMassCancel() {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1, this::configure)) {
-            cluster.bootstrap(ACCOUNTS);
+            // Packed, these events would be too few bytes to make the state machine wait for the slowed journal.
+            cluster.bootstrap(ACCOUNTS, EncodingVersions.CAPACITY);
             final JournalAccess journal =
                     new JournalAccess(cluster.members(), cluster.clientAeronDirectoryName(), "127.0.0.1");
             try (ClusterClient gateway = connect(cluster, cluster.gatewayKey());
@@ -83,8 +85,7 @@ class LargeCommandTest implements JournalHandler {
             final int version) {}
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
         readSequence = lastSequence;
     }
 

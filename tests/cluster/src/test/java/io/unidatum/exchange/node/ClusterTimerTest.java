@@ -5,6 +5,7 @@ import static io.unidatum.exchange.node.ExchangeTestCluster.accept;
 import static io.unidatum.exchange.node.ExchangeTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.protocol.FrameEvents;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentStatusChangedDecoder;
@@ -124,9 +125,12 @@ class ClusterTimerTest {
     private static String describe(final TestJournal.Frame frame) {
         assertThat(frame.count()).isEqualTo(1);
         final UnsafeBuffer buffer = new UnsafeBuffer(frame.bytes().array());
-        final int header = MessageHeaderDecoder.ENCODED_LENGTH;
-        final InstrumentStatusChangedDecoder event = new InstrumentStatusChangedDecoder();
-        event.wrapAndApplyHeader(buffer, header + JournalFrameDecoder.BLOCK_LENGTH, new MessageHeaderDecoder());
+        final FrameEvents events = new FrameEvents();
+        events.wrap(
+                new JournalFrameDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()), buffer.capacity());
+        assertThat(events.next()).isTrue();
+        final InstrumentStatusChangedDecoder event = new InstrumentStatusChangedDecoder()
+                .wrapAndApplyHeader(events.buffer(), events.offset(), events.header());
         assertThat(event.origin().requestIdLow()).isZero();
         return event.instrumentId() + " " + event.status() + " " + event.reason();
     }

@@ -47,7 +47,7 @@ class HousekeepingTest {
             ctx.housekeeping.diskLimitBytes = LIMIT;
             ctx.housekeeping.inactiveTimeoutNs = TimeUnit.SECONDS.toNanos(3);
         });
-        cluster.bootstrap(2);
+        cluster.bootstrap(2, JournalLoad.ENCODING_VERSION);
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {
             accept(operator, TestCommands.setRetention(0, 2));
             accept(operator, TestCommands.setConsumer("ledger", true));

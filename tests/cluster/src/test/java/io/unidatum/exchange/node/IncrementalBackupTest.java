@@ -133,7 +133,7 @@ class IncrementalBackupTest {
             ctx.logTermLength = 128 * 1024;
             ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100);
         });
-        cluster.bootstrap(2);
+        cluster.bootstrap(2, JournalLoad.ENCODING_VERSION);
     }
 
     private void fillJournalTo(final long position) {

@@ -5,10 +5,14 @@ import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
 import static io.unidatum.exchange.node.ExchangeTestCluster.accept;
 
 import io.unidatum.exchange.node.service.ServiceFacts;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Side;
 
 /** Fills the journal quickly with mass quotes, each of which replaces a whole ladder of orders. */
 final class JournalLoad implements AutoCloseable {
+    /** Plain frames, unlike packed ones, fill the journal many times as fast as the Raft log. */
+    static final int ENCODING_VERSION = EncodingVersions.CAPACITY;
+
     private static final long ONE = 100_000_000L;
     private static final int LEVELS = 20;
     private static final int REJECTED_LEVELS = 60;

@@ -56,7 +56,7 @@ class MemberJoiningTest {
             ctx.housekeeping.snapshotIntervalNs = 0;
             ctx.housekeeping.snapshotLogBytes = 0;
         });
-        cluster.bootstrap(2);
+        cluster.bootstrap(2, JournalLoad.ENCODING_VERSION);
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {
             accept(operator, TestCommands.setRetention(0, 2));
             accept(operator, TestCommands.setConsumer("ledger", true));

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.agrona.DirectBuffer;
 
 /**
  * Drives the real state machine with random commands of every kind, for testing journal readers. The same seed gives
@@ -38,12 +39,13 @@ public final class RandomHistory {
     /** The number of instruments, whose ids start at 1. */
     public static final int INSTRUMENTS = 2;
 
+    static final long GATEWAY = 2;
+
     private static final long ONE = 100_000_000L;
     private static final long CENT = 1_000_000L;
     private static final long SECOND = 1_000_000_000L;
     private static final long MAX_QUANTITY = 1_000 * ONE;
     private static final long OPERATOR = 1;
-    private static final long GATEWAY = 2;
     private static final int ASSETS = 3;
     private static final int KEPT_ORDERS = 30;
 
@@ -58,8 +60,15 @@ public final class RandomHistory {
     private final ExchangeStateMachine machine;
     private final Random random;
     private final int encodingVersion;
+    private final Observer observer;
     private long nowNs = 1_790_000_000_000_000_000L;
     private long depositId;
+    private boolean isTimeHeld;
+
+    /** Sees each command before the state machine executes it. */
+    interface Observer {
+        void onCommand(long timeNs, PrincipalKey principal, DirectBuffer buffer, int length);
+    }
 
     /**
      * Opens an exchange with funded accounts.
@@ -72,7 +81,12 @@ public final class RandomHistory {
      * @param journal receives the frames.
      */
     public RandomHistory(final long seed, final int encodingVersion, final JournalSink journal) {
+        this(seed, encodingVersion, journal, (timeNs, principal, buffer, length) -> {});
+    }
+
+    RandomHistory(final long seed, final int encodingVersion, final JournalSink journal, final Observer observer) {
         this.encodingVersion = encodingVersion;
+        this.observer = observer;
         machine = new ExchangeStateMachine(journal);
         random = new Random(seed);
         operate("genesis", commands.of(0, nowNs).genesis(OPERATOR));
@@ -137,6 +151,28 @@ public final class RandomHistory {
         for (int i = 0; i < count; i++) {
             step();
         }
+    }
+
+    /** Runs the given number of steps at one instant. */
+    void burst(final int count) {
+        passTime();
+        isTimeHeld = true;
+        run(count);
+        isTimeHeld = false;
+    }
+
+    /** Places a ladder of orders above the market and cancels it with one command, all at one instant. */
+    void ladder(final int levels) {
+        final long account = FIRST_ACCOUNT + 1;
+        for (int i = 0; i < levels; i++) {
+            final HistoryCommands.Order order = new HistoryCommands.Order();
+            order.instrument = 1;
+            order.side = Side.SELL;
+            order.price = 2 * ONE + i * CENT;
+            order.quantity = CENT * (1 + random.nextInt(50));
+            send(GATEWAY, "limit", next(account).order(order));
+        }
+        send(GATEWAY, "mass cancel", next(account).massCancel(1, Side.SELL));
     }
 
     /** Executes one command or a few related ones. */
@@ -468,6 +504,9 @@ public final class RandomHistory {
     }
 
     private void passTime() {
+        if (isTimeHeld) {
+            return;
+        }
         final int dice = random.nextInt(1_000);
         if (dice == 0) {
             nowNs += 40_000 * SECOND;
@@ -507,7 +546,9 @@ public final class RandomHistory {
     }
 
     private CommandOutcomeDecoder send(final long principal, final String kind, final int length) {
-        machine.onCommand(nowNs, new PrincipalKey(principal, 0, 0, 0), commands.buffer(), 0, length);
+        final PrincipalKey key = new PrincipalKey(principal, 0, 0, 0);
+        observer.onCommand(nowNs, key, commands.buffer(), length);
+        machine.onCommand(nowNs, key, commands.buffer(), 0, length);
         final CommandOutcomeDecoder outcome =
                 new CommandOutcomeDecoder().wrapAndApplyHeader(machine.response(), 0, new MessageHeaderDecoder());
         if (outcome.rejectReason() == RejectReason.NONE) {

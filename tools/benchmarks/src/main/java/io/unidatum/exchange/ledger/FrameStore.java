@@ -115,11 +115,7 @@ public final class FrameStore implements JournalSource, JournalSink {
                 final long sequence = buffer.getLong(offset + 4);
                 if (sequence > startSequence) {
                     frame.wrap(buffer, offset + PREFIX, length).deliver(0, handler);
-                    handler.onFrameEnd(
-                            sequence,
-                            buffer.getLong(offset + 12),
-                            buffer.getLong(offset + 20),
-                            frame.isLastOfCommand());
+                    handler.onFrameEnd(sequence, buffer.getLong(offset + 12), buffer.getLong(offset + 20));
                     work++;
                 }
                 offset += PREFIX + length;

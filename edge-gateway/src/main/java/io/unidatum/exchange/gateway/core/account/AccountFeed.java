@@ -37,7 +37,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 public class AccountFeed implements ExchangeViewListener {
     private static final AccountListener[] NO_LISTENERS = {};
 
-    private final Set<AccountListener> notified = new LinkedHashSet<>();
+    private final Set<AccountListener> notifiedInCommand = new LinkedHashSet<>();
+    private final Set<AccountListener> notifiedInFrame = new LinkedHashSet<>();
     /**
      * Guarded by {@code this}: a mostly uncontended lock is cheaper than boxing account ids for a concurrent map. The
      * arrays are copied on write, because every event iterates over them.
@@ -61,7 +62,7 @@ public class AccountFeed implements ExchangeViewListener {
      * because copying every event would slow down the read model's thread.
      */
     public interface Recorder extends ExchangeViewListener {
-        /** Called when the view has been loaded from a state image. An end-of-frame callback follows. */
+        /** Called when the view has been loaded from a state image. The end of a command and of a frame follow. */
         void onLoaded(ExchangeView loaded);
     }
 
@@ -155,10 +156,11 @@ public class AccountFeed implements ExchangeViewListener {
         present.forEach((account, own) -> {
             for (final AccountListener follower : own) {
                 follower.onLoaded(account, deliveredUntil);
-                notified.add(follower);
+                notifiedInCommand.add(follower);
             }
         });
-        onFrameEnd(loaded.sequence(), true);
+        onCommandEnd(loaded.sequence());
+        onFrameEnd(loaded.sequence());
     }
 
     @Override
@@ -317,25 +319,37 @@ public class AccountFeed implements ExchangeViewListener {
     }
 
     @Override
-    public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
-        dispatchedSequence = lastSequence;
-        if (lastOfCommand) {
-            dispatchAccepted();
-        }
-        if (!notified.isEmpty()) {
-            notified.forEach(follower -> follower.onFrameEnd(lastSequence, lastOfCommand));
+    public void onCommandEnd(final long lastSequence) {
+        dispatchAccepted();
+        if (!notifiedInCommand.isEmpty()) {
+            notifiedInCommand.forEach(AccountListener::onCommandEnd);
+            notifiedInFrame.addAll(notifiedInCommand);
+            notifiedInCommand.clear();
         }
         if (recorder != null) {
-            recorder.onFrameEnd(lastSequence, lastOfCommand);
+            recorder.onCommandEnd(lastSequence);
         }
-        if (lastOfCommand) {
-            notified.clear();
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence) {
+        dispatchedSequence = lastSequence;
+        if (!notifiedInCommand.isEmpty()) {
+            // The command continues in the next frame.
+            notifiedInFrame.addAll(notifiedInCommand);
+        }
+        if (!notifiedInFrame.isEmpty()) {
+            notifiedInFrame.forEach(AccountListener::onFrameEnd);
+            notifiedInFrame.clear();
+        }
+        if (recorder != null) {
+            recorder.onFrameEnd(lastSequence);
         }
     }
 
     private AccountListener[] followersOf(final long account) {
         final AccountListener[] own = find(account);
-        Collections.addAll(notified, own);
+        Collections.addAll(notifiedInCommand, own);
         return own;
     }
 

@@ -5,8 +5,9 @@ import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 
 /**
- * Receives the events of subscribed accounts from an {@link AccountFeed}, in journal order. Frame ends are reported
- * only for commands that affected one of these accounts. Callbacks run on the read model's thread and must not block.
+ * Receives the events of subscribed accounts from an {@link AccountFeed}, in journal order. The end of a command or
+ * frame is reported only if it affected one of these accounts. Callbacks run on the read model's thread and must not
+ * block.
  */
 public interface AccountListener {
     /**
@@ -56,6 +57,12 @@ public interface AccountListener {
     /** A logical connection was opened, taken over, lost or closed. It is passed in its API JSON form. */
     default void onConnection(final long account, final ObjectNode connection) {}
 
-    /** Marks the end of a journal frame. A command's events may span several frames. */
-    default void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {}
+    /** Marks the end of a command. */
+    default void onCommandEnd() {}
+
+    /**
+     * Marks the end of a journal frame, which holds many commands or part of a large one. Pass on here what has been
+     * collected: one handover to another thread then serves all of the frame's commands.
+     */
+    default void onFrameEnd() {}
 }

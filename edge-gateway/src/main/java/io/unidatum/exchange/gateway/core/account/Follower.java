@@ -133,7 +133,7 @@ final class Follower implements AccountListener {
     }
 
     @Override
-    public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
+    public void onFrameEnd() {
         if (frame.isEmpty()) {
             return;
         }

@@ -14,6 +14,7 @@ import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.session.StreamKind;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,7 @@ import org.agrona.collections.LongHashSet;
 /**
  * Encodes account events in batches, one per journal frame. It also records the events of all accounts in a replay
  * window from which sessions resume, without allocating for accounts that have no session. Confined to the read model's
- * thread, except for {@link #begin} and {@link #end}.
+ * thread, except for {@link #begin}, {@link #follow} and {@link #end}.
  */
 final class PrivateEvents implements AccountFeed.Recorder {
     private static final long MARK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -40,6 +41,9 @@ final class PrivateEvents implements AccountFeed.Recorder {
     private final Consumer<EventBatch> sink;
     /** The ids of the accounts whose events are streamed. Access is synchronised on the set. */
     private final LongHashSet followed = new LongHashSet();
+
+    /** The accounts whose latest events are not yet followed by an EventsThrough. */
+    private final List<AccountFrames> unmarked = new ArrayList<>();
 
     private ExchangeView view;
     private Long2ObjectHashMap<AccountFrames> frames = new Long2ObjectHashMap<>();
@@ -66,9 +70,7 @@ final class PrivateEvents implements AccountFeed.Recorder {
      */
     CompletableFuture<?> begin(
             final ReadModel readModel, final long account, final long after, final Consumer<byte[]> first) {
-        synchronized (followed) {
-            followed.add(account);
-        }
+        follow(account);
         return readModel.isBeyondJournal(after).thenCompose(isBeyond -> {
             final long known = isBeyond ? 0 : after;
             return readModel.query(account, known, VIEW_WAIT, current -> {
@@ -76,6 +78,13 @@ final class PrivateEvents implements AccountFeed.Recorder {
                 return null;
             });
         });
+    }
+
+    /** Includes an account's events in the batches from now on. */
+    void follow(final long account) {
+        synchronized (followed) {
+            followed.add(account);
+        }
     }
 
     /** Stops streaming an account's events once its last session has ended. */
@@ -91,6 +100,7 @@ final class PrivateEvents implements AccountFeed.Recorder {
         view = loaded;
         window.clear(loaded.sequence());
         frames = new Long2ObjectHashMap<>();
+        unmarked.clear();
         nextMarkNs = System.nanoTime();
         final List<Long> accounts;
         synchronized (followed) {
@@ -163,15 +173,31 @@ final class PrivateEvents implements AccountFeed.Recorder {
     }
 
     @Override
-    public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
+    public void onCommandEnd(final long lastSequence) {
+        mark();
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence) {
+        mark();
         final long nowNs = System.nanoTime();
         if (!frames.isEmpty() || nowNs - nextMarkNs >= 0) {
             nextMarkNs = nowNs + MARK_INTERVAL_NS;
-            final int length = encoder.through(view.sequence(), view.time());
-            frames.values().forEach(own -> own.bytes.write(encoder.frame(), 0, length));
             sink.accept(new EventBatch(frames.values(), view.sequence()));
             frames = new Long2ObjectHashMap<>();
         }
+    }
+
+    private void mark() {
+        if (unmarked.isEmpty()) {
+            return;
+        }
+        final int length = encoder.through(view.sequence(), view.time());
+        for (int i = 0; i < unmarked.size(); i++) {
+            unmarked.get(i).bytes.write(encoder.frame(), 0, length);
+            unmarked.get(i).isMarked = true;
+        }
+        unmarked.clear();
     }
 
     private void add(final long account, final long sequence, final int length) {
@@ -186,7 +212,12 @@ final class PrivateEvents implements AccountFeed.Recorder {
     }
 
     private AccountFrames framesOf(final long account) {
-        return frames.computeIfAbsent(account, AccountFrames::new);
+        final AccountFrames own = frames.computeIfAbsent(account, AccountFrames::new);
+        if (own.isMarked) {
+            own.isMarked = false;
+            unmarked.add(own);
+        }
+        return own;
     }
 
     private byte[] snapshot(final ExchangeView current, final long account) {

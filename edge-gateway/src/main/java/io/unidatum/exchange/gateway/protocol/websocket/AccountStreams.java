@@ -219,7 +219,7 @@ public final class AccountStreams implements AccountListener {
     }
 
     @Override
-    public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
+    public void onFrameEnd() {
         reloadedOrders = 0;
         if (!frame.isEmpty()) {
             sink.accept(frame);

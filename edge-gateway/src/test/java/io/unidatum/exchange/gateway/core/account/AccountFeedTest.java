@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.core.account;
 
 import static io.unidatum.exchange.gateway.core.orders.PreviewMarket.FIRST_ACCOUNT;
 import static io.unidatum.exchange.gateway.core.orders.PreviewMarket.ONE;
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
@@ -12,6 +13,7 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,6 +59,27 @@ class AccountFeedTest {
         assertThat(late.heard).containsExactly("NEW 0 of 1, shows 0", "end");
     }
 
+    @Test
+    void shouldReportTheSameExecutionsForGroupsAsForSingleCommands() {
+        Property.tries(2)
+                .check(
+                        seeds(),
+                        seed -> GroupedFeeds.<Object>assertSameOutput(seed, (groupFeed, output) -> {
+                            final AccountListener listener = new Hearer() {
+                                @Override
+                                public void onExecution(final Execution execution, final OrderRecord latest) {
+                                    output.add(List.of(execution, latest));
+                                }
+
+                                @Override
+                                public void onCommandEnd() {
+                                    output.add(groupFeed.eventSequence());
+                                }
+                            };
+                            GroupedFeeds.ACCOUNTS.forEach(account -> groupFeed.follow(account, listener));
+                        }));
+    }
+
     private static NewOrderRequest limit(final Side side, final long quantity, final long shown) {
         return new NewOrderRequest(
                 PreviewMarket.INSTRUMENT,
@@ -86,7 +109,7 @@ class AccountFeedTest {
         }
 
         @Override
-        public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
+        public void onCommandEnd() {
             heard.add("end");
         }
     }

@@ -51,7 +51,7 @@ public final class PreviewMarket {
             new ExchangeStateMachine((buffer, offset, length, first, count, hash, position) -> {
                 frame.wrap(buffer, offset, length);
                 frame.deliver(0, view);
-                view.onFrameEnd(frame.lastSequence(), position, hash, frame.isLastOfCommand());
+                view.onFrameEnd(frame.lastSequence(), position, hash);
             });
     private final PrincipalKey operator = key();
     private final PrincipalKey gateway = key();

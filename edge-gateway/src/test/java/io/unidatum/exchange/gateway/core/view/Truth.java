@@ -95,11 +95,15 @@ public final class Truth implements JournalHandler {
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
-        view.onFrameEnd(lastSequence, position, chainHash, lastOfCommand);
-        while (lastOfCommand && !claims.isEmpty() && claims.firstKey() <= lastSequence) {
+    public void onCommandEnd(final long lastSequence) {
+        view.onCommandEnd(lastSequence);
+        while (!claims.isEmpty() && claims.firstKey() <= lastSequence) {
             claims.pollFirstEntry().getValue().forEach(claim -> claim.accept(this));
         }
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
+        view.onFrameEnd(lastSequence, position, chainHash);
     }
 }

@@ -2,11 +2,13 @@ package io.unidatum.exchange.gateway.protocol.binary;
 
 import static io.unidatum.exchange.gateway.core.orders.PreviewMarket.FIRST_ACCOUNT;
 import static io.unidatum.exchange.gateway.core.orders.PreviewMarket.ONE;
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
+import io.unidatum.exchange.gateway.core.account.GroupedFeeds;
 import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.core.orders.PreviewMarket;
 import io.unidatum.exchange.protocol.SpecialTerms;
@@ -14,6 +16,7 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.testing.property.Property;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +41,23 @@ class PrivateEventsTest {
         final long before = threads.getCurrentThreadAllocatedBytes();
         tellOf(account);
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(EVENTS);
+    }
+
+    @Test
+    void shouldSendTheSameBytesForGroupsAsForSingleCommands() {
+        Property.tries(2)
+                .check(
+                        seeds(),
+                        seed -> GroupedFeeds.<Byte>assertSameOutput(seed, (groupFeed, output) -> {
+                            final PrivateEvents events = new PrivateEvents(groupFeed, 64 * 1024, batch -> {
+                                for (final EventBatch.AccountFrames frames : batch.accounts()) {
+                                    for (final byte value : frames.bytes.toByteArray()) {
+                                        output.add(value);
+                                    }
+                                }
+                            });
+                            events.follow(FIRST_ACCOUNT);
+                        }));
     }
 
     private void tellOf(final AccountView account) {

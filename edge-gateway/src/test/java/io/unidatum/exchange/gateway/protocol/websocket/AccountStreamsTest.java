@@ -1,15 +1,19 @@
 package io.unidatum.exchange.gateway.protocol.websocket;
 
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
+import io.unidatum.exchange.gateway.core.account.GroupedFeeds;
 import io.unidatum.exchange.gateway.core.orders.PreviewMarket;
+import io.unidatum.exchange.gateway.core.view.AssetNetworks;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.snapshot.OrderStateEncoder;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.HashMap;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -36,6 +40,21 @@ class AccountStreamsTest {
         feed.onLoaded(view);
 
         assertThat(texts).isEqualTo(Map.of(LARGE, 0, SMALL, 1));
+    }
+
+    @Test
+    void shouldSendTheSameMessagesForGroupsAsForSingleCommands() {
+        Property.tries(2)
+                .check(
+                        seeds(),
+                        seed -> GroupedFeeds.<String>assertSameOutput(seed, (feed, output) -> {
+                            final AccountStreams streams = new AccountStreams(
+                                    feed,
+                                    () -> AssetNetworks.NOT_LOADED,
+                                    messages -> messages.forEach(
+                                            message -> message.texts().forEach(text -> output.add(text.json()))));
+                            GroupedFeeds.ACCOUNTS.forEach(account -> feed.follow(account, streams));
+                        }));
     }
 
     private static void loadOrders(final ExchangeView view, final int count) {

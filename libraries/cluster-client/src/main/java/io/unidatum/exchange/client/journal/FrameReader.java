@@ -11,7 +11,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * A reusable flyweight that decodes one journal frame. The whole frame is bounds-checked before any event is delivered.
- * Does not allocate. Not thread safe.
+ * Allocates only for the first packed frame. Not thread safe.
  */
 public final class FrameReader {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -40,6 +40,13 @@ public final class FrameReader {
      * @throws MalformedFrameException if the frame is invalid or uses an unsupported encoding version.
      */
     public FrameReader wrap(final DirectBuffer frameBuffer, final int frameOffset, final int frameLength) {
+        wrapHeader(frameBuffer, frameOffset, frameLength);
+        readEvents();
+        return this;
+    }
+
+    /** Wraps a frame and validates only its header. Call {@link #readEvents} before {@link #deliver}. */
+    void wrapHeader(final DirectBuffer frameBuffer, final int frameOffset, final int frameLength) {
         buffer = frameBuffer;
         offset = frameOffset;
         length = frameLength;
@@ -70,11 +77,18 @@ public final class FrameReader {
         if (count < 1 || firstSequence < 1 || firstSequence > Long.MAX_VALUE - count) {
             throw new MalformedFrameException("frame of " + count + " events from sequence " + firstSequence);
         }
+    }
+
+    /** Validates the events of the wrapped frame, and unpacks them if necessary. */
+    void readEvents() {
         final String fault = events.wrap(frame, offset + length);
         if (fault != null) {
             throw new MalformedFrameException(fault);
         }
-        return this;
+    }
+
+    int count() {
+        return count;
     }
 
     /** {@return the sequence of the frame's first event} */
@@ -107,12 +121,15 @@ public final class FrameReader {
         return time;
     }
 
-    /** {@return whether no further frame of the same command follows} */
+    /** {@return whether the frame's last event ends a command} */
     public boolean isLastOfCommand() {
         return isLastOfCommand;
     }
 
-    /** Delivers the events after the given sequence. Does not call {@link JournalHandler#onFrameEnd}. */
+    /**
+     * Delivers the events after the given sequence, and the ends of their commands. Does not call
+     * {@link JournalHandler#onFrameEnd}.
+     */
     public void deliver(final long afterSequence, final JournalHandler handler) {
         if (firstSequence > afterSequence && frame.flags().afterGap()) {
             handler.onGap(firstSequence);
@@ -129,6 +146,9 @@ public final class FrameReader {
                         events.offset() + HEADER_LENGTH,
                         event.blockLength(),
                         event.version());
+                if (events.endsCommand()) {
+                    handler.onCommandEnd(sequence);
+                }
             }
         }
     }

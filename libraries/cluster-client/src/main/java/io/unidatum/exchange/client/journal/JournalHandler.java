@@ -5,6 +5,9 @@ import org.agrona.DirectBuffer;
 /**
  * Receives journal events in sequence, exactly once per reader, on the reader's thread. An exception stops the reader;
  * to recover, start a new one from the handler's own position.
+ *
+ * <p>Commands and frames end independently: a frame may hold many commands, and a large command spans several frames.
+ * A duty cycle of the reader delivers whole frames.
  */
 public interface JournalHandler {
     /**
@@ -20,13 +23,18 @@ public interface JournalHandler {
             long sequence, long time, int templateId, DirectBuffer buffer, int offset, int blockLength, int version);
 
     /**
-     * Called after a frame's events have been delivered. The first three arguments form the {@link JournalPoint} to
-     * resume from.
+     * Called after the last event of each command. The events up to here form a consistent state, but a reader cannot
+     * necessarily resume here.
+     */
+    default void onCommandEnd(final long lastSequence) {}
+
+    /**
+     * Called after a frame's events, and after {@link #onCommandEnd} if the last of them ends a command. The arguments
+     * form the {@link JournalPoint} to resume from.
      *
      * @param lastSequence of the frame's last event.
-     * @param lastOfCommand true if the command that caused the events has no further frame.
      */
-    void onFrameEnd(long lastSequence, long position, long chainHash, boolean lastOfCommand);
+    void onFrameEnd(long lastSequence, long position, long chainHash);
 
     /**
      * Returns the point up to which the handler stored data in earlier runs, which may be after the start point. The

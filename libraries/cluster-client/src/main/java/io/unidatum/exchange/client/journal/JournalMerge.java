@@ -40,9 +40,10 @@ final class JournalMerge {
      *
      * @param feed the feed's progress, initialised from {@link #delivered} when the feed starts.
      * @param length in bytes.
+     * @return the number of events in the frame.
      * @throws JournalStopException if the frame is malformed or breaks the chain, or if the handler throws.
      */
-    void onFrame(
+    int onFrame(
             final FrameChain feed,
             final DirectBuffer buffer,
             final int offset,
@@ -50,7 +51,11 @@ final class JournalMerge {
             final long endPosition) {
         final long startPosition = endPosition - FrameChain.alignedLength(length);
         try {
-            frame.wrap(buffer, offset, length);
+            frame.wrapHeader(buffer, offset, length);
+            // The hash suffices to verify a frame that is not delivered, which saves unpacking it.
+            if (frame.lastSequence() > delivered.sequence()) {
+                frame.readEvents();
+            }
         } catch (final MalformedFrameException ex) {
             throw new JournalStopException(MALFORMED, "at position " + startPosition + ": " + ex.getMessage(), ex);
         }
@@ -72,6 +77,7 @@ final class JournalMerge {
                 requireSameHistory(feed);
             }
         }
+        return frame.count();
     }
 
     private void requireNext(final FrameChain feed, final long startPosition, final int length) {
@@ -101,7 +107,7 @@ final class JournalMerge {
         if (feed.sequence() > delivered.sequence()) {
             try {
                 frame.deliver(delivered.sequence(), handler);
-                handler.onFrameEnd(feed.sequence(), feed.position(), feed.chainHash(), frame.isLastOfCommand());
+                handler.onFrameEnd(feed.sequence(), feed.position(), feed.chainHash());
             } catch (final RuntimeException ex) {
                 throw new JournalStopException(
                         HANDLER, "the handler failed after sequence " + delivered.sequence() + ": " + ex, ex);

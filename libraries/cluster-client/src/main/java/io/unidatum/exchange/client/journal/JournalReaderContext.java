@@ -25,8 +25,8 @@ public final class JournalReaderContext {
     /** Number of members to read from concurrently, 1 or 2. With two, a node failure causes no delay. */
     public int feeds = 1;
 
-    /** Maximum number of frames read from each feed per duty cycle. */
-    public int fragmentLimit = 64;
+    /** A duty cycle reads frames from each feed until they hold this many events. One frame can hold hundreds. */
+    public int eventLimit = 256;
 
     /** Timeout for connecting to a member's archive, and for each of its responses. */
     public long connectTimeoutNs = TimeUnit.SECONDS.toNanos(3);
@@ -48,7 +48,6 @@ public final class JournalReaderContext {
         Checks.check(!members.isEmpty(), "a cluster has at least one member");
         Checks.check(feeds == 1 || feeds == 2, "a reader has 1 or 2 feeds: " + feeds);
         Checks.check(
-                fragmentLimit >= 1 && connectTimeoutNs > 0 && silenceTimeoutNs > 0,
-                "limits and timeouts must be above 0");
+                eventLimit >= 1 && connectTimeoutNs > 0 && silenceTimeoutNs > 0, "limits and timeouts must be above 0");
     }
 }

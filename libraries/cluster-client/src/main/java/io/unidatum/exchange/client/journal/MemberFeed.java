@@ -60,6 +60,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
     private long replaySessionId = Aeron.NULL_VALUE;
     private int invalidPositions;
     private Image image;
+    private int polledEvents;
     private long lastResponseNs;
     private long lastPollNs;
     private long nowNs;
@@ -332,7 +333,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
 
     private Action onProbe(final DirectBuffer buffer, final int offset, final int length, final Header header) {
         try {
-            probedFrame.wrap(buffer, offset, length);
+            probedFrame.wrapHeader(buffer, offset, length);
             search.onFirstSequence(probedFrame.firstSequence());
         } catch (final MalformedFrameException ex) {
             stop = new JournalStopException(
@@ -363,7 +364,8 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
             problem = "";
             invalidPositions = 0;
         }
-        final int work = image.controlledPoll(frameHandler, ctx.fragmentLimit);
+        polledEvents = 0;
+        final int work = image.controlledPoll(frameHandler, ctx.eventLimit);
         if (work == 0 && (image.isClosed() || image.isEndOfStream())) {
             lose("its replay has ended: the node stopped or cannot be reached");
             return 1;
@@ -393,8 +395,8 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
                 throw new JournalStopException(
                         JournalFault.Kind.MALFORMED, "a fragmented frame ends at position " + header.position());
             }
-            merge.onFrame(chain, buffer, offset, length, header.position());
-            return Action.CONTINUE;
+            polledEvents += merge.onFrame(chain, buffer, offset, length, header.position());
+            return polledEvents < ctx.eventLimit ? Action.CONTINUE : Action.BREAK;
         } catch (final JournalStopException ex) {
             stop = ex;
             return Action.ABORT;

@@ -89,6 +89,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
             final int offset,
             final int blockLength,
             final int version) {
+        betweenCommands = false;
         events.onEvent(sequence, time, templateId, buffer, offset, blockLength, version);
         state.time = time;
     }
@@ -99,12 +100,19 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+    public void onCommandEnd(final long lastSequence) {
         state.sequence = lastSequence;
-        betweenCommands = lastOfCommand;
-        events.listener().onFrameEnd(lastSequence, lastOfCommand);
-        // Trim the cache last, so that listeners can still look up the orders that this frame has closed.
+        betweenCommands = true;
+        events.listener().onCommandEnd(lastSequence);
+        // Trim the cache last, so that listeners can still look up the orders that this command has closed.
+        state.history.trim();
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
+        state.sequence = lastSequence;
+        events.listener().onFrameEnd(lastSequence);
+        // A large command must not grow the cache beyond its budget either.
         state.history.trim();
     }
 

@@ -51,13 +51,14 @@ public interface ExchangeViewListener {
     /** An instrument was created, or its status or rules changed. */
     default void onInstrument(final InstrumentView instrument) {}
 
+    /** Called when all events of a command have been applied. */
+    default void onCommandEnd(final long lastSequence) {}
+
     /**
-     * Called when all events up to this sequence have been applied.
-     *
-     * @param lastSequence of a journal frame's last event.
-     * @param lastOfCommand true if the command that caused it has no further events.
+     * Called when all events of a journal frame have been applied, which may be those of many commands or of part of a
+     * large one. Pass on here what has been collected, because the next frame may not follow soon.
      */
-    default void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {}
+    default void onFrameEnd(final long lastSequence) {}
 
     /** Called where a restore or site takeover skipped sequence numbers that lost events may have used. */
     default void onGap(final long nextSequence) {}

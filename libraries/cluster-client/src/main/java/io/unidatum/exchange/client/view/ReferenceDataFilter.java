@@ -99,8 +99,12 @@ public final class ReferenceDataFilter implements JournalHandler, SnapshotMessag
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
-        view.onFrameEnd(lastSequence, position, chainHash, lastOfCommand);
+    public void onCommandEnd(final long lastSequence) {
+        view.onCommandEnd(lastSequence);
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
+        view.onFrameEnd(lastSequence, position, chainHash);
     }
 }

@@ -152,8 +152,7 @@ public final class RetentionView implements JournalHandler, SnapshotMessageHandl
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
         end = new Point(lastSequence, position);
     }
 

@@ -50,8 +50,7 @@ final class CollectedEvents implements JournalHandler {
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
         assertThat(lastSequence).isEqualTo(sequence);
         point = new JournalPoint(lastSequence, position, chainHash);
     }

@@ -46,7 +46,7 @@ class FrameReaderTest {
         final TestFrames frames = new TestFrames();
         frames.next(1, 7);
         // The encoding version follows the first sequence, the time, the hash and the count.
-        frames.buffer().putShort(8 + 26, (short) EncodingVersions.LAST);
+        frames.buffer().putShort(8 + 26, (short) EncodingVersions.CAPACITY);
         reader.wrap(frames.buffer(), 0, frames.length());
         for (final short unknown : new short[] {0, (short) (EncodingVersions.LAST + 1)}) {
             frames.buffer().putShort(8 + 26, unknown);
@@ -105,8 +105,7 @@ class FrameReaderTest {
             }
 
             @Override
-            public void onFrameEnd(
-                    final long lastSequence, final long position, final long hash, final boolean lastOfCommand) {}
+            public void onFrameEnd(final long lastSequence, final long position, final long hash) {}
         });
         assertThat(delivered[0]).isEqualTo(reader.lastSequence() - reader.firstSequence() + 1);
     }

@@ -64,8 +64,7 @@ class JournalMergeTest {
                     final int version) {}
 
             @Override
-            public void onFrameEnd(
-                    final long lastSequence, final long position, final long hash, final boolean lastOfCommand) {}
+            public void onFrameEnd(final long lastSequence, final long position, final long hash) {}
         });
         final FrameChain[] feeds = {new FrameChain(), new FrameChain()};
         final long allocated = AllocatedBytes.of(() -> {

@@ -131,9 +131,9 @@ class ExchangeViewTest {
             }
 
             @Override
-            public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
+            public void onCommandEnd(final long lastSequence) {
                 assertThat(lastSequence).isEqualTo(view.sequence());
-                told.add("end " + lastOfCommand);
+                told.add("end");
             }
         });
         exchange.trade(TestCommands.limitOrder(ALICE, 1, Side.SELL, 100 * ONE, ONE));
@@ -143,7 +143,7 @@ class ExchangeViewTest {
                 .containsExactly(
                         "order 1001 NEW",
                         "balance 1001 1",
-                        "end true",
+                        "end",
                         "order 1002 NEW",
                         "balance 1002 2",
                         "fill 1001 1",
@@ -155,9 +155,9 @@ class ExchangeViewTest {
                         "balance 1002 1",
                         "balance 1002 2",
                         "balance 1 2",
-                        "end true",
+                        "end",
                         "instrument DEC/USD HALTED",
-                        "end true");
+                        "end");
     }
 
     /** Sends random orders and cancels around one price for four accounts. Orders may trade, rest or be rejected. */

@@ -45,7 +45,7 @@ final class FrameEvents implements JournalSink {
         frame.wrap(buffer, offset, length);
         for (final JournalHandler handler : handlers) {
             frame.deliver(0, handler);
-            handler.onFrameEnd(frame.lastSequence(), positionAfter, chainHashAfter, frame.isLastOfCommand());
+            handler.onFrameEnd(frame.lastSequence(), positionAfter, chainHashAfter);
         }
     }
 }

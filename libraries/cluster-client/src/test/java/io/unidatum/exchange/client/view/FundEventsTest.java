@@ -78,11 +78,11 @@ class FundEventsTest {
     @Test
     void shouldEvictAWithdrawalOnlyOnceItHasEnded() {
         request(8);
-        view.onFrameEnd(8, 0, 0, true);
+        view.onCommandEnd(8);
         assertThat(view.account(1001).withdrawal(3)).isNotNull();
 
         end(9, WithdrawalState.COMPLETED);
-        view.onFrameEnd(9, 0, 0, true);
+        view.onCommandEnd(9);
         assertThat(view.account(1001).withdrawal(3)).isNull();
     }
 

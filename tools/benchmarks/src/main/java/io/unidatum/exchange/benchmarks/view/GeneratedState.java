@@ -114,8 +114,11 @@ final class GeneratedState {
             event.orderId(index + 1).account(account(index)).instrumentId(market(index));
             view.onEvent(
                     sequence, 1, event.sbeTemplateId(), buffer, 0, event.sbeBlockLength(), event.sbeSchemaVersion());
+            if (sequence == orders) {
+                view.onCommandEnd(sequence);
+            }
             if (sequence % EVENTS_PER_FRAME == 0 || sequence == orders) {
-                view.onFrameEnd(sequence, 0, 0, sequence == orders);
+                view.onFrameEnd(sequence, 0, 0);
             }
         }
     }

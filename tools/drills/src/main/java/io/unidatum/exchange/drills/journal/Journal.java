@@ -26,11 +26,11 @@ public record Journal(List<JournalCommand> commands, String chainHash) {
         try (BufferedReader in = Files.newBufferedReader(file)) {
             for (String text = in.readLine(); text != null; text = in.readLine()) {
                 final JsonNode line = json.readValue(text);
-                if (!line.has("frame")) {
+                if (line.has("frame")) {
+                    chainHash = line.path("chainHash").asText();
+                } else {
                     events.add(EventLines.parse(line));
-                    continue;
                 }
-                chainHash = line.path("chainHash").asText();
                 if (line.path("lastOfCommand").asBoolean()) {
                     commands.add(JournalCommand.of(events));
                     if (last != 0

@@ -153,8 +153,7 @@ final class ClusterActions {
         }
 
         @Override
-        public void onFrameEnd(
-                final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+        public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
             // Frame boundaries are not needed to find the hash.
         }
     }

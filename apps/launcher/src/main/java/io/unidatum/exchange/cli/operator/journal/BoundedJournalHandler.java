@@ -38,10 +38,16 @@ final class BoundedJournalHandler implements JournalHandler {
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+    public void onCommandEnd(final long lastSequence) {
         if (!isReached) {
-            next.onFrameEnd(lastSequence, position, chainHash, lastOfCommand);
+            next.onCommandEnd(lastSequence);
+        }
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
+        if (!isReached) {
+            next.onFrameEnd(lastSequence, position, chainHash);
             point = new JournalPoint(lastSequence, position, chainHash);
             isReached = lastSequence >= until;
         }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
             "Prints each event as a line of JSON with the names of events.xml. Amounts are integers with 8 "
                     + "decimals.",
             "After the events of each frame comes a line with its last sequence, its position and the hash "
-                    + "over everything so far."
+                    + "over everything so far. A command ends at a line with lastOfCommand true."
         })
 final class DumpCommand implements Callable<Integer>, UsesRunningSettings {
     private static final int BUFFER_SIZE = 1 << 16;
@@ -36,7 +36,7 @@ final class DumpCommand implements Callable<Integer>, UsesRunningSettings {
         try (OutputStream out = new BufferedOutputStream(
                         output == null ? new FileOutputStream(FileDescriptor.out) : Files.newOutputStream(output),
                         BUFFER_SIZE);
-                EventPrinter printer = new EventPrinter(out)) {
+                EventPrinter printer = new EventPrinter(out, true)) {
             journal.read(printer);
         }
         return 0;

@@ -8,13 +8,20 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import org.agrona.DirectBuffer;
 
-/** Prints events as lines of JSON. Not thread safe. */
+/**
+ * Prints events as lines of JSON, and optionally where frames and commands end. A frame's line says whether a command
+ * ends with it, and an event's line says so if a command ends inside a frame. Not thread safe.
+ */
 final class EventPrinter implements JournalHandler, AutoCloseable {
     private final EventFields fields = new EventFields();
     private final JsonGenerator json;
+    private final boolean showsBoundaries;
     private boolean isAfterGap;
+    private boolean isEventOpen;
+    private boolean hasCommandEnded;
 
-    EventPrinter(final OutputStream out) throws IOException {
+    EventPrinter(final OutputStream out, final boolean showsBoundaries) throws IOException {
+        this.showsBoundaries = showsBoundaries;
         json = new JsonFactory().createGenerator(out);
         json.setRootValueSeparator(null);
     }
@@ -29,12 +36,16 @@ final class EventPrinter implements JournalHandler, AutoCloseable {
             final int blockLength,
             final int version) {
         try {
+            if (isEventOpen && hasCommandEnded && showsBoundaries) {
+                json.writeBooleanField("lastOfCommand", true);
+            }
+            endEvent();
+            isEventOpen = true;
+            hasCommandEnded = false;
             json.writeStartObject();
             json.writeNumberField("sequence", sequence);
             json.writeNumberField("time", time);
             fields.write(json, templateId, buffer, offset, blockLength, version);
-            json.writeEndObject();
-            json.writeRaw('\n');
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
@@ -46,14 +57,22 @@ final class EventPrinter implements JournalHandler, AutoCloseable {
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+    public void onCommandEnd(final long lastSequence) {
+        hasCommandEnded = true;
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
         try {
+            endEvent();
+            if (!showsBoundaries) {
+                return;
+            }
             json.writeStartObject();
             json.writeNumberField("frame", lastSequence);
             json.writeNumberField("position", position);
             json.writeStringField("chainHash", VerifyCommand.hex(chainHash));
-            json.writeBooleanField("lastOfCommand", lastOfCommand);
+            json.writeBooleanField("lastOfCommand", hasCommandEnded);
             if (isAfterGap) {
                 json.writeBooleanField("afterGap", true);
                 isAfterGap = false;
@@ -72,5 +91,14 @@ final class EventPrinter implements JournalHandler, AutoCloseable {
     @Override
     public void close() throws IOException {
         json.close();
+    }
+
+    /** An event's line stays open until it is known what follows it. */
+    private void endEvent() throws IOException {
+        if (isEventOpen) {
+            isEventOpen = false;
+            json.writeEndObject();
+            json.writeRaw('\n');
+        }
     }
 }

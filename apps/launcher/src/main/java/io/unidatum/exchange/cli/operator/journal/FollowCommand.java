@@ -8,7 +8,6 @@ import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.journal.JournalAccess;
-import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
@@ -21,7 +20,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,7 +49,7 @@ final class FollowCommand implements Callable<Integer>, UsesRunningSettings {
         final Thread main = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(stopped, main), "stop"));
         try (ClientDriver driver = ClientDriver.launch(new ClientDriverContext());
-                EventPrinter printer = new EventPrinter(new FileOutputStream(FileDescriptor.out));
+                EventPrinter printer = new EventPrinter(new FileOutputStream(FileDescriptor.out), false);
                 JournalReader reader = reader(driver, printer);
                 StatusServer status = statusPort == null
                         ? null
@@ -75,8 +73,7 @@ final class FollowCommand implements Callable<Integer>, UsesRunningSettings {
     private JournalReader reader(final ClientDriver driver, final EventPrinter printer) {
         final JournalAccess journal =
                 new JournalAccess(cluster.members(), driver.aeronDirectoryName(), network.ownHost());
-        return new JournalReader(
-                journal.readerContext(JournalPoint.ofSequence(lastSequence()), new EventsOnly(printer)));
+        return new JournalReader(journal.readerContext(JournalPoint.ofSequence(lastSequence()), printer));
     }
 
     private record FollowerHealth(HealthStatus status, long sequence, String problem) implements ComponentHealth {}
@@ -97,24 +94,5 @@ final class FollowCommand implements Callable<Integer>, UsesRunningSettings {
                 .mapToLong(member -> Health.of(member.status()).node().lastSequenceOr(0))
                 .max()
                 .orElse(0);
-    }
-
-    /** Forwards events and drops frame boundaries, which matter only for verifying the journal. */
-    private record EventsOnly(JournalHandler printer) implements JournalHandler {
-        @Override
-        public void onEvent(
-                final long sequence,
-                final long time,
-                final int templateId,
-                final DirectBuffer buffer,
-                final int offset,
-                final int blockLength,
-                final int version) {
-            printer.onEvent(sequence, time, templateId, buffer, offset, blockLength, version);
-        }
-
-        @Override
-        public void onFrameEnd(
-                final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {}
     }
 }

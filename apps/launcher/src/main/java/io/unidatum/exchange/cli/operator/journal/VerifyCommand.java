@@ -65,7 +65,6 @@ final class VerifyCommand extends BaseCommand implements UsesRunningSettings {
         }
 
         @Override
-        public void onFrameEnd(
-                final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {}
+        public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {}
     }
 }

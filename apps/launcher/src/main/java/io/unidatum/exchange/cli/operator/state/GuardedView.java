@@ -77,16 +77,21 @@ final class GuardedView<T extends JournalHandler & SnapshotMessageHandler> imple
             final int offset,
             final int blockLength,
             final int version) {
+        isBetweenCommands = false;
         view.onEvent(eventSequence, time, templateId, buffer, offset, blockLength, version);
     }
 
     @Override
-    public void onFrameEnd(
-            final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
+    public void onCommandEnd(final long lastSequence) {
+        view.onCommandEnd(lastSequence);
+        isBetweenCommands = true;
+    }
+
+    @Override
+    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
         requireHeap();
-        view.onFrameEnd(lastSequence, position, chainHash, lastOfCommand);
+        view.onFrameEnd(lastSequence, position, chainHash);
         sequence = lastSequence;
-        isBetweenCommands = lastOfCommand;
     }
 
     private void requireHeap() {

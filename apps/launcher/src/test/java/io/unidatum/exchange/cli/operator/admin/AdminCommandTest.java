@@ -6,6 +6,7 @@ import io.unidatum.exchange.cli.CommandLines;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Side;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -38,7 +39,8 @@ class AdminCommandTest {
         cluster = ExchangeTestCluster.launch(1);
         cluster.bootstrap(2);
         cluster.operatorKey().save(folder.resolve("operator.key"));
-        assertThat(admin(0, "encoding-version", "10")).startsWith("Encoding version 10 is switched on");
+        assertThat(admin(0, "encoding-version", Integer.toString(EncodingVersions.LAST)))
+                .startsWith("Encoding version " + EncodingVersions.LAST + " is switched on");
     }
 
     @AfterAll

@@ -32,7 +32,7 @@ class EventPrinterTest {
         order.origin().requestIdHigh(1).requestIdLow(-1).actor(5);
         order.orderId(17).account(1001).price(100_000_000).side(Side.BUY).clientOrderId("mine");
         order.flags().clear().postOnly(true);
-        try (EventPrinter printer = new EventPrinter(out)) {
+        try (EventPrinter printer = new EventPrinter(out, true)) {
             printer.onEvent(
                     9,
                     7,
@@ -41,7 +41,8 @@ class EventPrinterTest {
                     0,
                     OrderAcceptedDecoder.BLOCK_LENGTH,
                     OrderAcceptedDecoder.SCHEMA_VERSION);
-            printer.onFrameEnd(9, 192, 255, true);
+            printer.onCommandEnd(9);
+            printer.onFrameEnd(9, 192, 255);
         }
         final List<JsonNode> lines = lines();
         assertThat(lines.get(0).path("event").asText()).isEqualTo("OrderAccepted");
@@ -64,9 +65,26 @@ class EventPrinterTest {
     }
 
     @Test
+    void shouldSayOnceWhereEachCommandEnds() throws IOException {
+        printTwoFrames(true);
+
+        assertThat(lines())
+                .extracting(line -> (line.has("frame") ? "frame " + line.path("frame") : line.path("sequence")) + " "
+                        + line.path("lastOfCommand").asText("-"))
+                .containsExactly("1 true", "2 -", "frame 2 false", "3 true", "4 -", "frame 4 true");
+    }
+
+    @Test
+    void shouldPrintOnlyEventsWhenFollowing() throws IOException {
+        printTwoFrames(false);
+
+        assertThat(lines()).hasSize(4).noneMatch(line -> line.has("lastOfCommand"));
+    }
+
+    @Test
     void shouldLeaveOutWhatIsNewerThanTheEvent() throws IOException {
         new TradeEncoder().wrap(buffer, 0).tradeId(3).quantity(5);
-        try (EventPrinter printer = new EventPrinter(out)) {
+        try (EventPrinter printer = new EventPrinter(out, true)) {
             printer.onEvent(1, 1, TradeDecoder.TEMPLATE_ID, buffer, 0, TradeDecoder.BLOCK_LENGTH, 0);
         }
         assertThat(lines().get(0).path("fields").has("kind")).isFalse();
@@ -76,7 +94,7 @@ class EventPrinterTest {
     @Test
     void shouldNotTakeAnIdForTheIdOfAField() throws IOException {
         new ApiKeyChangedEncoder().wrap(buffer, 0).apiKeyId(42).generation(2);
-        try (EventPrinter printer = new EventPrinter(out)) {
+        try (EventPrinter printer = new EventPrinter(out, true)) {
             printer.onEvent(
                     1,
                     1,
@@ -93,7 +111,7 @@ class EventPrinterTest {
     @Test
     void shouldKeepTheSequencesOfEventAndConsumerApart() throws IOException {
         new JournalAcknowledgedEncoder().wrap(buffer, 0).sequence(77);
-        try (EventPrinter printer = new EventPrinter(out)) {
+        try (EventPrinter printer = new EventPrinter(out, true)) {
             printer.onEvent(
                     9,
                     1,
@@ -105,6 +123,21 @@ class EventPrinterTest {
         }
         assertThat(lines().get(0).path("sequence").asLong()).isEqualTo(9);
         assertThat(lines().get(0).path("fields").path("sequence").asLong()).isEqualTo(77);
+    }
+
+    /** Prints three commands, of which the second spans both frames. */
+    private void printTwoFrames(final boolean showsBoundaries) throws IOException {
+        try (EventPrinter printer = new EventPrinter(out, showsBoundaries)) {
+            for (int sequence = 1; sequence <= 4; sequence++) {
+                printer.onEvent(sequence, 1, TradeDecoder.TEMPLATE_ID, buffer, 0, TradeDecoder.BLOCK_LENGTH, 0);
+                if (sequence != 2) {
+                    printer.onCommandEnd(sequence);
+                }
+                if (sequence % 2 == 0) {
+                    printer.onFrameEnd(sequence, 0, 0);
+                }
+            }
+        }
     }
 
     private List<JsonNode> lines() throws IOException {

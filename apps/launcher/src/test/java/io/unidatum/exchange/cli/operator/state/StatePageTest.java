@@ -40,7 +40,7 @@ class StatePageTest {
     private RandomHistory history;
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 3, EncodingVersions.LASTING_STOPS, EncodingVersions.CAPACITY})
+    @ValueSource(ints = {1, 3, EncodingVersions.LASTING_STOPS, EncodingVersions.CAPACITY, EncodingVersions.GROUPS})
     void shouldAgreeWithTheWholeViewAndChangeNothing(final int encodingVersion) {
         Property.tries(3).check(seeds(), seed -> {
             start(seed, encodingVersion);
@@ -127,7 +127,7 @@ class StatePageTest {
         whole = new ExchangeView();
         history = new RandomHistory(seed, encodingVersion, (buffer, offset, length, first, count, hash, position) -> {
             frame.wrap(buffer, offset, length).deliver(0, whole);
-            whole.onFrameEnd(frame.lastSequence(), position, hash, frame.isLastOfCommand());
+            whole.onFrameEnd(frame.lastSequence(), position, hash);
         });
         history.run(400);
     }

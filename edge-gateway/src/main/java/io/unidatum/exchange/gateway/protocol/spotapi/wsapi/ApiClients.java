@@ -53,7 +53,7 @@ public final class ApiClients {
         this.signatures = new Signatures(core.authenticator());
         this.feed = feed;
         this.loop = core.markets().loop();
-        this.events = new UserEvents(feed, operations, happened -> loop.execute(() -> onEvents(happened)));
+        this.events = new UserEvents(feed, operations::nameOfList, happened -> loop.execute(() -> onEvents(happened)));
     }
 
     void open(final ServerWebSocket socket, final String address) {

@@ -5,15 +5,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
-import io.unidatum.exchange.gateway.protocol.spotapi.Operations;
 import io.unidatum.exchange.gateway.protocol.spotapi.OrderListJson;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import io.unidatum.exchange.protocol.OrderListing;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -22,37 +23,51 @@ import java.util.stream.Stream;
 final class PairEvents {
 
     private final Map<Long, OrderRecord> changed = new LinkedHashMap<>();
-    private final AccountFeed feed;
-    private final Operations operations;
 
-    PairEvents(final AccountFeed feed, final Operations operations) {
+    /** The lists that the current command has created. Times cannot tell, because the commands of a group share one. */
+    private final Set<Long> created = new HashSet<>();
+
+    private final AccountFeed feed;
+    private final Names names;
+
+    /** Supplies the client id of a list for which the cluster stores none. */
+    interface Names {
+        String of(long account, long listId, String limitName);
+    }
+
+    PairEvents(final AccountFeed feed, final Names names) {
         this.feed = feed;
-        this.operations = operations;
+        this.names = names;
     }
 
     /** Records a changed order. Its terms must be complete. */
-    void on(final OrderRecord order) {
+    void on(final OrderRecord order, final boolean isNew) {
         if (order.list().id() != 0) {
             changed.put(order.list().id(), order);
+            if (isNew) {
+                created.add(order.list().id());
+            }
         }
     }
 
     void clear() {
         changed.clear();
+        created.clear();
     }
 
-    /**
-     * Emits events for the lists that have started or ended. This happens after every frame, because a long command
-     * evicts its first orders before it finishes.
-     */
-    void flush(final BiConsumer<Long, ObjectNode> sink, final boolean lastOfCommand) {
+    /** Emits events for the lists that have started or ended. */
+    void onCommandEnd(final BiConsumer<Long, ObjectNode> sink) {
+        changed.forEach((listId, order) -> report(order, created.contains(listId), sink));
+        clear();
+    }
+
+    /** Emits events for the lists that have ended so far, because a large command evicts orders before it finishes. */
+    void onFrameEnd(final BiConsumer<Long, ObjectNode> sink) {
         for (final Iterator<OrderRecord> orders = changed.values().iterator(); orders.hasNext(); ) {
             final OrderRecord order = orders.next();
-            // Command timestamps are unique, so equal times mean that this command created the list.
-            final boolean isNew = order.createdNs() == feed.timeNs();
             // A new list may have further orders in the next frame.
-            if (lastOfCommand || !isNew) {
-                report(order, isNew, sink);
+            if (!created.contains(order.list().id())) {
+                report(order, false, sink);
                 orders.remove();
             }
         }
@@ -83,8 +98,7 @@ final class PairEvents {
                 .put(
                         "C",
                         listing.clientId().isEmpty()
-                                ? operations.nameOfList(
-                                        order.account(), listing.id(), clientOrderId(listing.id(), order, retained))
+                                ? names.of(order.account(), listing.id(), clientOrderId(listing.id(), order, retained))
                                 : listing.clientId())
                 .set("T", Timestamp.of(feed.timeNs()));
         final ArrayNode orders = json.putArray("O");

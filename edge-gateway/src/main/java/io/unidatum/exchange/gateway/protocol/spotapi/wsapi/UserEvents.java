@@ -10,7 +10,6 @@ import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.core.account.Funding;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
-import io.unidatum.exchange.gateway.protocol.spotapi.Operations;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import io.unidatum.exchange.gateway.protocol.spotapi.stream.Message;
 import java.util.ArrayList;
@@ -20,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Converts account events to user data events. Orders and fills come first, and balances at the end of each frame. */
+/** Converts account events to user data events. A command's orders and fills come first, then its balances. */
 final class UserEvents implements AccountListener {
     private final Map<Long, Map<Integer, Balance>> balances = new LinkedHashMap<>();
     private final AccountFeed feed;
@@ -32,9 +31,9 @@ final class UserEvents implements AccountListener {
     record Event(long account, Message message) {}
 
     /** {@code sink} receives the messages of each journal frame on the read model's thread, and must not block. */
-    UserEvents(final AccountFeed feed, final Operations operations, final Consumer<List<Event>> sink) {
+    UserEvents(final AccountFeed feed, final PairEvents.Names listNames, final Consumer<List<Event>> sink) {
         this.feed = feed;
-        this.pairs = new PairEvents(feed, operations);
+        this.pairs = new PairEvents(feed, listNames);
         this.sink = sink;
     }
 
@@ -47,7 +46,7 @@ final class UserEvents implements AccountListener {
 
     @Override
     public void onExecution(final Execution execution, final OrderRecord latest) {
-        pairs.on(latest);
+        pairs.on(latest, execution.kind() == Execution.Kind.NEW);
         switch (execution.kind()) {
             case NEW -> add(latest.account(), ExecutionReport.ofNew(latest));
             case TRADE -> add(latest.account(), ExecutionReport.ofFill(latest, execution.fill()));
@@ -84,14 +83,25 @@ final class UserEvents implements AccountListener {
     }
 
     @Override
-    public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
-        pairs.flush(this::add, lastOfCommand);
-        balances.forEach((account, changed) -> add(account, position(changed.values())));
-        balances.clear();
+    public void onCommandEnd() {
+        pairs.onCommandEnd(this::add);
+        addPositions();
+    }
+
+    @Override
+    public void onFrameEnd() {
+        // Anything left belongs to a large command, which is reported in parts to bound the memory.
+        pairs.onFrameEnd(this::add);
+        addPositions();
         if (!events.isEmpty()) {
             sink.accept(events);
             events = new ArrayList<>();
         }
+    }
+
+    private void addPositions() {
+        balances.forEach((account, changed) -> add(account, position(changed.values())));
+        balances.clear();
     }
 
     private ObjectNode position(final Collection<Balance> changed) {
