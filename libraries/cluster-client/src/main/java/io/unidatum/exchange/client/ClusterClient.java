@@ -8,6 +8,7 @@ import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
+import io.unidatum.exchange.sbe.order.CommandGroupDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -26,8 +27,11 @@ import org.slf4j.LoggerFactory;
  * Sends commands to the current cluster leader and reports exactly one result for each.
  *
  * <p>The client runs on its media driver's thread or on its own. All methods are thread safe. It keeps each encoded
- * command until a response arrives or the deadline passes, and resends it with the same request id after a leader
- * change, a new session or a lost response. This is safe because the cluster deduplicates by request id.
+ * command until a response arrives or the deadline passes, and resends it after a leader change, a new session or a
+ * lost response. This is safe because the cluster deduplicates by number or by request id.
+ *
+ * <p>With {@link ClusterClientContext#numbersCommands}, and from encoding version 11 on, commands take effect in the
+ * order of their submission, whatever is resent.
  */
 public final class ClusterClient implements AutoCloseable {
     /** Maximum command length in bytes, including the SBE header. Sized for a mass quote; most need under 256. */
@@ -53,7 +57,7 @@ public final class ClusterClient implements AutoCloseable {
         proven = new ProvenSubmission(submissions, ctx.key);
         // Polling threads have cores of their own, and are chosen for the lowest latency.
         pacer = new SendPacer(ctx.driver != null && ctx.driver.sleeps());
-        agent = new ClusterClientAgent(ctx, submissions, pacer);
+        agent = new ClusterClientAgent(ctx, submissions, pacer, proven::requireProofs);
         if (ctx.driver == null) {
             final AgentRunner ownThread = new AgentRunner(
                     ctx.idle.create(), ex -> LOG.error("action=cluster-client-duty-cycle failed", ex), null, agent);
@@ -98,8 +102,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /**
      * Submits copies of several commands as one message, which is cheaper for the cluster. Does not block. Each command
-     * has its own request id, outcome and listener. The commands execute in order, and any that gets no response is
-     * resent individually.
+     * has its own request id, outcome and listener. The commands execute in order.
      *
      * @param commands contiguous NewOrder, CancelOrder, AmendOrder and NewOco messages, each with its SBE header, and
      *     without the Batch envelope.
@@ -304,7 +307,8 @@ public final class ClusterClient implements AutoCloseable {
         if (schemaId != NewOrderDecoder.SCHEMA_ID
                 || templateId >= FIRST_RESPONSE_TEMPLATE_ID
                 || templateId == ClusterTimeQueryDecoder.TEMPLATE_ID
-                || templateId == BatchDecoder.TEMPLATE_ID) {
+                || templateId == BatchDecoder.TEMPLATE_ID
+                || templateId == CommandGroupDecoder.TEMPLATE_ID) {
             throw new IllegalArgumentException(
                     "not a command with an outcome: schema " + schemaId + ", template " + templateId);
         }

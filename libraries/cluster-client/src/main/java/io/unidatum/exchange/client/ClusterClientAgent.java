@@ -8,15 +8,16 @@ import io.aeron.cluster.codecs.AdminResponseCode;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.Header;
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.GroupOutcomeReader;
 import io.unidatum.exchange.protocol.ProgressNotice;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.BalancesDecoder;
-import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.OrderTestedDecoder;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The client's duty cycle. It polls the session, drives the command window, and sends a keep-alive query after each
+ * The client's duty cycle. It polls the session, drives the command dispatcher, and sends a keep-alive query after each
  * second without a response.
  */
 final class ClusterClientAgent implements Agent, EgressListener {
@@ -42,17 +43,19 @@ final class ClusterClientAgent implements Agent, EgressListener {
     private final ClusterClientContext ctx;
     private final SubmissionQueue submissions;
     private final SendPacer pacer;
-    private final CommandWindow window;
+    private final CommandDispatcher dispatcher;
+    private final Runnable onSenderOpen;
     private final ClusterSession session;
     private final ClusterClock clock = new ClusterClock();
     private final List<SnapshotRequest> snapshotRequests = new ArrayList<>();
-    private final Consumer<PendingCommand> toWindow;
+    private final Consumer<PendingCommand> toDispatcher;
     private final Consumer<SnapshotRequest> toSnapshotRequests = snapshotRequests::add;
     private final UnsafeBuffer query = new UnsafeBuffer(new byte[ClusterClient.MAX_COMMAND_LENGTH]);
     private final int queryLength;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SessionMessageHeaderDecoder sessionHeader = new SessionMessageHeaderDecoder();
     private final CommandOutcomeDecoder outcome = new CommandOutcomeDecoder();
+    private final GroupOutcomeReader groupOutcome = new GroupOutcomeReader();
     private final BalancesDecoder balances = new BalancesDecoder();
     private final ClusterTimeDecoder clusterTime = new ClusterTimeDecoder();
     private final OrderTestedDecoder orderTested = new OrderTestedDecoder();
@@ -70,12 +73,23 @@ final class ClusterClientAgent implements Agent, EgressListener {
     private volatile long lastSequence;
     private volatile long clusterSessionId = Aeron.NULL_VALUE;
 
-    ClusterClientAgent(final ClusterClientContext ctx, final SubmissionQueue submissions, final SendPacer pacer) {
+    ClusterClientAgent(
+            final ClusterClientContext ctx,
+            final SubmissionQueue submissions,
+            final SendPacer pacer,
+            final Runnable onSenderOpen) {
         this.ctx = ctx;
         this.submissions = submissions;
         this.pacer = pacer;
-        this.window = new CommandWindow(ctx.windowSize, ctx.resendIntervalNs, submissions::release);
-        this.toWindow = window::add;
+        this.onSenderOpen = onSenderOpen;
+        final SenderRequest senderRequest =
+                new SenderRequest(ctx.windowSize, ctx.resendIntervalNs, new SecureRandom().nextLong(), clock::timeNs);
+        this.dispatcher =
+                new CommandDispatcher(ctx.windowSize, ctx.resendIntervalNs, senderRequest, submissions::release);
+        if (ctx.numbersCommands) {
+            dispatcher.openSender();
+        }
+        this.toDispatcher = dispatcher::add;
         final long nowNs = System.nanoTime();
         this.session = new ClusterSession(ctx, this, nowNs);
         this.nextAeronNs = nowNs;
@@ -103,14 +117,14 @@ final class ClusterClientAgent implements Agent, EgressListener {
         work += takeSubmissions(nowNs);
         final boolean isOpen = session.isOpen();
         if (isOpen) {
-            work += window.send(session, nowNs);
+            work += dispatcher.send(session, nowNs);
             work += keepAlive(nowNs);
         }
         if (nowNs - nextTickNs >= 0) {
             nextTickNs = nowNs + TICK_NS;
-            work += window.tick(session, isOpen, nowNs);
+            work += dispatcher.tick(session, isOpen, nowNs);
             if (hasResponse && ctx.unsentTimeoutNs > 0 && nowNs - (lastResponseNs + ctx.unsentTimeoutNs) > 0) {
-                work += window.failUnsent();
+                work += dispatcher.failUnsent();
             }
             work += pollSnapshotRequests(isOpen, nowNs);
         }
@@ -124,8 +138,8 @@ final class ClusterClientAgent implements Agent, EgressListener {
 
     @Override
     public void onClose() {
-        submissions.closeAndTakeAll(window.size(), toWindow);
-        window.failAll();
+        submissions.closeAndTakeAll(dispatcher.size(), toDispatcher);
+        dispatcher.failAll();
         submissions.takeSnapshotRequests(toSnapshotRequests);
         snapshotRequests.forEach(request -> request.future.cancel(false));
         CloseHelper.quietCloseAll(session, aeron);
@@ -149,6 +163,10 @@ final class ClusterClientAgent implements Agent, EgressListener {
             LOG.info("action=leader-answers afterMs={}", TimeUnit.NANOSECONDS.toMillis(nowNs - newTermNs));
         }
         hasSessionResponse = true;
+        if (groupOutcome.wrap(buffer, offset, length)) {
+            onGroupOutcome(nowNs);
+            return;
+        }
         // The response to a batch contains consecutive outcomes.
         int position = offset;
         int rest = length;
@@ -163,7 +181,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
                 recordResponse(nowNs);
                 balances.wrapAndApplyHeader(buffer, position, header);
                 onSequence(balances.lastSequence());
-                window.onBalances(balances);
+                dispatcher.queries().onBalances(balances);
                 return;
             }
             onResponse(buffer, position, isCurrentTerm, nowNs);
@@ -235,16 +253,35 @@ final class ClusterClientAgent implements Agent, EgressListener {
     }
 
     private int takeSubmissions(final long nowNs) {
-        final long holdNs = pacer.holdNs(window.size(), submissions.pending(), nowNs);
+        final long holdNs = pacer.holdNs(dispatcher.size(), submissions.pending(), nowNs);
         if (holdNs > 0) {
             ctx.driver.wakeAfter(holdNs);
             return 0;
         }
-        final int taken = submissions.take(toWindow, SendPacer.FULL_GROUP);
+        final int taken = submissions.take(toDispatcher, SendPacer.FULL_GROUP);
         if (taken > 0) {
             pacer.onReleased(taken, nowNs);
         }
         return taken;
+    }
+
+    private void onGroupOutcome(final long nowNs) {
+        recordResponse(nowNs);
+        // A listener may read the status, so update it first, and with one volatile write for the whole group.
+        long sequence = 0;
+        long timeNs = 0;
+        for (int i = 0, count = groupOutcome.count(); i < count; i++) {
+            final CommandOutcomeDecoder member = groupOutcome.outcome(i);
+            sequence = Math.max(sequence, member.lastSequence());
+            if (member.replayed() == BooleanType.FALSE) {
+                timeNs = Math.max(timeNs, member.time());
+            }
+        }
+        if (timeNs != 0) {
+            clock.onClusterTime(timeNs, nowNs);
+        }
+        onSequence(sequence);
+        dispatcher.onGroupOutcome(groupOutcome);
     }
 
     private void onResponse(
@@ -256,11 +293,9 @@ final class ClusterClientAgent implements Agent, EgressListener {
                 clock.onClusterTime(outcome.time(), nowNs);
             }
             onSequence(outcome.lastSequence());
-            if (outcome.commandTemplateId() == BatchDecoder.TEMPLATE_ID) {
-                LOG.warn("action=batch-refused reason={} sending its commands one by one", outcome.rejectReason());
-                window.onBatchRefused(outcome.requestIdLow(), isCurrentTerm);
-            } else {
-                window.onOutcome(outcome, isCurrentTerm);
+            dispatcher.onOutcome(outcome, isCurrentTerm, nowNs);
+            if (dispatcher.hasSender()) {
+                onSenderOpen.run();
             }
         } else if (header.templateId() == ClusterTimeDecoder.TEMPLATE_ID) {
             clusterTime.wrapAndApplyHeader(buffer, offset, header);
@@ -273,12 +308,12 @@ final class ClusterClientAgent implements Agent, EgressListener {
             recordResponse(nowNs);
             clock.onClusterTime(clusterTime.time(), nowNs);
             onSequence(clusterTime.lastSequence());
-            window.onClusterTime(clusterTime);
+            dispatcher.queries().onClusterTime(clusterTime);
         } else if (header.templateId() == OrderTestedDecoder.TEMPLATE_ID) {
             recordResponse(nowNs);
             orderTested.wrapAndApplyHeader(buffer, offset, header);
             onSequence(orderTested.lastSequence());
-            window.onOrderTested(orderTested);
+            dispatcher.queries().onOrderTested(orderTested);
         }
     }
 
@@ -333,7 +368,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
     private void onNewTerm(final long termId, final int leaderId) {
         leadershipTermId = termId;
         leaderMemberId = leaderId;
-        window.onNewTerm();
+        dispatcher.onNewTerm();
         newTermNs = System.nanoTime();
         hasTermResponse = false;
         snapshotRequests.forEach(request -> request.isSent = false);

@@ -9,12 +9,10 @@ import io.unidatum.exchange.sbe.order.OrderTestedDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Tracks in-flight commands in submission order, schedules sends and resends, and matches responses to commands. It is
- * independent of the session, single-threaded, and allocation free after warm-up.
+ * Tracks the queries and unnumbered commands that are in flight, schedules sends and resends, and matches responses to
+ * them by request id. It is independent of the session, single-threaded, and allocation free after warm-up.
  *
  * <p>A resend creates another copy of a command. The cluster caches the outcomes of executed commands, so the response
  * to any copy is normally final. Some rejects are not cached, however, and another copy may still succeed or may
@@ -22,7 +20,6 @@ import org.slf4j.LoggerFactory;
  * reject only once no other copy can have a different outcome.
  */
 final class CommandWindow {
-    private static final Logger LOG = LoggerFactory.getLogger(CommandWindow.class);
     private static final int SEND_LIMIT = 256;
     private static final int MAX_RESEND_DELAY_FACTOR = 8;
 
@@ -274,11 +271,7 @@ final class CommandWindow {
     private void complete(final PendingCommand command, final CommandOutcomeDecoder outcome) {
         final CommandListener listener = command.listener;
         remove(command);
-        try {
-            listener.onOutcome(outcome);
-        } catch (final RuntimeException ex) {
-            LOG.error("action=command-listener failed on an outcome", ex);
-        }
+        Listeners.complete(listener, outcome);
     }
 
     private void fail(final PendingCommand command) {
@@ -290,11 +283,7 @@ final class CommandWindow {
             failure = command.wasBackPressured ? CommandFailure.BACK_PRESSURED : CommandFailure.UNAVAILABLE;
         }
         remove(command);
-        try {
-            listener.onFailure(failure);
-        } catch (final RuntimeException ex) {
-            LOG.error("action=command-listener failed on a failure", ex);
-        }
+        Listeners.fail(listener, failure);
     }
 
     private void remove(final PendingCommand command) {

@@ -1,7 +1,11 @@
 package io.unidatum.exchange.client;
 
+import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
+import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
+import io.unidatum.exchange.sbe.order.TestOrderDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -23,13 +27,21 @@ final class PendingCommand {
 
     final UnsafeBuffer buffer = new UnsafeBuffer(new byte[INITIAL_CAPACITY]);
     int length;
+    int templateId;
+    CommandIdentity identity;
     long requestIdHigh;
     long requestIdLow;
     long deadlineNs;
     CommandListener listener;
 
-    /** Links the commands of a batch until they are added to the window. */
+    /** Links the commands of a batch. The link is valid only until they are sent. */
     PendingCommand nextInBatch;
+
+    /** The number of commands that were submitted together, if this is the first of them and is to be numbered. */
+    int submittedCommands;
+
+    /** The most that those commands can take in a group, in bytes. */
+    int submittedLength;
 
     /** The number of the command's batch; 0 if it is sent alone. */
     long batch;
@@ -53,7 +65,7 @@ final class PendingCommand {
     /** Suspends resends after an uncached reject, while the response to another copy is outstanding. */
     boolean isHolding;
 
-    /** Number of copies sent in this term; {@code responses} counts the responses to them. */
+    /** Number of copies sent in this term or, if numbered, in this epoch. {@code responses} counts their responses. */
     int copies;
 
     int responses;
@@ -79,7 +91,16 @@ final class PendingCommand {
         requestIdHigh = buffer.getLong(HIGH_OFFSET, ByteOrder.LITTLE_ENDIAN);
         requestIdLow = buffer.getLong(LOW_OFFSET, ByteOrder.LITTLE_ENDIAN);
         deadlineNs = deadline;
+        templateId = buffer.getShort(MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN) & 0xffff;
+        identity = commandListener.identity();
         listener = commandListener;
+    }
+
+    /** Whether it has no effect, and so needs neither a number nor a place in the order of commands. */
+    boolean isQuery() {
+        return templateId == ClusterTimeQueryDecoder.TEMPLATE_ID
+                || templateId == BalancesQueryDecoder.TEMPLATE_ID
+                || templateId == TestOrderDecoder.TEMPLATE_ID;
     }
 
     void onSent(final long nowNs) {
@@ -111,6 +132,8 @@ final class PendingCommand {
     void clear() {
         listener = null;
         nextInBatch = null;
+        submittedCommands = 0;
+        submittedLength = 0;
         batch = 0;
         previous = null;
         next = null;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.client;
 
+import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
@@ -9,8 +10,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Submits commands that may need a proof. A cluster on an older encoding version does not accept proofs, so commands
- * are unsigned until the first NOT_PROVEN reject and signed from then on. Thread safe; signing runs on the submitting
- * thread.
+ * are unsigned until the first NOT_PROVEN reject or {@link #requireProofs}, and signed from then on. Thread safe;
+ * signing runs on the submitting thread.
  */
 final class ProvenSubmission {
     /**
@@ -26,6 +27,11 @@ final class ProvenSubmission {
     ProvenSubmission(final SubmissionQueue submissions, final Ed25519Key key) {
         this.submissions = submissions;
         this.key = key;
+    }
+
+    /** Signs all further commands. This spares them a second submission, which later commands could overtake. */
+    void requireProofs() {
+        isProofRequired = true;
     }
 
     /** Submits a command; returns false if no slot is free. */
@@ -61,6 +67,13 @@ final class ProvenSubmission {
             this.deadlineNs = deadlineNs;
             this.listener = listener;
             this.attempts = attempts;
+        }
+
+        @Override
+        public CommandIdentity identity() {
+            // The signature covers the request id, so the gateway's number cannot replace it.
+            final CommandIdentity identity = listener.identity();
+            return identity == CommandIdentity.GATEWAY_NUMBER ? CommandIdentity.REQUEST_ID : identity;
         }
 
         @Override

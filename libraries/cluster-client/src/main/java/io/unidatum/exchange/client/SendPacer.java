@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Holds new commands back while earlier ones are in flight, and then releases them together. The group shares its
- * datagrams, disk flushes and wake-ups in every process on its path. Each command remains a message of its own, so the
- * grouping affects neither outcomes nor retries.
+ * datagrams, disk flushes and wake-ups in every process on its path. Numbered commands also share one
+ * CommandGroup.
  *
  * <p>After a large group, the pacer also lingers briefly for its senders' next commands. Otherwise the first of them
  * would leave at once, and the groups would fall apart.

@@ -20,13 +20,13 @@ class SubmissionQueueTest {
     @Test
     void shouldRefuseWhenFullAndTakeAgainWhenAPlaceIsReleased() {
         for (int i = 0; i < CAPACITY; i++) {
-            assertThat(queue.submit(command, 0, 100, 0, null)).isTrue();
+            assertThat(queue.submit(command, 0, 100, 0, new FutureOutcome())).isTrue();
         }
-        assertThat(queue.submit(command, 0, 100, 0, null)).isFalse();
+        assertThat(queue.submit(command, 0, 100, 0, new FutureOutcome())).isFalse();
         final List<PendingCommand> taken = new ArrayList<>();
         queue.take(taken::add, 1);
         queue.release(taken.get(0));
-        assertThat(queue.submit(command, 0, 100, 0, null)).isTrue();
+        assertThat(queue.submit(command, 0, 100, 0, new FutureOutcome())).isTrue();
         assertThat(queue.pending()).isEqualTo(CAPACITY);
     }
 
@@ -34,12 +34,12 @@ class SubmissionQueueTest {
     void shouldLoseNoPlaceToACommandThatCannotBeCopied() {
         for (int i = 0; i < 2 * CAPACITY; i++) {
             try {
-                queue.submit(command, 50, 100, 0, null);
+                queue.submit(command, 50, 100, 0, new FutureOutcome());
             } catch (final IndexOutOfBoundsException ex) {
                 assertThat(queue.pending()).isZero();
             }
         }
-        assertThat(queue.submit(command, 0, 100, 0, null)).isTrue();
+        assertThat(queue.submit(command, 0, 100, 0, new FutureOutcome())).isTrue();
     }
 
     /** Closes the queue during concurrent submissions. Each must be either refused or completed. */
