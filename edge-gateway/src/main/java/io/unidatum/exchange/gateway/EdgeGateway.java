@@ -135,6 +135,7 @@ public final class EdgeGateway implements AutoCloseable {
         clientContext.unsentTimeoutNs = ctx.limits.leaderTimeout.toNanos();
         // The second half is kept for cancels, retries and the binary port, which limits its own share.
         clientContext.windowSize = 2 * ctx.limits.windowSize;
+        clientContext.numbersCommands = true;
         final ClusterClient client = parts.keep(ClusterClient.launch(clientContext));
         clusterSessionId = client::clusterSessionId;
         final Metrics metrics = parts.keep(new Metrics("gateway"));

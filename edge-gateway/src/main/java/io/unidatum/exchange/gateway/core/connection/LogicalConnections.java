@@ -165,10 +165,7 @@ public final class LogicalConnections {
         final ConnectionState state = connection.wanted();
         connection.sending();
         commands.connection(
-                        new CommandOrigin(
-                                connection.caller(),
-                                new RequestId(random.nextLong(), random.nextLong()),
-                                connection.id()),
+                        new CommandOrigin(connection.caller(), RequestId.random(), connection.id()),
                         connection.sessionId(),
                         state == ConnectionState.OPEN ? connection.gracePeriodNs() : 0,
                         state)

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.core.orders;
 
 import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
 import io.unidatum.exchange.sbe.common.ConnectionState;
@@ -15,17 +16,18 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** An encoded command that occupies the first {@code length} bytes of the buffer. */
-record Command(DirectBuffer buffer, int length) {
+record Command(DirectBuffer buffer, int length, CommandIdentity identity) {
     private static final int CAPACITY = CommandRules.MAX_FIXED_LENGTH;
     private static final int GROUP_CAPACITY = CommandRules.MAX_LENGTH;
 
     /** The header of every command, with the cluster time after which it must have no effect. */
-    record Header(CommandOrigin origin, long validUntilNs) {
+    record Header(CommandOrigin origin, long validUntilNs, CommandIdentity identity) {
         /** Returns the header of a batch entry, with a deterministically derived request id. */
         Header part(final int index) {
             return new Header(
                     new CommandOrigin(origin.caller(), origin.requestId().part(index), origin.connectionId()),
-                    validUntilNs);
+                    validUntilNs,
+                    identity);
         }
 
         private CommandEncoder encoder(final int capacity) {
@@ -41,7 +43,7 @@ record Command(DirectBuffer buffer, int length) {
     static Command newOrder(final Header header, final NewOrderRequest order) {
         final CommandEncoder command = header.encoder(CAPACITY);
         put(command.newOrder(), order);
-        return of(command);
+        return of(header, command);
     }
 
     static Command list(final Header header, final OrderListRequest list) {
@@ -57,7 +59,7 @@ record Command(DirectBuffer buffer, int length) {
                     order);
             orders.next();
         }
-        return of(command);
+        return of(header, command);
     }
 
     static Command replace(final Header header, final Cancellation old, final NewOrderRequest order) {
@@ -69,14 +71,14 @@ record Command(DirectBuffer buffer, int length) {
         final ReplaceOrderEncoder.OrdersEncoder orders = encoder.ordersCount(1);
         put(new NewOrderEncoder().wrap(command.buffer(), encoder.limit() - CommandHeaderEncoder.ENCODED_LENGTH), order);
         orders.next();
-        return of(command);
+        return of(header, command);
     }
 
     static Command test(final Header header, final Command tested) {
         final CommandEncoder envelope = header.encoder(CAPACITY + tested.length());
         envelope.testOrder();
         envelope.buffer().putBytes(envelope.length(), tested.buffer(), 0, tested.length());
-        return new Command(envelope.buffer(), envelope.length() + tested.length());
+        return new Command(envelope.buffer(), envelope.length() + tested.length(), header.identity());
     }
 
     private static void put(final NewOrderEncoder encoder, final NewOrderRequest order) {
@@ -120,13 +122,13 @@ record Command(DirectBuffer buffer, int length) {
                 .reduceOnly(oco.reduceOnly())
                 .rejectIfTriggered(oco.rejectIfTriggered());
         oco.exitOptions().encode(encoder.flags());
-        return of(command);
+        return of(header, command);
     }
 
     static Command cancel(final Header header, final OrderRef target) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.cancelOrder().orderId(target.orderId()).clientOrderId(target.clientOrderId());
-        return of(command);
+        return of(header, command);
     }
 
     static Command amend(final Header header, final OrderRef target, final AmendRequest terms) {
@@ -137,20 +139,20 @@ record Command(DirectBuffer buffer, int length) {
                 .newPrice(terms.price())
                 .newQuantity(terms.quantity())
                 .newStopPrice(terms.stopPrice());
-        return of(command);
+        return of(header, command);
     }
 
     /** Encodes a mass cancel. Instrument 0 matches all instruments, and NULL_VAL both sides. */
     static Command massCancel(final Header header, final int instrumentId, final Side side) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.massCancel().instrumentId(instrumentId).side(side);
-        return of(command);
+        return of(header, command);
     }
 
     static Command firmMassCancel(final Header header, final int instrumentId, final Side side) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.firmMassCancel().instrumentId(instrumentId).side(side);
-        return of(command);
+        return of(header, command);
     }
 
     static Command massQuote(final Header header, final QuoteRequest quote) {
@@ -163,13 +165,13 @@ record Command(DirectBuffer buffer, int length) {
         for (final QuoteRequest.Level level : quote.levels()) {
             levels.next().price(level.price()).quantity(level.quantity()).side(level.side());
         }
-        return of(command);
+        return of(header, command);
     }
 
     static Command killSwitch(final Header header, final String reason) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.killSwitch().reason(reason);
-        return of(command);
+        return of(header, command);
     }
 
     static Command withdrawal(final Header header, final int assetId, final WithdrawalRequest withdrawal) {
@@ -179,7 +181,7 @@ record Command(DirectBuffer buffer, int length) {
                 .amount(withdrawal.amount())
                 .maxFee(withdrawal.maxFee())
                 .address(withdrawal.address());
-        return of(command);
+        return of(header, command);
     }
 
     static Command protection(final Header header, final ProtectionView protection) {
@@ -189,13 +191,13 @@ record Command(DirectBuffer buffer, int length) {
                 .quantity(protection.quantity())
                 .windowNs(protection.windowNs())
                 .freezeNs(protection.freezeNs());
-        return of(command);
+        return of(header, command);
     }
 
     static Command subAccount(final Header header, final long subAccount, final String name) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.setSubAccount().subAccount(subAccount).name(name);
-        return of(command);
+        return of(header, command);
     }
 
     static Command limits(final Header header, final FirmRequests.Limits request) {
@@ -206,7 +208,7 @@ record Command(DirectBuffer buffer, int length) {
                 .maxOrderNotional(request.limits().maxOrderNotional())
                 .maxPosition(request.limits().maxPosition())
                 .reason("set by the master account");
-        return of(command);
+        return of(header, command);
     }
 
     static Command transfer(final Header header, final int assetId, final FirmRequests.Transfer transfer) {
@@ -216,19 +218,19 @@ record Command(DirectBuffer buffer, int length) {
                 .toAccount(transfer.to())
                 .assetId(assetId)
                 .amount(transfer.amount());
-        return of(command);
+        return of(header, command);
     }
 
     static Command deadManTimer(final Header header, final long timeoutNs) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.setDeadManTimer().timeoutNs(timeoutNs);
-        return of(command);
+        return of(header, command);
     }
 
     static Command firmDeadManTimer(final Header header, final long timeoutNs) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.setFirmDeadManTimer().timeoutNs(timeoutNs);
-        return of(command);
+        return of(header, command);
     }
 
     static Command connection(
@@ -238,10 +240,10 @@ record Command(DirectBuffer buffer, int length) {
                 .sessionId(sessionId)
                 .gracePeriodNs(gracePeriodNs)
                 .state(state);
-        return of(command);
+        return of(header, command);
     }
 
-    private static Command of(final CommandEncoder command) {
-        return new Command(command.buffer(), command.length());
+    private static Command of(final Header header, final CommandEncoder command) {
+        return new Command(command.buffer(), command.length(), header.identity());
     }
 }

@@ -11,6 +11,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
@@ -79,7 +80,16 @@ public final class CommandSender {
                 origin,
                 origin.isReplayOnly()
                         ? ValidUntil.REPLAY_ONLY
-                        : client.clusterTimeNs() + OrderEntry.DEDUPLICATION_WINDOW.toNanos());
+                        : client.clusterTimeNs() + OrderEntry.DEDUPLICATION_WINDOW.toNanos(),
+                identity(origin));
+    }
+
+    private CommandIdentity identity(final CommandOrigin origin) {
+        // The span of an HTTP request is joined to the later ones by the request id that the gateway has given it.
+        final boolean mayBeTraced = !origin.isFromSession() && roundTrips.isTracing();
+        return origin.requestId().isRandom() && !mayBeTraced
+                ? CommandIdentity.GATEWAY_NUMBER
+                : CommandIdentity.REQUEST_ID;
     }
 
     /**
@@ -96,7 +106,7 @@ public final class CommandSender {
         if (isWithoutLeader()) {
             return CompletableFuture.failedFuture(noLeader());
         }
-        final Outcome outcome = new Outcome(clientOrderId, roundTrips);
+        final Outcome outcome = new Outcome(command.identity(), clientOrderId, roundTrips);
         if (!client.submit(command.buffer(), 0, command.length(), timeoutNs, outcome)) {
             outcome.future.completeExceptionally(overloaded());
         }
@@ -133,7 +143,7 @@ public final class CommandSender {
         final List<CompletableFuture<CommandResult>> futures = new ArrayList<>(outcomes.length);
         int length = 0;
         for (int i = 0; i < outcomes.length; i++) {
-            outcomes[i] = new Outcome(null, roundTrips);
+            outcomes[i] = new Outcome(commands.get(i).identity(), null, roundTrips);
             futures.add(outcomes[i].future);
             length += commands.get(i).length();
         }
@@ -222,12 +232,19 @@ public final class CommandSender {
     private static final class Outcome implements CommandListener {
         private final CompletableFuture<CommandResult> future = new CompletableFuture<>();
         private final long sentNs = System.nanoTime();
+        private final CommandIdentity identity;
         private final String clientOrderId;
         private final RoundTrips roundTrips;
 
-        private Outcome(final String clientOrderId, final RoundTrips roundTrips) {
+        private Outcome(final CommandIdentity identity, final String clientOrderId, final RoundTrips roundTrips) {
+            this.identity = identity;
             this.clientOrderId = clientOrderId;
             this.roundTrips = roundTrips;
+        }
+
+        @Override
+        public CommandIdentity identity() {
+            return identity;
         }
 
         @Override
@@ -247,7 +264,7 @@ public final class CommandSender {
             case UNAVAILABLE -> noLeader();
             case BACK_PRESSURED ->
                 ApiError.unavailable(
-                        "OVERLOADED", "the cluster is overloaded and the request was not sent: send it again");
+                        "OVERLOADED", "the cluster is overloaded and the request had no effect: send it again");
             case IN_DOUBT -> inDoubt(clientOrderId);
         };
     }

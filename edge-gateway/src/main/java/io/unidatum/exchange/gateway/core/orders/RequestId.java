@@ -11,8 +11,11 @@ import java.util.regex.Pattern;
 /**
  * The 128-bit id by which the cluster deduplicates requests. It derives from the Idempotency-Key if there is one, and
  * otherwise from the signature, so that a replayed request has no second effect. Without either, it is random.
+ *
+ * @param isRandom whether the gateway has made it up. No client can repeat such an id, so the cluster need not remember
+ *     it if the command has a number.
  */
-public record RequestId(long high, long low) {
+public record RequestId(long high, long low, boolean isRandom) {
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -20,16 +23,16 @@ public record RequestId(long high, long low) {
     public static RequestId of(final Caller caller, final String idempotencyKey) {
         if (idempotencyKey != null) {
             final String text = Long.toUnsignedString(caller.account()) + ":" + idempotencyKey;
-            return ofBytes(Sha256.of(text.getBytes(StandardCharsets.US_ASCII)));
+            return ofBytes(Sha256.of(text.getBytes(StandardCharsets.US_ASCII)), false);
         }
-        return caller.isSigned() ? ofBytes(caller.signature()) : random();
+        return caller.isSigned() ? ofBytes(caller.signature(), false) : random();
     }
 
     /** A new id that no other request has. */
     public static RequestId random() {
         final byte[] bytes = new byte[2 * Long.BYTES];
         RANDOM.nextBytes(bytes);
-        return ofBytes(bytes);
+        return ofBytes(bytes, true);
     }
 
     /**
@@ -48,11 +51,11 @@ public record RequestId(long high, long low) {
 
     /** Deterministically derives the id of a batch entry. */
     public RequestId part(final int index) {
-        return ofBytes(Sha256.of(ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
+        final ByteBuffer parts = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
                 .putLong(high)
                 .putLong(low)
-                .putInt(index)
-                .array()));
+                .putInt(index);
+        return ofBytes(Sha256.of(parts.array()), isRandom);
     }
 
     /** Returns a 64-bit digest of the id. XOR is sufficient, because the bits are already uniformly distributed. */
@@ -60,8 +63,8 @@ public record RequestId(long high, long low) {
         return high ^ low;
     }
 
-    private static RequestId ofBytes(final byte[] bytes) {
+    private static RequestId ofBytes(final byte[] bytes, final boolean isRandom) {
         final ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        return new RequestId(buffer.getLong(), buffer.getLong());
+        return new RequestId(buffer.getLong(), buffer.getLong(), isRandom);
     }
 }

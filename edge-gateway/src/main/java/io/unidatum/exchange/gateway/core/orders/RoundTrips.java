@@ -20,6 +20,10 @@ public final class RoundTrips {
         this.tracing = tracing;
     }
 
+    boolean isTracing() {
+        return tracing.isOn();
+    }
+
     void onOutcome(final CommandOutcomeDecoder outcome, final long sentNs) {
         final long nowNs = System.nanoTime();
         timer.record(nowNs - sentNs, TimeUnit.NANOSECONDS);

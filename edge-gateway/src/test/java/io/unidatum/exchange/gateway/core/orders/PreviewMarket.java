@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -79,8 +80,10 @@ public final class PreviewMarket {
 
     /** Sends a test order as a gateway does, and throws if it is rejected. */
     OrderVerdict test(final long account, final NewOrderRequest order) {
-        final Command.Header header =
-                new Command.Header(new CommandOrigin(Caller.ofTestAccount(account), RequestId.random(), 0), timeNs);
+        final Command.Header header = new Command.Header(
+                new CommandOrigin(Caller.ofTestAccount(account), RequestId.random(), 0),
+                timeNs,
+                CommandIdentity.REQUEST_ID);
         final Command test = Command.test(header, Command.newOrder(header, order));
         machine.onCommand(timeNs, gateway, test.buffer(), 0, test.length());
         final MessageHeaderDecoder response = new MessageHeaderDecoder().wrap(machine.response(), 0);
