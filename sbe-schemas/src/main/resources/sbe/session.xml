@@ -6,10 +6,11 @@
   bytes included) and 2 bytes encoding type (big-endian, 0xEB50: SBE 1.0, little-endian). Commands and their outcomes are
   those of schema 1. docs/developers/binary-api.md is the whole protocol.
 
-  All messages are fixed blocks: no groups, no variable data. Fields are only ever added at the end of a block.
+  All messages are fixed blocks: no groups, no variable data. Only Numbered is followed by another message in its frame.
+  Fields are only ever added at the end of a block.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.session" id="5" version="1" semanticVersion="1.1"
+                   package="io.unidatum.exchange.sbe.session" id="5" version="2" semanticVersion="1.2"
                    description="Sessions of the binary gateway" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -28,7 +29,7 @@
             <validValue name="UNAVAILABLE_YET" description="The gateway has no API keys or no cluster yet: try again">11</validValue>
             <!-- 100 and above: this message alone; the command has certainly had no effect, but for IN_DOUBT -->
             <validValue name="COMMAND_NOT_ALLOWED" description="Not a command that may be sent here">100</validValue>
-            <validValue name="INVALID_REQUEST_ID" description="All zeros">101</validValue>
+            <validValue name="INVALID_REQUEST_ID" description="All zeros; or the epoch or number of a Numbered is not above 0">101</validValue>
             <validValue name="INVALID_VALID_UNTIL" description="Not above 0">102</validValue>
             <validValue name="WINDOW_FULL" description="As many commands are under way as the session may have">103</validValue>
             <validValue name="RATE_LIMITED" description="Too many orders in this second, by the gateway's count">104</validValue>
@@ -110,6 +111,12 @@
         <field name="code" id="3" type="RejectCode"/>
         <field name="templateId" id="4" type="uint16" description="Of the message; 0 if it has none"/>
         <field name="text" id="5" type="reasonText" description="For people; may change"/>
+    </sbe:message>
+    <sbe:message name="Numbered" id="7" sinceVersion="2" description="Client: the block is followed by a command or a Batch of
+        schema 1, with its SBE header. The exchange recognises such a command by its number; its request id only labels the
+        response. A gateway takes this message if the header of its LogonAccepted has version 2 or later.">
+        <field name="epoch" id="1" type="int64" description="The orderId in the outcome of an OpenSender by the same API key"/>
+        <field name="number" id="2" type="int64" description="From 1. The commands of a Batch have consecutive numbers"/>
     </sbe:message>
 
     <!-- 10 to 29: private events; gateway -->

@@ -66,6 +66,7 @@ class OlderClusterOrdersTest {
                     assertThat(batch.get(1).join().reason()).isEqualTo(RejectReason.NONE);
                 }
 
+                assertFallsBackToRequestIds(gateway);
                 assertReplacesInTwoCommands(cluster, gateway);
                 final String id = results.at("/1/order/order_id").asText();
                 try (TestSession operator = cluster.connect(cluster.operatorKey())) {
@@ -79,6 +80,18 @@ class OlderClusterOrdersTest {
                         "persistent":true}""";
                 assertThat(trader.post(ORDERS, stop).code()).isEqualTo("UNSUPPORTED");
             }
+        }
+    }
+
+    private static void assertFallsBackToRequestIds(final EdgeGateway gateway) throws InterruptedException {
+        final BinaryClientContext numbered =
+                new BinaryClientContext().testAccount(1001).numberCommands(true);
+        try (BinaryTrader maker = new BinaryTrader(numbered, gateway.binaryPort())) {
+            final UnsafeBuffer order = SmallestOrderTest.order(DEC_BTC, 1_000, 1, "");
+
+            assertThat(maker.loggedOn().call(order).reason()).isEqualTo(RejectReason.NONE);
+            assertThat(maker.call(order).replayed()).isTrue();
+            assertThat(maker.client().isNumbering()).isFalse();
         }
     }
 

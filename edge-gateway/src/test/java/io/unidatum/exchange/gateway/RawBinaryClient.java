@@ -5,10 +5,12 @@ import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.session.ChallengeDecoder;
 import io.unidatum.exchange.sbe.session.HeartbeatDecoder;
 import io.unidatum.exchange.sbe.session.LogonEncoder;
 import io.unidatum.exchange.sbe.session.LogoutDecoder;
+import io.unidatum.exchange.sbe.session.NumberedEncoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import io.unidatum.exchange.sbe.session.RejectDecoder;
 import java.io.Closeable;
@@ -83,6 +85,27 @@ final class RawBinaryClient implements Closeable {
         SimpleOpenFraming.put(buffer, 0, frame.length);
         buffer.putBytes(SimpleOpenFraming.HEADER_LENGTH, message, 0, length);
         return frame;
+    }
+
+    /** Wraps a message in a Numbered message and a frame. */
+    static byte[] numbered(final long epoch, final long number, final UnsafeBuffer message) {
+        final int inner = MessageHeaderEncoder.ENCODED_LENGTH + NumberedEncoder.BLOCK_LENGTH;
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[inner + message.capacity()]);
+        new NumberedEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .epoch(epoch)
+                .number(number);
+        buffer.putBytes(inner, message, 0, message.capacity());
+        return framed(buffer, buffer.capacity());
+    }
+
+    /** Expects a CommandOutcome. */
+    CommandOutcomeDecoder outcome() {
+        final Message message = next();
+        if (message == null || message.templateId() != CommandOutcomeDecoder.TEMPLATE_ID) {
+            throw new AssertionError("no CommandOutcome but " + code(message));
+        }
+        return new CommandOutcomeDecoder().wrapAndApplyHeader(message.buffer(), 0, new MessageHeaderDecoder());
     }
 
     /** Returns the next message other than a heartbeat, or null if the connection was closed. */

@@ -26,6 +26,10 @@ public final class RejectTable {
                                 + "/docs/matching#orders");
             case EXPIRED_COMMAND ->
                 retry(503, reason, "the request reached the cluster too late and had no effect: send it again");
+            case PASSED_OVER ->
+                retry(503, reason, "a later request reached the cluster first, so this had no effect: send it again");
+            case IN_DOUBT ->
+                of(504, reason, "the outcome is no longer known: look the order, transfer or withdrawal up");
             case OVERLOADED ->
                 retry(
                         503,

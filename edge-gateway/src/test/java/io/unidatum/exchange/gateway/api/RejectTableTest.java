@@ -30,7 +30,11 @@ class RejectTableTest {
         for (final RejectReason reason : RejectReason.values()) {
             final ApiError error = RejectTable.of(reason);
             assertThat(error.code()).isEqualTo(reason.name());
-            assertThat(error.status()).isIn(400, 403, 404, 409, 422, 429, 503);
+            if (reason == RejectReason.IN_DOUBT) {
+                assertThat(error.status()).isEqualTo(504);
+            } else {
+                assertThat(error.status()).isIn(400, 403, 404, 409, 422, 429, 503);
+            }
             if (!ADMINISTRATION.contains(reason)) {
                 assertThat(error.message()).as(reason.name()).isNotBlank().doesNotContain("refused the request");
             }

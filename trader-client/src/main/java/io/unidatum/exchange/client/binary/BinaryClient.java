@@ -15,8 +15,9 @@ import org.agrona.DirectBuffer;
  *
  * <p>Commands may be submitted at any time. When the connection is lost, the client tries its gateways in turn, logs on
  * again, and resumes its logical connection and private event stream. It then resends the in-flight commands in their
- * original order and with the same request ids, which the exchange uses to detect duplicates. A disconnect alone
- * therefore does not leave a command in doubt before its deadline.
+ * original order and with the same request ids or {@linkplain BinaryClientContext#numberCommands(boolean) numbers},
+ * which the exchange uses to detect duplicates. A disconnect alone therefore does not leave a command in doubt before
+ * its deadline.
  */
 public final class BinaryClient implements AutoCloseable {
     /** Maximum command length in bytes, including the SBE header. */
@@ -155,6 +156,11 @@ public final class BinaryClient implements AutoCloseable {
     /** Returns the current session status. */
     public BinaryClientStatus status() {
         return loop.status();
+    }
+
+    /** Whether new commands are {@linkplain BinaryClientContext#numberCommands(boolean) numbered} at the moment. */
+    public boolean isNumbering() {
+        return loop.isNumbering();
     }
 
     /** Logs out, which cancels the logical connection's orders, and closes the client. In-flight commands fail. */

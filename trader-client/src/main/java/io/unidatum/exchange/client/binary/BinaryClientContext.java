@@ -23,6 +23,7 @@ public final class BinaryClientContext {
     private BinaryEventListener eventListener = new BinaryEventListener() {};
     private long eventsAfter = -1;
     private int windowSize = 256;
+    private boolean numberCommands;
     private int heartbeatIntervalMs = 1_000;
     private int connectTimeoutMs = 2_000;
     private long minBackOffNs = TimeUnit.MILLISECONDS.toNanos(20);
@@ -159,6 +160,26 @@ public final class BinaryClientContext {
         return this;
     }
 
+    /** Whether commands are numbered where the exchange supports it. The default is false. */
+    public boolean numberCommands() {
+        return numberCommands;
+    }
+
+    /**
+     * Makes the client number its commands, so that the exchange's limit on remembered requests does not apply and no
+     * retry takes effect after a later command. A command that a later one has overtaken is rejected with PASSED_OVER.
+     *
+     * <p>Outcomes still carry the caller's request ids, but the exchange does not remember them: submitting an id again
+     * executes the command again. While the exchange cannot offer numbering, the client relies on request ids instead.
+     *
+     * @param value true to number commands.
+     * @return this.
+     */
+    public BinaryClientContext numberCommands(final boolean value) {
+        numberCommands = value;
+        return this;
+    }
+
     /** Heartbeat interval in ms. The connection is closed after three intervals without incoming data. */
     public int heartbeatIntervalMs() {
         return heartbeatIntervalMs;
@@ -169,7 +190,7 @@ public final class BinaryClientContext {
         return this;
     }
 
-    /** Timeout in ms, applied separately to connecting and to logging on. */
+    /** Timeout in ms, applied separately to connecting, to logging on and to starting to number commands. */
     public int connectTimeoutMs() {
         return connectTimeoutMs;
     }

@@ -1,8 +1,10 @@
 package io.unidatum.exchange.client.binary;
 
+import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -15,6 +17,14 @@ final class InFlightCommand {
     final Key key;
     final long deadlineNs;
     final BinaryOutcomeListener listener;
+
+    /** Whether the command places or changes orders, unlike a cancel or an empty mass quote. */
+    final boolean isOrder;
+
+    /** The epoch in which the command was sent; 0 if it is unsent, or is identified by its request id. */
+    long epoch;
+
+    long number;
 
     /** Number of connections that the command was written to. Each copy may have reached the cluster. */
     int copies;
@@ -42,6 +52,7 @@ final class InFlightCommand {
         key = new Key(
                 buffer.getLong(HEADER + CommandHeaderDecoder.requestIdHighEncodingOffset(), ByteOrder.LITTLE_ENDIAN),
                 buffer.getLong(HEADER + CommandHeaderDecoder.requestIdLowEncodingOffset(), ByteOrder.LITTLE_ENDIAN));
+        isOrder = isOrder(new MessageHeaderDecoder().wrap(command, offset), length);
         this.deadlineNs = deadlineNs;
         this.listener = listener;
     }
@@ -51,8 +62,20 @@ final class InFlightCommand {
         return frame.length - SimpleOpenFraming.HEADER_LENGTH;
     }
 
+    boolean isNumbered() {
+        return epoch != 0;
+    }
+
     /** Whether an earlier copy may have been executed, regardless of the response to the latest one. */
     boolean hasOtherCopies() {
         return copies > 1;
+    }
+
+    private static boolean isOrder(final MessageHeaderDecoder header, final int length) {
+        final int lengthWithoutLevels =
+                MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength() + MassQuoteDecoder.QuotesDecoder.HEADER_SIZE;
+        final boolean isEmptyQuote =
+                header.templateId() == MassQuoteDecoder.TEMPLATE_ID && length == lengthWithoutLevels;
+        return CommandRules.isOrder(header.templateId()) && !isEmptyQuote;
     }
 }

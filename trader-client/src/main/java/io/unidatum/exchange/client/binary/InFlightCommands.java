@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The exchange caches the outcomes of executed commands, so the response to any copy is normally final. However,
  * some rejects are not cached, and a gateway's reject applies to only one copy. If such a reject is transient and
- * another copy may still execute, the command is retried until its deadline.
+ * another copy may still execute, the command is retried until its deadline. For a numbered command, the exchange
+ * caches every outcome.
  */
 final class InFlightCommands {
     private static final long FIRST_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -32,7 +33,9 @@ final class InFlightCommands {
         /** The command is no longer tracked, and its outcome is unknown. */
         IN_DOUBT,
         /** The command stays in flight and will be resent. */
-        RETRY
+        RETRY,
+        /** The command's epoch had ended before its only copy arrived. It stays in flight, as if it were unsent. */
+        UNSENT
     }
 
     int size() {
@@ -76,7 +79,11 @@ final class InFlightCommands {
 
     Verdict onOutcome(final InFlightCommand flight, final CommandOutcomeDecoder outcome, final long nowNs) {
         final RejectReason reason = outcome.rejectReason();
-        if (flight.hasOtherCopies() && !RejectMemory.holdsForEveryCopy(reason)) {
+        if (flight.isNumbered()) {
+            if (reason == RejectReason.IN_DOUBT) {
+                return onForgotten(flight);
+            }
+        } else if (flight.hasOtherCopies() && !RejectMemory.holdsForEveryCopy(reason)) {
             if (reason == RejectReason.EXPIRED_COMMAND) {
                 flights.remove(flight.key);
                 return Verdict.IN_DOUBT;
@@ -93,6 +100,16 @@ final class InFlightCommands {
         }
         flights.remove(flight.key);
         return flight.hasOtherCopies() ? Verdict.IN_DOUBT : Verdict.FINAL;
+    }
+
+    private Verdict onForgotten(final InFlightCommand flight) {
+        if (flight.hasOtherCopies()) {
+            flights.remove(flight.key);
+            return Verdict.IN_DOUBT;
+        }
+        flight.copies = 0;
+        flight.epoch = 0;
+        return Verdict.UNSENT;
     }
 
     private static Verdict retry(final InFlightCommand flight, final long nowNs) {

@@ -6,15 +6,17 @@ import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
+import io.unidatum.exchange.sbe.order.OpenSenderEncoder;
 import io.unidatum.exchange.sbe.session.HeartbeatEncoder;
 import io.unidatum.exchange.sbe.session.LogoutEncoder;
 import io.unidatum.exchange.sbe.session.LogoutReason;
+import io.unidatum.exchange.sbe.session.NumberedEncoder;
 import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Encodes heartbeat, logout and batch frames. */
+/** Encodes the frames that the client composes itself. */
 final class SessionFrames {
     private static final int MESSAGE = SimpleOpenFraming.HEADER_LENGTH;
     private static final int BLOCK = MESSAGE + MessageHeaderEncoder.ENCODED_LENGTH;
@@ -40,6 +42,28 @@ final class SessionFrames {
                 .wrapAndApplyHeader(buffer, MESSAGE, new MessageHeaderEncoder())
                 .reason(LogoutReason.CLIENT)
                 .text("");
+        return frame;
+    }
+
+    static byte[] openSender(final InFlightCommand.Key key, final int window, final long validUntil) {
+        final byte[] frame = new byte[BLOCK + OpenSenderEncoder.BLOCK_LENGTH];
+        new CommandEncoder(framed(frame), MESSAGE)
+                .requestId(key.high(), key.low())
+                .validUntil(validUntil)
+                .openSender()
+                .window(window);
+        return frame;
+    }
+
+    /** Wraps the command or batch of a frame in a Numbered message. */
+    static byte[] numbered(final long epoch, final long number, final byte[] inner) {
+        final int length = inner.length - MESSAGE;
+        final byte[] frame = new byte[BLOCK + NumberedEncoder.BLOCK_LENGTH + length];
+        new NumberedEncoder()
+                .wrapAndApplyHeader(framed(frame), MESSAGE, new MessageHeaderEncoder())
+                .epoch(epoch)
+                .number(number);
+        System.arraycopy(inner, MESSAGE, frame, frame.length - length, length);
         return frame;
     }
 

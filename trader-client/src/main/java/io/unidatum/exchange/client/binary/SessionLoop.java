@@ -34,6 +34,8 @@ final class SessionLoop implements Inbound.Target {
     private final Condition changed = lock.newCondition();
     private final AddressRotation addresses = new AddressRotation();
     private final InFlightCommands flights = new InFlightCommands();
+    private final Numbering numbering;
+    private final Outbound outbound;
     private final long clockOffsetNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
 
     private volatile long clusterOffsetNs = clockOffsetNs;
@@ -52,6 +54,8 @@ final class SessionLoop implements Inbound.Target {
         this.ctx = ctx;
         handshake = new Handshake(ctx);
         inbound = new Inbound(ctx.eventListener(), this);
+        numbering = new Numbering(ctx);
+        outbound = new Outbound(flights, numbering, this::write, this::clusterTimeNs);
         connectionId = ctx.connectionId();
         eventsThrough = ctx.eventsAfter();
         window = ctx.windowSize();
@@ -82,7 +86,7 @@ final class SessionLoop implements Inbound.Target {
     boolean submit(final List<InFlightCommand> commands) {
         lock.lock();
         try {
-            if (closed || flights.size() + commands.size() > window) {
+            if (closed || flights.size() + commands.size() > window || outbound.isTooFarAhead(commands)) {
                 return false;
             }
             for (final InFlightCommand flight : commands) {
@@ -90,12 +94,17 @@ final class SessionLoop implements Inbound.Target {
                     throw new IllegalArgumentException("a command with this request id is still in flight");
                 }
             }
-            commands.forEach(flights::add);
-            if (loggedOn) {
-                commands.forEach(flight -> flight.copies++);
-                write(commands.size() == 1 ? commands.get(0).frame : SessionFrames.batch(commands));
-            }
+            outbound.submit(commands, System.nanoTime());
             return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    boolean isNumbering() {
+        lock.lock();
+        try {
+            return numbering.epoch() != 0;
         } finally {
             lock.unlock();
         }
@@ -153,9 +162,10 @@ final class SessionLoop implements Inbound.Target {
         try {
             flight = flights.find(outcome.requestIdHigh(), outcome.requestIdLow());
             if (flight == null) {
+                outbound.onOtherOutcome(outcome, System.nanoTime());
                 return;
             }
-            verdict = flights.onOutcome(flight, outcome, System.nanoTime());
+            verdict = outbound.onOutcome(flight, outcome, System.nanoTime());
         } finally {
             lock.unlock();
         }
@@ -176,9 +186,10 @@ final class SessionLoop implements Inbound.Target {
             flight = flights.find(reject.requestIdHigh(), reject.requestIdLow());
             if (flight == null) {
                 problem = "rejected: " + code + ": " + reject.text();
+                outbound.onOtherReject(reject.requestIdHigh(), reject.requestIdLow(), System.nanoTime());
                 return;
             }
-            verdict = flights.onReject(flight, code, System.nanoTime());
+            verdict = outbound.onReject(flight, code, System.nanoTime());
         } finally {
             lock.unlock();
         }
@@ -241,7 +252,7 @@ final class SessionLoop implements Inbound.Target {
             account = accepted.account();
             connectionId = accepted.connectionId();
             ctx.eventListener().onLoggedOn(address, accepted);
-            onLoggedOn(accepted.maxInFlight());
+            onLoggedOn(accepted.maxInFlight(), accepted.actingVersion());
             while (true) {
                 final int length = connection.read();
                 inbound.onMessage(connection.message(), length);
@@ -249,18 +260,13 @@ final class SessionLoop implements Inbound.Target {
         }
     }
 
-    /** Resends the in-flight commands before any new command can be sent. */
-    private void onLoggedOn(final int maxInFlight) {
+    private void onLoggedOn(final int maxInFlight, final int schemaVersion) {
         lock.lock();
         try {
             window = Math.min(ctx.windowSize(), maxInFlight);
             logons++;
             loggedOn = true;
-            for (final InFlightCommand flight : flights.all()) {
-                flight.copies++;
-                flight.retryNs = 0;
-                write(flight.frame);
-            }
+            outbound.onLoggedOn(schemaVersion, System.nanoTime());
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -271,6 +277,7 @@ final class SessionLoop implements Inbound.Target {
         lock.lock();
         try {
             loggedOn = false;
+            outbound.onDisconnected();
             problem = address + ": " + reason.getMessage();
         } finally {
             lock.unlock();
@@ -299,23 +306,12 @@ final class SessionLoop implements Inbound.Target {
                         nextHeartbeatNs = nowNs + TimeUnit.MILLISECONDS.toNanos(ctx.heartbeatIntervalMs());
                         write(HEARTBEAT);
                     }
-                    if (loggedOn) {
-                        retry(nowNs);
-                    }
+                    outbound.onTick(nowNs);
                     expired = flights.removeExpired(nowNs);
                 } finally {
                     lock.unlock();
                 }
                 expired.forEach(SessionLoop::fail);
-            }
-        }
-    }
-
-    private void retry(final long nowNs) {
-        for (final InFlightCommand flight : flights.all()) {
-            if (flight.retryNs != 0 && flight.retryNs - nowNs <= 0) {
-                flight.retryNs = 0;
-                write(flight.frame);
             }
         }
     }

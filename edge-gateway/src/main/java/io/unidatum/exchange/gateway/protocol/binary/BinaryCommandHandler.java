@@ -8,6 +8,7 @@ import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.RejectMemory;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.session.NumberedDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -23,6 +24,7 @@ final class BinaryCommandHandler {
     private final BinaryCounters counters;
     private final int maxInFlight;
     private final CommandGate gate = new CommandGate();
+    private final NumberedEnvelope envelope = new NumberedEnvelope();
     private final PendingResponse[] taken = new PendingResponse[CommandRules.MAX_BATCH_COMMANDS];
 
     BinaryCommandHandler(
@@ -40,29 +42,16 @@ final class BinaryCommandHandler {
 
     /** Handles a message of the order entry schema; returns false if the session has ended because of it. */
     boolean onCommand(final BinarySession session, final UnsafeBuffer buffer, final int offset, final int length) {
-        final RejectCode form = gate.inspect(buffer, offset, length);
-        if (form == RejectCode.BAD_MESSAGE) {
-            session.refuse(form, CommandGate.templateId(buffer, offset));
+        return onCommand(session, buffer, offset, length, false);
+    }
+
+    /** Handles a Numbered message; returns false if the session has ended because of it. */
+    boolean onNumbered(final BinarySession session, final UnsafeBuffer buffer, final int offset, final int length) {
+        if (!envelope.wrap(buffer, offset, length)) {
+            session.refuse(RejectCode.BAD_MESSAGE, NumberedDecoder.TEMPLATE_ID);
             return false;
         }
-        counters.onCommands(gate.commands());
-        if (form != RejectCode.NULL_VAL) {
-            final boolean hasHeader = length >= CommandGate.MIN_LENGTH;
-            session.reject(
-                    form,
-                    CommandGate.templateId(buffer, offset),
-                    hasHeader ? CommandGate.requestIdHigh(buffer, offset) : 0,
-                    hasHeader ? CommandGate.requestIdLow(buffer, offset) : 0);
-            return true;
-        }
-        final int kept = gate.orders() == 0 ? length : withoutTooSmall(session, buffer, offset, length);
-        if (kept > 0) {
-            final RejectCode refused = submit(session, buffer, offset, kept);
-            if (refused != RejectCode.NULL_VAL) {
-                rejectAll(session, buffer, offset, kept, refused);
-            }
-        }
-        return true;
+        return onCommand(session, buffer, offset + envelope.length(), length - envelope.length(), true);
     }
 
     void onResponse(final PendingResponse response) {
@@ -71,13 +60,7 @@ final class BinaryCommandHandler {
         if (response.failure == null) {
             final RejectReason reason = response.rejectReason();
             counters.onOutcome(reason, System.nanoTime() - response.startedNs);
-            if (reason == RejectReason.ORDER_TOO_SMALL) {
-                // Use the session-level reject, which clients that predate ORDER_TOO_SMALL understand.
-                session.rejectTooSmall(response.templateId, response.requestIdHigh, response.requestIdLow);
-                return;
-            }
-            if (RejectMemory.isCapacity(reason)) {
-                session.rejectForCapacity(reason, response.templateId, response.requestIdHigh, response.requestIdLow);
+            if (!response.isNumbered && sendAsReject(response, reason)) {
                 return;
             }
             session.send(response.frame, 0, PendingResponse.FRAME_LENGTH);
@@ -94,6 +77,60 @@ final class BinaryCommandHandler {
                     case IN_DOUBT -> RejectCode.IN_DOUBT;
                 };
         session.reject(code, response.templateId, response.requestIdHigh, response.requestIdLow);
+    }
+
+    private boolean onCommand(
+            final BinarySession session,
+            final UnsafeBuffer buffer,
+            final int offset,
+            final int length,
+            final boolean isNumbered) {
+        final RejectCode form = gate.inspect(buffer, offset, length);
+        if (form == RejectCode.BAD_MESSAGE) {
+            session.refuse(form, CommandGate.templateId(buffer, offset));
+            return false;
+        }
+        counters.onCommands(gate.commands());
+        if (form != RejectCode.NULL_VAL) {
+            final boolean hasHeader = length >= CommandGate.MIN_LENGTH;
+            session.reject(
+                    form,
+                    CommandGate.templateId(buffer, offset),
+                    hasHeader ? CommandGate.requestIdHigh(buffer, offset) : 0,
+                    hasHeader ? CommandGate.requestIdLow(buffer, offset) : 0);
+            return true;
+        }
+        // A cluster that takes numbered commands checks the minimum value itself.
+        final int kept = isNumbered || gate.orders() == 0 ? length : withoutTooSmall(session, buffer, offset, length);
+        if (kept > 0) {
+            final RejectCode invalid =
+                    isNumbered ? envelope.check(CommandGate.templateId(buffer, offset)) : RejectCode.NULL_VAL;
+            final RejectCode refused =
+                    invalid == RejectCode.NULL_VAL ? submit(session, buffer, offset, kept, isNumbered) : invalid;
+            if (refused != RejectCode.NULL_VAL) {
+                rejectAll(session, buffer, offset, kept, refused);
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Sends a session-level Reject in place of an outcome whose reason older clients cannot decode. Returns false if
+     * every client knows the reason.
+     */
+    private static boolean sendAsReject(final PendingResponse response, final RejectReason reason) {
+        final BinarySession session = response.session;
+        if (reason == RejectReason.ORDER_TOO_SMALL) {
+            session.rejectTooSmall(response.templateId, response.requestIdHigh, response.requestIdLow);
+        } else if (RejectMemory.isCapacity(reason)) {
+            session.rejectForCapacity(reason, response.templateId, response.requestIdHigh, response.requestIdLow);
+        } else if (reason == RejectReason.PASSED_OVER || reason == RejectReason.IN_DOUBT) {
+            final RejectCode code = reason == RejectReason.IN_DOUBT ? RejectCode.IN_DOUBT : RejectCode.OVERLOADED;
+            session.reject(code, response.templateId, response.requestIdHigh, response.requestIdLow);
+        } else {
+            return false;
+        }
+        return true;
     }
 
     /**
@@ -139,7 +176,11 @@ final class BinaryCommandHandler {
     }
 
     private RejectCode submit(
-            final BinarySession session, final UnsafeBuffer buffer, final int offset, final int length) {
+            final BinarySession session,
+            final UnsafeBuffer buffer,
+            final int offset,
+            final int length,
+            final boolean isNumbered) {
         final int count = gate.commands();
         if (!session.admit(count)) {
             return RejectCode.RATE_LIMITED;
@@ -163,6 +204,10 @@ final class BinaryCommandHandler {
             response.requestIdLow = CommandGate.requestIdLow(buffer, position);
             response.templateId = CommandGate.templateId(buffer, position);
             response.startedNs = nowNs;
+            response.isNumbered = isNumbered;
+            if (isNumbered) {
+                CommandGate.requestId(buffer, position, envelope.epoch(), envelope.number() + i);
+            }
             position += isBatch ? CommandGate.innerLength(buffer, position) : 0;
         }
         final Admission.Refusal refusal = sender.send(
@@ -171,7 +216,11 @@ final class BinaryCommandHandler {
             session.inFlight += count;
             return RejectCode.NULL_VAL;
         }
+        position = first;
         for (int i = 0; i < count; i++) {
+            // The rejects must carry the client's own request ids.
+            CommandGate.requestId(buffer, position, taken[i].requestIdHigh, taken[i].requestIdLow);
+            position += CommandGate.innerLength(buffer, position);
             responses.release(taken[i]);
         }
         return switch (refusal) {

@@ -19,6 +19,7 @@ import io.unidatum.exchange.sbe.publicdata.SubscribeDecoder;
 import io.unidatum.exchange.sbe.session.HeartbeatDecoder;
 import io.unidatum.exchange.sbe.session.LogoutDecoder;
 import io.unidatum.exchange.sbe.session.LogoutReason;
+import io.unidatum.exchange.sbe.session.NumberedDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -257,6 +258,9 @@ public final class BinaryVerticle extends VerticleBase {
             return commands.onCommand(session, buffer, offset, length) && session.isActive();
         }
         header.wrap(buffer, offset);
+        if (header.schemaId() == NumberedDecoder.SCHEMA_ID && header.templateId() == NumberedDecoder.TEMPLATE_ID) {
+            return commands.onNumbered(session, buffer, offset, length) && session.isActive();
+        }
         final boolean isWhole = header.schemaId() == HeartbeatDecoder.SCHEMA_ID
                 && length == MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
         if (isWhole && header.templateId() == HeartbeatDecoder.TEMPLATE_ID) {

@@ -14,6 +14,7 @@ import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
+import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;
@@ -74,6 +75,7 @@ final class CommandGate {
                             SetFirmDeadManTimerDecoder.TEMPLATE_ID,
                             KillSwitchDecoder.TEMPLATE_ID,
                             SetMakerProtectionDecoder.TEMPLATE_ID,
+                            OpenSenderDecoder.TEMPLATE_ID,
                             SetDeadManTimerDecoder.TEMPLATE_ID ->
                         BLOCK + blockLength == length && length <= CommandRules.MAX_FIXED_LENGTH
                                 ? RejectCode.NULL_VAL
@@ -129,6 +131,13 @@ final class CommandGate {
     static long requestIdLow(final MutableDirectBuffer buffer, final int offset) {
         return buffer.getLong(
                 offset + BLOCK + CommandHeaderDecoder.requestIdLowEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Overwrites the request id in a command's header. */
+    static void requestId(final MutableDirectBuffer buffer, final int offset, final long high, final long low) {
+        final int header = offset + BLOCK;
+        buffer.putLong(header + CommandHeaderDecoder.requestIdHighEncodingOffset(), high, ByteOrder.LITTLE_ENDIAN);
+        buffer.putLong(header + CommandHeaderDecoder.requestIdLowEncodingOffset(), low, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Sets a batch's command count. */

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.protocol.binary;
 
 import io.unidatum.exchange.client.CommandFailure;
 import io.unidatum.exchange.client.CommandListener;
+import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
@@ -26,19 +27,20 @@ final class PendingResponse implements CommandListener {
     long requestIdLow;
     int templateId;
     long startedNs;
+    boolean isNumbered;
 
     /** The failure, or null if the frame holds an outcome. */
     CommandFailure failure;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(frame);
     private final CommandOutcomeDecoder outcome = new CommandOutcomeDecoder();
+    private final CommandOutcomeEncoder encoder = new CommandOutcomeEncoder();
     private final ResponseQueue queue;
 
     PendingResponse(final ResponseQueue queue) {
         this.queue = queue;
         SimpleOpenFraming.put(buffer, 0, FRAME_LENGTH);
-        new CommandOutcomeEncoder()
-                .wrapAndApplyHeader(buffer, SimpleOpenFraming.HEADER_LENGTH, new MessageHeaderEncoder());
+        encoder.wrapAndApplyHeader(buffer, SimpleOpenFraming.HEADER_LENGTH, new MessageHeaderEncoder());
     }
 
     long account() {
@@ -57,9 +59,16 @@ final class PendingResponse implements CommandListener {
     }
 
     @Override
+    public CommandIdentity identity() {
+        return isNumbered ? CommandIdentity.CLIENT_NUMBER : CommandIdentity.REQUEST_ID;
+    }
+
+    @Override
     public void onOutcome(final CommandOutcomeDecoder outcome) {
         failure = null;
         outcome.buffer().getBytes(outcome.offset(), frame, BLOCK, CommandOutcomeEncoder.BLOCK_LENGTH);
+        // The cluster knows a numbered command by its epoch and number, and the client by its request id.
+        encoder.requestIdHigh(requestIdHigh).requestIdLow(requestIdLow);
         queue.add(this);
     }
 

@@ -30,7 +30,7 @@ final class RejectTexts {
             case INVALID_LOGON -> "a field of Logon is out of range";
             case UNAVAILABLE_YET -> "no connection to the cluster yet: try again";
             case COMMAND_NOT_ALLOWED -> "this port does not accept this command";
-            case INVALID_REQUEST_ID -> "requestId must not be zero";
+            case INVALID_REQUEST_ID -> "requestId must not be zero; epoch and number must be above 0";
             case INVALID_VALID_UNTIL -> "validUntil must be above 0";
             case WINDOW_FULL -> "maxInFlight commands are in flight: wait for outcomes";
             case RATE_LIMITED -> "too many commands in this second: slow down";

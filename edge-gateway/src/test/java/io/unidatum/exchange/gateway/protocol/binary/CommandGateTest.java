@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandGateTest {
     private static final int OFFSET = 6;
-    private static final Set<Integer> ALLOWED = Set.of(10, 11, 12, 13, 14, 15, 16, 17, 19, 21, 23, 27, 28);
+    private static final Set<Integer> ALLOWED = Set.of(5, 10, 11, 12, 13, 14, 15, 16, 17, 19, 21, 23, 27, 28);
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[OFFSET + CommandGate.MAX_MESSAGE_LENGTH + 600]);
     private final CommandGate gate = new CommandGate();
@@ -55,7 +55,7 @@ class CommandGateTest {
         assertThat(gate.inspect(buffer, OFFSET, batch(65, 65))).isEqualTo(RejectCode.MALFORMED_BATCH);
         assertThat(gate.inspect(buffer, OFFSET, batch(3, 3) - 1)).isEqualTo(RejectCode.MALFORMED_BATCH);
         assertThat(gate.inspect(buffer, OFFSET, batch(64, 64))).isEqualTo(RejectCode.NULL_VAL);
-        for (final int hidden : new int[] {1, 14, 15, 16, 17, 18, 19, 20, 33, 36, 37, 38, 39, 45, 100}) {
+        for (final int hidden : new int[] {1, 5, 6, 14, 15, 16, 17, 18, 19, 20, 33, 36, 37, 38, 39, 45, 100}) {
             final int length = batch(2, 2);
             buffer.putShort(CommandGate.firstInner(OFFSET) + 2, (short) hidden);
             assertThat(gate.inspect(buffer, OFFSET, length)).isEqualTo(RejectCode.MALFORMED_BATCH);
@@ -63,7 +63,8 @@ class CommandGateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3, 4, 18, 20, 22, 30, 33, 34, 36, 37, 38, 39, 41, 45, 47, 48, 99, 100, 102, 65_535})
+    @ValueSource(
+            ints = {0, 1, 2, 3, 4, 6, 18, 20, 22, 30, 33, 34, 36, 37, 38, 39, 41, 45, 47, 48, 99, 100, 102, 65_535})
     void shouldRefuseWhatATraderMustNotSend(final int templateId) {
         final RequestWithdrawalEncoder encoder =
                 new RequestWithdrawalEncoder().wrapAndApplyHeader(buffer, OFFSET, new MessageHeaderEncoder());
