@@ -62,6 +62,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
     private ExchangeStateMachine machine;
     private JournalWriter journal;
     private long executedPosition;
+    private ProgressReporter progress;
     private Egress egress;
     private DeadlineTimer timer;
     private LogLookahead lookahead;
@@ -96,7 +97,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
                     cluster.idleStrategy(),
                     ctx.journalAwaitTimeoutNs(),
                     this::onJournalDivergence);
-            final ProgressReporter progress = new ProgressReporter(journal, System::nanoTime, this::onProgress);
+            progress = new ProgressReporter(journal, System::nanoTime, this::onProgress);
             machine = new ExchangeStateMachine(progress, new SecureRandom().nextLong(), new SignatureCheck());
             lookahead = new LogLookahead(machine);
             timer = new DeadlineTimer(cluster, machine::nextDeadline);
@@ -340,6 +341,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
     /** Marks the end of a log entry, after which the state is consistent again. */
     private void recordExecuted() {
         isQueryable = true;
+        progress.onEntryEnd();
         executedPosition = cluster.logPosition();
         ctx.positions().onExecuted(executedPosition);
     }

@@ -9,16 +9,16 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Passes frames to the journal, and reports progress while one command or timer writes very many of them. Cancelling,
+ * Passes frames to the journal, and reports progress while one log entry writes very many of them. Cancelling,
  * expiring or matching millions of orders is atomic and takes seconds, in which the service would otherwise look dead.
  * Only a written frame counts as progress, so a stalled disk is not concealed. Confined to the service's thread.
  */
 final class ProgressReporter implements JournalSink {
     /**
-     * The number of frames from which a command counts as large, equivalent to a few thousand events. The clock is not
-     * read for smaller commands.
+     * The number of frames from which an entry counts as large, equivalent to several thousand events. The clock is not
+     * read for smaller entries.
      */
-    static final int LARGE_COMMAND_FRAMES = 64;
+    static final int LARGE_ENTRY_FRAMES = 64;
 
     static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -48,20 +48,24 @@ final class ProgressReporter implements JournalSink {
             final long chainHashAfter,
             final long positionAfter) {
         journal.onFrame(buffer, offset, length, firstSequence, count, chainHashAfter, positionAfter);
-        frame.wrap(
-                buffer,
-                offset + MessageHeaderDecoder.ENCODED_LENGTH,
-                JournalFrameDecoder.BLOCK_LENGTH,
-                JournalFrameDecoder.SCHEMA_VERSION);
-        frames = frame.flags().lastOfCommand() ? 0 : frames + 1;
-        if (frames >= LARGE_COMMAND_FRAMES) {
+        if (++frames >= LARGE_ENTRY_FRAMES) {
+            frame.wrap(
+                    buffer,
+                    offset + MessageHeaderDecoder.ENCODED_LENGTH,
+                    JournalFrameDecoder.BLOCK_LENGTH,
+                    JournalFrameDecoder.SCHEMA_VERSION);
             reportIfDue();
         }
     }
 
+    /** Called after each log entry. The commands of a group count together, because nothing else runs between them. */
+    void onEntryEnd() {
+        frames = 0;
+    }
+
     private void reportIfDue() {
         final long nowNs = clock.nanoTime();
-        if (frames == LARGE_COMMAND_FRAMES) {
+        if (frames == LARGE_ENTRY_FRAMES) {
             largeSinceNs = nowNs;
         }
         if (nowNs - nextReportNs >= 0) {

@@ -21,9 +21,9 @@ class ProgressReporterTest {
     @Test
     void shouldReportNothingForOrdinaryCommands() {
         for (int command = 0; command < 3; command++) {
-            write(ProgressReporter.LARGE_COMMAND_FRAMES - 1, false);
+            write(ProgressReporter.LARGE_ENTRY_FRAMES - 1, false);
             clock.advance(ProgressReporter.INTERVAL_NS);
-            write(1, true);
+            reporter.onEntryEnd();
         }
 
         assertThat(reports).isEmpty();
@@ -36,6 +36,13 @@ class ProgressReporterTest {
         write(1_000, false);
 
         assertThat(reports).containsExactly(COMMAND_TIME, COMMAND_TIME + ProgressReporter.INTERVAL_NS);
+    }
+
+    @Test
+    void shouldReportDuringAGroupOfManyCommands() {
+        write(ProgressReporter.LARGE_ENTRY_FRAMES, true);
+
+        assertThat(reports).containsExactly(COMMAND_TIME);
     }
 
     private void write(final int frames, final boolean lastOfCommand) {
