@@ -25,9 +25,10 @@ public final class HeapModels {
     private static final int ADAPTER_HEADROOM_PERCENT = 30;
 
     /**
-     * A node's fixed memory, which covers Aeron, a snapshot in progress and the request store's partly filled pages.
+     * A node's fixed memory, which covers Aeron, a snapshot in progress, the request store's partly filled pages, and
+     * 42 MiB for the windows of senders that number their commands.
      */
-    private static final long NODE_FIXED_BYTES = 96 * MIB;
+    private static final long NODE_FIXED_BYTES = 138 * MIB;
 
     /**
      * A gateway's fixed memory, which covers its servers, the replay windows of private streams and the queues between
