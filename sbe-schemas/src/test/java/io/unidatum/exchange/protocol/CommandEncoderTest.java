@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.CommandGroupEncoder;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -55,7 +56,8 @@ class CommandEncoderTest {
     @Test
     void shouldBeginEveryCommandOfTheSchemaWithItsHeader() throws Exception {
         final Map<Integer, String> missing = SchemaMessages.of("order-entry.xml");
-        missing.keySet().removeIf(id -> id >= FIRST_ANSWER);
+        // A group has no command header, and CommandGroupWriter encodes it.
+        missing.keySet().removeIf(id -> id >= FIRST_ANSWER || id == CommandGroupEncoder.TEMPLATE_ID);
         for (final Method method : CommandEncoder.class.getMethods()) {
             if (MessageEncoderFlyweight.class.isAssignableFrom(method.getReturnType())) {
                 final MessageEncoderFlyweight command = (MessageEncoderFlyweight) method.invoke(commands);
@@ -91,6 +93,7 @@ class CommandEncoderTest {
                             case 22, 23, 24, 51, 52 -> 6;
                             case 25, 26, 27, 28 -> 7;
                             case 38, 53 -> 8;
+                            case 5 -> 9;
                             default -> 4;
                         });
         for (long field = 1; field <= 6; field++) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.FrameEvents;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -116,8 +117,12 @@ class AuditTest {
 
     /** Decodes the origin of a frame's first event. The origin is the first field of every administrative event. */
     private static long[] originOfFirst(final RecordedJournal.Frame frame) {
-        final OriginDecoder origin = new OriginDecoder()
-                .wrap(new UnsafeBuffer(frame.bytes()), HEADER + JournalFrameDecoder.BLOCK_LENGTH + HEADER);
+        final FrameEvents events = new FrameEvents();
+        final JournalFrameDecoder block = new JournalFrameDecoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(frame.bytes()), 0, new MessageHeaderDecoder());
+        assertThat(events.wrap(block, frame.bytes().length)).isNull();
+        assertThat(events.next()).isTrue();
+        final OriginDecoder origin = new OriginDecoder().wrap(events.buffer(), events.offset() + HEADER);
         return new long[] {origin.requestIdHigh(), origin.requestIdLow()};
     }
 }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.engine.model.ModelPacking;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.AcknowledgeJournalDecoder;
 import io.unidatum.exchange.sbe.order.AdjustBalanceDecoder;
@@ -8,15 +9,18 @@ import io.unidatum.exchange.sbe.order.BalancesDecoder;
 import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
+import io.unidatum.exchange.sbe.order.CommandGroupDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.DepositDecoder;
 import io.unidatum.exchange.sbe.order.EndWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
+import io.unidatum.exchange.sbe.order.GroupOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
+import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import io.unidatum.exchange.sbe.order.ReportJournalSpaceDecoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
@@ -38,7 +42,9 @@ import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
 import io.unidatum.exchange.sbe.order.SetVolumeTierDecoder;
 import io.unidatum.exchange.sbe.order.SetWithdrawalRulesDecoder;
 import io.unidatum.exchange.sbe.order.TransferDecoder;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +69,9 @@ final class CommandText {
                 KillSwitchDecoder::new,
                 MassQuoteDecoder::new,
                 BatchDecoder::new,
+                OpenSenderDecoder::new,
+                CommandGroupDecoder::new,
+                GroupOutcomeDecoder::new,
                 SetConnectionDecoder::new,
                 SetDeadManTimerDecoder::new,
                 SetInstrumentStatusDecoder::new,
@@ -101,12 +110,50 @@ final class CommandText {
         while (at + MessageHeaderDecoder.ENCODED_LENGTH <= bytes.length) {
             final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(bytes), at);
             texts.add(message(bytes, at));
+            if (isPacked(bytes)) {
+                return texts.get(0) + ": " + of(unpacked(bytes));
+            }
             final boolean hasGroup = header.templateId() == ReplaceOrderDecoder.TEMPLATE_ID
                     || header.templateId() == MassQuoteDecoder.TEMPLATE_ID
                     || header.templateId() == BalancesDecoder.TEMPLATE_ID;
             at = hasGroup ? bytes.length : at + MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
         }
         return String.join(" + ", texts);
+    }
+
+    /** Returns the concatenated messages of a CommandGroup or GroupOutcome, and any other message as it is. */
+    static byte[] unpacked(final byte[] bytes) {
+        if (!isPacked(bytes)) {
+            return bytes;
+        }
+        final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, 0);
+        final int count = header.templateId() == CommandGroupDecoder.TEMPLATE_ID
+                ? new CommandGroupDecoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .count()
+                : new GroupOutcomeDecoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .count();
+        final int start = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+        final List<ModelPacking.Message> messages =
+                ModelPacking.unpack(Arrays.copyOfRange(bytes, start, bytes.length), count);
+        final ByteArrayOutputStream all = new ByteArrayOutputStream();
+        if (messages != null) {
+            messages.forEach(message -> all.writeBytes(message.bytes()));
+        }
+        return all.toByteArray();
+    }
+
+    private static boolean isPacked(final byte[] bytes) {
+        if (bytes.length < MessageHeaderDecoder.ENCODED_LENGTH + GroupOutcomeDecoder.BLOCK_LENGTH) {
+            return false;
+        }
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(bytes), 0);
+        return (header.templateId() == CommandGroupDecoder.TEMPLATE_ID
+                        || header.templateId() == GroupOutcomeDecoder.TEMPLATE_ID)
+                && header.schemaId() == CommandGroupDecoder.SCHEMA_ID
+                && header.blockLength() == GroupOutcomeDecoder.BLOCK_LENGTH;
     }
 
     /** Returns a new decoder for a command template. */
@@ -139,10 +186,10 @@ final class CommandText {
     private static String message(final byte[] bytes, final int offset) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(bytes), offset);
         final Supplier<MessageDecoderFlyweight> decoder = DECODERS.get(header.templateId());
-        if (decoder == null) {
+        final int block = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+        if (decoder == null || block + header.blockLength() > bytes.length) {
             return "template " + header.templateId() + ", " + bytes.length + " bytes";
         }
-        final int block = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         return decoder.get()
                 .wrap(new UnsafeBuffer(bytes), block, header.blockLength(), header.version())
                 .toString()

@@ -142,9 +142,10 @@ final class ModelledExchange {
             throw new AssertionError(describe(
                     "answers differ\n  model:  " + CommandText.of(expected) + "\n  engine: " + CommandText.of(actual)));
         }
-        compareStates(events, actual);
+        final byte[] outcomes = CommandText.unpacked(actual);
+        compareStates(events, outcomes);
         events.forEach(event -> seen.merge(event.kind(), 1L, Long::sum));
-        CommandText.outcomes(actual).forEach(outcome -> seen.merge(outcome, 1L, Long::sum));
+        CommandText.outcomes(outcomes).forEach(outcome -> seen.merge(outcome, 1L, Long::sum));
     }
 
     /**

@@ -30,8 +30,10 @@ record Response(
     static final int LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + CommandOutcomeDecoder.BLOCK_LENGTH;
 
     static Response decode(final DirectBuffer buffer) {
-        final CommandOutcomeDecoder decoder =
-                new CommandOutcomeDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
+        return of(new CommandOutcomeDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()));
+    }
+
+    static Response of(final CommandOutcomeDecoder decoder) {
         return new Response(
                 decoder.requestIdHigh(),
                 decoder.requestIdLow(),

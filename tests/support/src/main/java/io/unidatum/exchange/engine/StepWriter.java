@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.engine.Step.Kind;
 import io.unidatum.exchange.engine.model.ModelExchange;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
@@ -51,6 +52,7 @@ final class StepWriter {
     private final StepAdministration administration = new StepAdministration(this);
     private final StepRetention retention = new StepRetention(this);
     private final StepFirms firms = new StepFirms(this);
+    private final StepGroups groups = new StepGroups(this);
     private long requestId = 1_000;
     private long now;
 
@@ -104,7 +106,10 @@ final class StepWriter {
             default -> {}
         }
         final byte[] message = message(step);
-        return new Input(now, administration.keyOf(step), sessionId, message, false);
+        final PrincipalKey key = administration.keyOf(step);
+        final boolean isGrouped =
+                model.encodingVersion() >= EncodingVersions.GROUPS && key == Exchange.GATEWAY && step.d() % 7 >= 5;
+        return new Input(now, key, sessionId, isGrouped ? groups.around(step, message) : message, false);
     }
 
     /** Repeats an earlier request id, with either the same or different content. */

@@ -117,6 +117,11 @@ abstract class TraderCommands extends CommandEnvelope {
         return message();
     }
 
+    byte[] openSender(final int window) {
+        next().openSender().window(window);
+        return message();
+    }
+
     byte[] killSwitch(final String reason) {
         next().killSwitch().reason(reason);
         return message();

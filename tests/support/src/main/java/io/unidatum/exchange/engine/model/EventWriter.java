@@ -2,7 +2,6 @@ package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.OriginEncoder;
-import io.unidatum.exchange.sbe.event.JournalFrameEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -10,17 +9,11 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** Assigns sequences to the model's events and collects them. */
 final class EventWriter {
-    private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
-    private static final int MAX_FRAME = 8192 - 32;
-
     private final ModelState state;
     private final List<ModelEvent> events = new ArrayList<>();
+    private final ModelFrames frames = new ModelFrames();
     private ModelCommand origin;
     private long before;
-    /** The total length of the events in the current frame. */
-    private int frameLength;
-
-    private long position;
 
     EventWriter(final ModelState state) {
         this.state = state;
@@ -28,9 +21,15 @@ final class EventWriter {
 
     /** Starts the events of a command, or of the exchange itself if the command is null. */
     void begin(final ModelCommand command) {
-        endFrame();
+        frames.beginCommand(state.encodingVersion);
         origin = command;
         before = state.lastSequence;
+    }
+
+    /** Starts or ends a group, whose commands share frames. */
+    void inGroup(final boolean isInGroup) {
+        frames.endFrame();
+        frames.isInGroup = isInGroup;
     }
 
     /** Clears the origin of subsequent events, and returns the previous one for {@link #end} to restore. */
@@ -98,30 +97,16 @@ final class EventWriter {
 
     /** The journal position before the current command. */
     long journalPosition() {
-        return position;
+        return frames.position();
     }
 
     /** The journal position after all events so far. */
     long endPosition() {
-        endFrame();
-        return position;
-    }
-
-    /** Advances the position past the frame, assuming 16 MiB terms, a 32-byte header and 32-byte alignment. */
-    private void endFrame() {
-        if (frameLength > 0) {
-            final int whole = (HEADER + JournalFrameEncoder.BLOCK_LENGTH + frameLength + 32 + 31) / 32 * 32;
-            final long rest = (1 << 24) - position % (1 << 24);
-            position += whole > rest ? rest + whole : whole;
-            frameLength = 0;
-        }
+        frames.endFrame();
+        return frames.position();
     }
 
     void add(final MessageEncoderFlyweight encoder, final int blockLength, final int version) {
-        if (HEADER + JournalFrameEncoder.BLOCK_LENGTH + frameLength + HEADER + blockLength > MAX_FRAME) {
-            endFrame();
-        }
-        frameLength += HEADER + blockLength;
         final byte[] bytes = new byte[MessageHeaderEncoder.ENCODED_LENGTH + blockLength];
         encoder.buffer().getBytes(0, bytes);
         new MessageHeaderEncoder()
@@ -130,6 +115,7 @@ final class EventWriter {
                 .templateId(encoder.sbeTemplateId())
                 .schemaId(encoder.sbeSchemaId())
                 .version(version);
+        frames.add(bytes);
         events.add(new ModelEvent(bytes));
         state.lastSequence++;
     }

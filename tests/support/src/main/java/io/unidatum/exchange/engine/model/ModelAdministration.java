@@ -17,7 +17,7 @@ import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
 /** Models the set-up commands. Histories send only valid ones; their rejections are tested separately. */
 final class ModelAdministration {
 
-    private static final int NEWEST_ENCODING = 10;
+    private static final int NEWEST_ENCODING = 11;
 
     private final ModelExchange exchange;
     private final ModelState state;

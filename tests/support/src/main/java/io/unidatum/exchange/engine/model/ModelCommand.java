@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine.model;
 
+import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Role;
@@ -30,7 +31,11 @@ final class ModelCommand {
     /** The role of the sending key; null if it has none. */
     Role role;
 
+    PrincipalKey principal;
     long clusterSessionId;
+
+    /** Whether a number identifies the command, so that the request store does not. */
+    boolean isNumbered;
 
     ModelCommand(final byte[] bytes) {
         this.bytes = bytes;

@@ -18,6 +18,7 @@ import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
+import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import io.unidatum.exchange.sbe.order.ReportJournalSpaceDecoder;
@@ -76,6 +77,9 @@ final class ModelCommands {
         add(
                 SetCapacityDecoder.TEMPLATE_ID,
                 new Kind(SetCapacityDecoder.BLOCK_LENGTH, 8, OPERATOR, exchange.capacity::onSet));
+        add(
+                OpenSenderDecoder.TEMPLATE_ID,
+                new Kind(OpenSenderDecoder.BLOCK_LENGTH, 9, GATEWAY, exchange.senders::onOpen));
         add7(new ReplaceOrderDecoder(), GATEWAY, new ModelReplacements(exchange)::onReplace);
         add(
                 NewOrderListDecoder.TEMPLATE_ID,
@@ -233,7 +237,7 @@ final class ModelCommands {
     }
 
     /**
-     * Whether the command was added in schema version 2 or 5 to 8, and the encoding version that enables it is not
+     * Whether the command was added in schema version 2 or 5 to 9, and the encoding version that enables it is not
      * active yet. The rejection of such a command is not stored for retries.
      */
     boolean isDormant(final ModelCommand command) {

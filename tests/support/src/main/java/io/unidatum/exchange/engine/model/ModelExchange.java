@@ -11,6 +11,7 @@ import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
 import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
+import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -44,8 +45,10 @@ public final class ModelExchange {
     final ModelFees fees = new ModelFees(this);
     final ModelMakers makers = new ModelMakers(this);
     final ModelRequests requests = new ModelRequests();
+    final ModelSenders senders = new ModelSenders(this);
     final ModelCapacity capacity = new ModelCapacity(this);
     private final ModelCommands commands = new ModelCommands(this);
+    private final ModelGroups groups = new ModelGroups(this);
     private final ModelClock clock = new ModelClock(this);
 
     ModelOutcome outcome = new ModelOutcome();
@@ -111,7 +114,8 @@ public final class ModelExchange {
         return new ModelSnapshot(state, withdrawals.today(), retention, spending)
                 .write(
                         capacity.snapshot(),
-                        Stream.concat(Stream.concat(fees.snapshot(), makers.snapshot()), firms.snapshot()));
+                        Stream.of(fees.snapshot(), makers.snapshot(), firms.snapshot(), senders.snapshot())
+                                .flatMap(messages -> messages));
     }
 
     /** The number of requests that are remembered. */
@@ -189,18 +193,40 @@ public final class ModelExchange {
                 .toList();
     }
 
+    /** The fields of a sender that history generators need. */
+    public record OpenSender(long epoch, long highestNumber) {}
+
+    /** Returns the latest sender of an account and actor, which are 0 for a gateway; null if there is none. */
+    public OpenSender newestSender(final long account, final long actor) {
+        return senders.byEpoch.descendingMap().values().stream()
+                .filter(sender -> sender.account == account && sender.actor == actor)
+                .map(sender -> new OpenSender(sender.epoch, sender.highest()))
+                .findFirst()
+                .orElse(null);
+    }
+
     /** Starts a group of events that no command caused. */
     void beginByItself() {
         writer.begin(null);
         collars.begin(state);
     }
 
-    private byte[] respond(final long clusterSessionId, final PrincipalKey principal, final byte[] bytes) {
+    /** Decodes a command and clears the outcome. */
+    ModelCommand begin(final long clusterSessionId, final PrincipalKey principal, final byte[] bytes) {
         final ModelCommand command = new ModelCommand(bytes);
         command.clusterSessionId = clusterSessionId;
         command.role = state.roles.get(principal);
         outcome = new ModelOutcome();
         outcome.time = state.time;
+        command.principal = principal;
+        return command;
+    }
+
+    private byte[] respond(final long clusterSessionId, final PrincipalKey principal, final byte[] bytes) {
+        final ModelCommand command = begin(clusterSessionId, principal, bytes);
+        if (groups.isGroup(command)) {
+            return groups.onGroup(command);
+        }
         if (!command.isReadable()) {
             return reject(command, RejectReason.MALFORMED);
         }
@@ -213,22 +239,32 @@ public final class ModelExchange {
         if (command.templateId == BalancesQueryDecoder.TEMPLATE_ID) {
             return balances(command);
         }
+        return process(command);
+    }
+
+    /** Checks and executes a readable command that is neither a query nor an envelope. */
+    byte[] process(final ModelCommand command) {
         if (!commands.isWellFormed(command)) {
             return reject(command, RejectReason.MALFORMED);
         }
         if (commands.isDormant(command)) {
             return reject(command, RejectReason.UNSUPPORTED);
         }
-        final RejectReason refusal = refusal(command, principal);
+        final RejectReason refusal = refusal(command, command.principal);
         if (refusal != RejectReason.NONE) {
             return reject(command, refusal);
+        }
+        if (command.isNumbered) {
+            return carryOut(command, null);
         }
         final ModelRequests.Remembered remembered = requests.find(command);
         if (remembered == null) {
             final ModelAccount account = state.accounts.get(command.account);
             final ModelRequests.Room room =
                     requests.roomFor(command, account == null ? null : account.master, capacity.limits());
-            return room == null && !ModelRequests.isProtective(command)
+            return room == null
+                            && !ModelRequests.isProtective(command)
+                            && command.templateId != OpenSenderDecoder.TEMPLATE_ID
                     ? reject(command, RejectReason.OVERLOADED)
                     : carryOut(command, room);
         }
@@ -259,6 +295,7 @@ public final class ModelExchange {
         }
         if (command.validUntil == ValidUntil.REPLAY_ONLY
                 && state.encodingVersion >= 9
+                && !command.isNumbered
                 && requests.find(command) != null) {
             return RejectReason.NONE;
         }
@@ -328,7 +365,7 @@ public final class ModelExchange {
                 : ModelBalances.response(state, command);
     }
 
-    private byte[] reject(final ModelCommand command, final RejectReason reason) {
+    byte[] reject(final ModelCommand command, final RejectReason reason) {
         outcome.reason = reason;
         return outcome.encode(command, false);
     }

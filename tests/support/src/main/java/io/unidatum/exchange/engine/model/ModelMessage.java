@@ -22,6 +22,8 @@ import io.unidatum.exchange.sbe.snapshot.OpenWithdrawalStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.PositionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.RetentionStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.SenderOutcomeStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.SenderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderEncoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateDecoder;
@@ -71,6 +73,8 @@ public record ModelMessage(byte[] bytes) {
                 MakerProtectionStateDecoder::new,
                 MakerFillStateDecoder::new,
                 FirmTimerStateDecoder::new,
+                SenderStateDecoder::new,
+                SenderOutcomeStateDecoder::new,
                 JournalSpaceStateDecoder::new);
         all.forEach(decoder -> DECODERS.put(decoder.get().sbeTemplateId(), decoder));
     }
