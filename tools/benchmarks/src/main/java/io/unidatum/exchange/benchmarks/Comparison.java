@@ -24,7 +24,7 @@ public final class Comparison {
     /**
      * Creates an empty comparison.
      *
-     * @param isThroughput true to compare responses per second, false to compare median latencies.
+     * @param isThroughput true to compare accepted commands per second, false to compare median latencies.
      */
     public Comparison(final String name, final String title, final String peerName, final boolean isThroughput) {
         this.name = name;
@@ -52,7 +52,9 @@ public final class Comparison {
                 "  %-8s %-20s %20s   p50 %,9.0f µs   p99 %,9.0f µs%n",
                 who,
                 name,
-                sample.perSecond() > 0 ? String.format(Locale.ROOT, "%,.0f a second", sample.perSecond()) : "",
+                sample.acceptedPerSecond() > 0
+                        ? String.format(Locale.ROOT, "%,.0f a second", sample.acceptedPerSecond())
+                        : "",
                 sample.micros(50),
                 sample.micros(99));
     }
@@ -62,8 +64,8 @@ public final class Comparison {
         System.out.printf(Locale.ROOT, "%n%s%n  %-12s %12s", title, "", "exchange");
         System.out.print(hasPeer() ? String.format(Locale.ROOT, " %12s %8s", peerName, "ratio") : "");
         System.out.println(hasDurable() ? String.format(Locale.ROOT, " %12s %8s", "level 1", "ratio") : "");
-        if (exchange.perSecond() > 0) {
-            row("a second", Sample::perSecond);
+        if (exchange.acceptedPerSecond() > 0) {
+            row("a second", Sample::acceptedPerSecond);
         }
         for (int i = 0; i < PERCENTILES.length; i++) {
             final double percentile = PERCENTILES[i];
@@ -79,19 +81,20 @@ public final class Comparison {
 
     /** Prints the machine-readable {@code FIGURE} lines. */
     public void printFigures() {
-        if (exchange.perSecond() > 0) {
-            Figures.print(name + "_per_second", exchange.perSecond(), "1/s");
+        if (exchange.acceptedPerSecond() > 0) {
+            Figures.print(name + "_per_second", exchange.acceptedPerSecond(), "1/s");
         }
         Figures.print(name + "_p50_us", exchange.micros(50), "us");
         Figures.print(name + "_p99_us", exchange.micros(99), "us");
         if (hasPeer()) {
-            final double ratio =
-                    isThroughput ? exchange.perSecond() / peer.perSecond() : exchange.micros(50) / peer.micros(50);
+            final double ratio = isThroughput
+                    ? exchange.acceptedPerSecond() / peer.acceptedPerSecond()
+                    : exchange.micros(50) / peer.micros(50);
             Figures.print(name + "_to_" + peerName, ratio, "x");
         }
         if (hasDurable() && isThroughput) {
-            Figures.print(name + "_level1_per_second", durable.perSecond(), "1/s");
-            Figures.print(name + "_level1_to_level0", durable.perSecond() / exchange.perSecond(), "x");
+            Figures.print(name + "_level1_per_second", durable.acceptedPerSecond(), "1/s");
+            Figures.print(name + "_level1_to_level0", durable.acceptedPerSecond() / exchange.acceptedPerSecond(), "x");
         } else if (hasDurable()) {
             Figures.print(name + "_level1_p50_us", durable.micros(50), "us");
             Figures.print(name + "_flush_us", flushMicros, "us");

@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** Describes the machine that a benchmark runs on, so that its results can be interpreted. */
 public final class Machine {
     private static final double GIB = 1 << 30;
+    private static final int FIRST_JDK_WITH_UNSAFE_OPTION = 23;
 
     private Machine() {}
 
@@ -42,6 +44,18 @@ public final class Machine {
                 system.getTotalMemorySize() / GIB,
                 system.getName(),
                 system.getArch());
+    }
+
+    /** Returns the options by which this JDK lets Aeron and Agrona reach into it. */
+    public static List<String> accessOptions() {
+        final List<String> options = new ArrayList<>();
+        options.add("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED");
+        options.add("--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
+        if (Runtime.version().feature() >= FIRST_JDK_WITH_UNSAFE_OPTION) {
+            options.add("--enable-native-access=ALL-UNNAMED");
+            options.add("--sun-misc-unsafe-memory-access=allow");
+        }
+        return options;
     }
 
     public static void print() {

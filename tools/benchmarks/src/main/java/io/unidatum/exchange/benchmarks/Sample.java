@@ -78,6 +78,11 @@ public final class Sample {
         return durationNs == 0 ? 0 : answered * 1e9 / durationNs;
     }
 
+    /** Returns accepted commands per second, or 0 if the sample does not measure throughput. */
+    public double acceptedPerSecond() {
+        return durationNs == 0 ? 0 : accepted() * 1e9 / durationNs;
+    }
+
     /** Returns the number of responses, including rejections. */
     public long responses() {
         return answered;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.benchmarks;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +17,18 @@ public final class Settings {
     /** The settings in this process's environment. */
     public static Settings ofEnvironment() {
         return new Settings(System.getenv());
+    }
+
+    /** Returns these settings with values for the names that are not set. */
+    public Settings withDefaults(final Map<String, String> defaults) {
+        final Map<String, String> merged = new HashMap<>(values);
+        defaults.forEach((name, value) -> merged.put(name, word(name, value)));
+        return new Settings(merged);
+    }
+
+    /** Returns the settings as the environment of another process. */
+    public Map<String, String> asMap() {
+        return values;
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.node;
 
+import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.protocol.MessagePacker;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -7,28 +9,35 @@ import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeEncoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
+import io.unidatum.exchange.sbe.order.CommandGroupDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeEncoder;
+import io.unidatum.exchange.sbe.order.GroupOutcomeEncoder;
+import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes a successful outcome for every command, in the format that the cluster client expects. */
 final class EchoResponses {
-    private static final int MAX_COMMANDS = 64;
+    private static final long EPOCH = 1;
     private static final int OUTCOME_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + CommandOutcomeEncoder.BLOCK_LENGTH;
     private static final int REQUEST_ID_LOW = CommandHeaderDecoder.requestIdLowEncodingOffset();
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_COMMANDS * OUTCOME_LENGTH]);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandRules.MAX_GROUP_COMMANDS * OUTCOME_LENGTH]);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MessageHeaderEncoder responseHeader = new MessageHeaderEncoder();
     private final CommandOutcomeEncoder outcome = new CommandOutcomeEncoder();
     private final ClusterTimeEncoder clusterTime = new ClusterTimeEncoder();
+    private final CommandGroupDecoder group = new CommandGroupDecoder();
+    private final GroupOutcomeEncoder groupOutcome = new GroupOutcomeEncoder();
+    private final MessagePacker packer = new MessagePacker(
+            MessageHeaderEncoder.ENCODED_LENGTH + GroupOutcomeEncoder.BLOCK_LENGTH, buffer.capacity());
     private int count;
 
     /**
      * Encodes the response to one log message.
      *
-     * @return the length of the response in {@link #buffer()}, which for a batch includes all outcomes.
+     * @return the length of the response in {@link #buffer()}, which for a batch or group includes all outcomes.
      */
     int respond(final long timestamp, final DirectBuffer message, final int offset, final int length) {
         count = 0;
@@ -36,6 +45,10 @@ final class EchoResponses {
         if (header.templateId() == ClusterTimeQueryDecoder.TEMPLATE_ID) {
             clusterTime.wrapAndApplyHeader(buffer, 0, responseHeader).time(timestamp);
             return MessageHeaderEncoder.ENCODED_LENGTH + clusterTime.encodedLength();
+        }
+        if (header.templateId() == CommandGroupDecoder.TEMPLATE_ID) {
+            group.wrapAndApplyHeader(message, offset, header);
+            return respondToGroup(timestamp);
         }
         if (header.templateId() != BatchDecoder.TEMPLATE_ID) {
             add(timestamp, message, offset);
@@ -59,6 +72,28 @@ final class EchoResponses {
         return buffer;
     }
 
+    private int respondToGroup(final long timestamp) {
+        count = group.count();
+        packer.clear();
+        outcome.wrapAndApplyHeader(buffer, 0, responseHeader)
+                .requestIdHigh(group.epoch())
+                .rejectReason(RejectReason.NONE)
+                .replayed(BooleanType.FALSE)
+                .time(timestamp);
+        for (int i = 0; i < count; i++) {
+            outcome.requestIdLow(group.firstNumber() + i);
+            packer.add(buffer.byteArray(), 0, OUTCOME_LENGTH);
+        }
+        buffer.putBytes(0, packer.bytes(), 0, packer.length());
+        groupOutcome
+                .wrapAndApplyHeader(buffer, 0, responseHeader)
+                .epoch(group.epoch())
+                .firstNumber(group.firstNumber())
+                .count(count)
+                .refusal(RejectReason.NONE);
+        return packer.length();
+    }
+
     private void add(final long timestamp, final DirectBuffer message, final int command) {
         final int envelope = command + MessageHeaderDecoder.ENCODED_LENGTH;
         outcome.wrapAndApplyHeader(buffer, count++ * OUTCOME_LENGTH, responseHeader)
@@ -67,6 +102,7 @@ final class EchoResponses {
                 .commandTemplateId(header.templateId())
                 .rejectReason(RejectReason.NONE)
                 .replayed(BooleanType.FALSE)
+                .orderId(header.templateId() == OpenSenderDecoder.TEMPLATE_ID ? EPOCH : 0)
                 .time(timestamp);
     }
 }

@@ -19,8 +19,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A baseline service that measures the cost of a node without exchange logic. For each command it sends an outcome and
- * records a journal frame, both of the same size as the exchange's.
+ * A baseline service that measures the cost of a node without exchange logic. For each command it sends an outcome, and
+ * records as many bytes as the exchange's journal takes on average.
  *
  * <p>For benchmarks only: it has no state, takes no snapshots and cannot start from an existing recording.
  */
@@ -73,9 +73,9 @@ final class EchoService implements ClusteredService {
             final int length,
             final Header header) {
         final int responseLength = responses.respond(timestamp, buffer, offset, length);
-        for (int i = responses.count(); i > 0; i--) {
+        for (int rest = responses.count() * frameLength; rest > 0; rest -= frame.capacity()) {
             frame.putLong(0, timestamp);
-            record();
+            record(Math.min(rest, frame.capacity()));
         }
         if (session != null) {
             egress.send(session, responses.buffer(), responseLength);
@@ -116,8 +116,8 @@ final class EchoService implements ClusteredService {
         CloseHelper.quietCloseAll(journal, recording);
     }
 
-    private void record() {
-        long result = journal.offer(frame, 0, frameLength);
+    private void record(final int length) {
+        long result = journal.offer(frame, 0, length);
         while (result < 0) {
             if (result != Publication.BACK_PRESSURED && result != Publication.ADMIN_ACTION) {
                 throw new ClusterException("the archive no longer records: " + Publication.errorString(result));
@@ -125,7 +125,7 @@ final class EchoService implements ClusteredService {
             if (result == Publication.BACK_PRESSURED) {
                 cluster.idleStrategy().idle();
             }
-            result = journal.offer(frame, 0, frameLength);
+            result = journal.offer(frame, 0, length);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.benchmarks.book.BookProgram;
 import io.unidatum.exchange.benchmarks.book.FlowsProgram;
 import io.unidatum.exchange.benchmarks.chains.ChainsProgram;
+import io.unidatum.exchange.benchmarks.cluster.ClusterBuildsProgram;
 import io.unidatum.exchange.benchmarks.cluster.ClusterProgram;
 import io.unidatum.exchange.benchmarks.cluster.SnapshotProgram;
 import io.unidatum.exchange.benchmarks.curve.CurveProgram;
@@ -32,6 +33,7 @@ public final class Benchmarks implements TaskCatalogue {
     @Override
     public List<Task> tasks() {
         final Settings settings = Settings.ofEnvironment();
+        final boolean isComparison = !settings.word("FROM", "").isEmpty();
         return List.of(
                 forked(
                         "book",
@@ -62,19 +64,31 @@ public final class Benchmarks implements TaskCatalogue {
                         "engine",
                         "The whole state machine, from SBE command to journal frame, on one core",
                         """
-                        PART      small, large, state (memory and snapshots) or all; default: all
-                        TURNS     measured turns per part; default: 5
-                        WARMUPS   warm-up turns before them; default: 3
-                        COMMANDS  commands per turn; default: 2000000
-                        SEED      seed of the generated flow; default: 1
-                        VALID_MS  how far ahead of the cluster's time a command's validUntil is; default: 100
-                        CHECKS    1: with Agrona's bounds checks, as in the small profile; default: 0
-                        GC        Parallel, Serial, G1 or Z; default: Parallel
+                        PART         small (the mixed flow), promise (new limit orders), large, sustained (the promise
+                                     with a gateway's validity), state (memory and snapshots), peer (exchange-core
+                                     beside small and promise), several separated by commas, or all; default: all
+                        TURNS        measured turns per part and JVM; default: 5
+                        WARMUPS      warm-up turns before them; default: 3
+                        COMMANDS     commands per turn; default: 2000000
+                        ROUNDS       JVMs per build, one after the other; default: 1
+                        FROM         a commit from 14404fd9 on, or a distribution's folder: that build and this one
+                                     alternate; none: this build alone. The defaults are then ROUNDS=5, TURNS=3,
+                                     WARMUPS=2, COMMANDS=1000000 and PART=small,promise,state,peer
+                        ENCODING     the highest encoding version to switch on; default: each build's newest
+                        IDS          number: the gateway numbers the commands; client: the request store remembers each
+                                     as well, as it always does before encoding version 11; default: number
+                        GROUP        commands per log entry: up to 256, or 64 before encoding version 11; default: 64
+                        VALID_MS     how far ahead of the cluster's time a command's validUntil is; default: 100
+                        DURATION_S   seconds of cluster time in sustained, whose validity is 25 s; default: 60
+                        STATE_LARGE  accounts and orders whose memory state measures; default: 1000000
+                        SEED         seed of the generated flows; default: 1
+                        CHECKS       1 or 0: with or without Agrona's bounds checks; default: as a node
+                        GC           Parallel, Serial, G1 or Z; default: as a node
+                        JVM_PROFILE, NODE_HEAP_MB, EXCHANGE_JAVA_OPTS: as for a node; the default profile is server
                         """,
                         EngineProgram.class,
-                        "-Xms4g -Xmx4g -XX:+Use" + settings.word("GC", "Parallel")
-                                + "GC -XX:+UseTransparentHugePages -Dagrona.disable.bounds.checks="
-                                + (settings.number("CHECKS", 0, 0) == 0)),
+                        // These options apply to the generator and the peer. Each build's launcher supplies its own.
+                        "-Xms1g -Xmx4g -XX:+UseParallelGC -XX:+UseTransparentHugePages"),
                 forked(
                         "view",
                         "The heap that a gateway's read model needs for each account, key and order",
@@ -92,7 +106,8 @@ public final class Benchmarks implements TaskCatalogue {
                         "cluster",
                         "Orders through real node processes, beside a service that only answers and records",
                         """
-                        PART          single, pause, window, batch20, batch64, open or all; default: all
+                        PART          single, pause, window, batch20, batch64, open, half, several of them separated
+                                      by commas, or all; default: all
                         MEMBERS       cluster sizes to run one after the other: 3, 1 or 3,1; default: 3,1
                         TURNS         turns per service; default: 2
                         DURATION_S    seconds per part; default: 3
@@ -104,9 +119,17 @@ public final class Benchmarks implements TaskCatalogue {
                         ECHO          no: run the exchange alone; default: yes
                         DURABLE       no: take no turns at FILE_SYNC_LEVEL=1; default: yes
                         FOLDER        folder for the nodes' data; default: a temporary one
+                        SATURATED     commands per second of which half offers half; default: the better of batch20 and
+                                      batch64 in the same turn, which with FROM is the earlier build's
+                        FROM          a commit from 14404fd9 on, or a distribution's folder: instead of the echo, that
+                                      build and this one take turns; none: this build alone. The defaults are then
+                                      FILE_SYNC_LEVEL=1, MEMBERS=3, TURNS=3, WARMUP_S=24, DURATION_S=2 and
+                                      PART=batch20,batch64,window,half,single
+                        PREPARE       no: with FROM, do not bring the builds' class caches up to date; default: yes
+                        ENCODING, IDS, VALID_MS: as for the benchmark engine; the default validity is 1000
                         IDLE_STRATEGY, FILE_SYNC_LEVEL, JVM_PROFILE: as for the exchange
                         """,
-                        ClusterProgram.class,
+                        isComparison ? ClusterBuildsProgram.class : ClusterProgram.class,
                         "-Xms256m -Xmx256m -XX:+UseSerialGC -XX:MaxDirectMemorySize=2g"),
                 forked(
                         "snapshot",
@@ -145,7 +168,7 @@ public final class Benchmarks implements TaskCatalogue {
                         PREPARE      no: with FROM, do not bring the builds' class caches up to date; default: yes
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
                         """,
-                        settings.word("FROM", "").isEmpty() ? PathProgram.class : BuildsProgram.class,
+                        isComparison ? BuildsProgram.class : PathProgram.class,
                         "-Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
                 forked(
                         "curve",

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.benchmarks.catalogue;
 
+import io.unidatum.exchange.benchmarks.Machine;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,9 +13,6 @@ import java.util.concurrent.TimeUnit;
  * launcher was started. The class path and the environment are the launcher's; the options are printed.
  */
 final class ForkedProgram {
-    private static final List<String> OPENS = List.of(
-            "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
-    private static final int FIRST_JDK_WITH_UNSAFE_OPTION = 23;
     private static final long STOP_TIMEOUT_S = 60;
 
     private ForkedProgram() {}
@@ -23,11 +21,7 @@ final class ForkedProgram {
     static int run(final Class<?> program, final List<String> jvmOptions, final List<String> arguments)
             throws IOException, InterruptedException {
         final List<String> options = new ArrayList<>(jvmOptions);
-        options.addAll(OPENS);
-        if (Runtime.version().feature() >= FIRST_JDK_WITH_UNSAFE_OPTION) {
-            options.add("--enable-native-access=ALL-UNNAMED");
-            options.add("--sun-misc-unsafe-memory-access=allow");
-        }
+        options.addAll(Machine.accessOptions());
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);

@@ -1,36 +1,30 @@
 package io.unidatum.exchange.benchmarks.cluster;
 
 import io.unidatum.exchange.benchmarks.engine.OrderCycle;
+import io.unidatum.exchange.benchmarks.engine.Traffic;
 import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.client.CommandListener;
-import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
-import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
-import java.nio.ByteOrder;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Sends the commands of an {@link OrderCycle} in an endless loop. Thread safe. */
 final class Commands {
     static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-    /** The validity period is short because the cluster remembers at most two million unexpired commands. */
-    private static final long VALID_NS = TimeUnit.SECONDS.toNanos(1);
-
-    private static final int ID_HIGH =
-            MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.requestIdHighEncodingOffset();
-    private static final int ID_LOW =
-            MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.requestIdLowEncodingOffset();
-    private static final int VALID_UNTIL =
-            MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.validUntilEncodingOffset();
 
     private final ClusterClient client;
     private final OrderCycle cycle;
+    private final Traffic traffic;
     private final SplittableRandom random = new SplittableRandom();
     private int next;
 
-    Commands(final ClusterClient client, final OrderCycle cycle) {
+    Commands(final ClusterClient client, final OrderCycle cycle, final Traffic traffic) {
         this.client = client;
         this.cycle = cycle;
+        this.traffic = traffic;
+    }
+
+    Traffic traffic() {
+        return traffic;
     }
 
     /** Sends the next command. Returns false, without advancing, if the client did not accept it. */
@@ -55,13 +49,9 @@ final class Commands {
         if (next + count > cycle.size()) {
             next = 0;
         }
-        final UnsafeBuffer buffer = cycle.buffer();
-        final long validUntil = client.clusterTimeNs() + VALID_NS;
+        final long validUntil = client.clusterTimeNs() + traffic.validNs();
         for (int i = next; i < next + count; i++) {
-            final int offset = cycle.offset(i);
-            buffer.putLong(offset + ID_HIGH, random.nextLong(), ByteOrder.LITTLE_ENDIAN);
-            buffer.putLong(offset + ID_LOW, random.nextLong(), ByteOrder.LITTLE_ENDIAN);
-            buffer.putLong(offset + VALID_UNTIL, validUntil, ByteOrder.LITTLE_ENDIAN);
+            OrderCycle.stamp(cycle.buffer(), cycle.offset(i), random, validUntil);
         }
         return cycle.offset(next);
     }

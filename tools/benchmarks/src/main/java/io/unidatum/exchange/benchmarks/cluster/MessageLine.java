@@ -3,6 +3,7 @@ package io.unidatum.exchange.benchmarks.cluster;
 import io.unidatum.exchange.benchmarks.Load;
 import io.unidatum.exchange.client.CommandFailure;
 import io.unidatum.exchange.client.CommandListener;
+import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.Arrays;
@@ -31,6 +32,11 @@ final class MessageLine extends Load.Line implements CommandListener {
     @Override
     protected boolean send() {
         return listeners.length == 1 ? commands.send(this) : commands.sendBatch(listeners);
+    }
+
+    @Override
+    public CommandIdentity identity() {
+        return commands.traffic().identity();
     }
 
     @Override

@@ -60,6 +60,11 @@ public final class NodeCluster implements AutoCloseable {
         return pids;
     }
 
+    /** Returns how much the first node has written. */
+    WrittenBytes writtenBytes() throws IOException {
+        return WrittenBytes.read(nodes.get(0).pid());
+    }
+
     /** Throws if a node has exited. */
     public void check() throws IOException {
         for (final LaunchedProcess node : nodes) {

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.benchmarks.cluster;
 
+import io.unidatum.exchange.benchmarks.engine.Opening;
 import io.unidatum.exchange.benchmarks.engine.OrderCycle;
+import io.unidatum.exchange.benchmarks.engine.Traffic;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.client.ClusterClientContext;
@@ -12,10 +14,12 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The cluster client as a gateway runs it, connected to one cluster. */
@@ -27,39 +31,38 @@ final class Session implements AutoCloseable {
     private static final int VALID_UNTIL =
             MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.validUntilEncodingOffset();
 
-    private final NodeCluster cluster;
     private final Ed25519Key gatewayKey = Ed25519Key.generate();
-    private final ClientDriver driver;
     private final ClusterClient client;
 
-    /** Connects to the cluster; fails if a node exits or after a timeout of one minute. */
-    Session(final NodeCluster cluster, final ClientDriver driver) throws IOException {
-        this.cluster = cluster;
-        this.driver = driver;
-        client = connect(cluster, driver, gatewayKey);
+    /**
+     * Connects to the cluster; fails if a node exits or after a timeout of one minute.
+     *
+     * @param opens true to set up the exchange for the orders of an {@link OrderCycle}.
+     */
+    Session(final NodeCluster cluster, final ClientDriver driver, final Traffic traffic, final boolean opens)
+            throws IOException {
+        final Ed25519Key operatorKey = Ed25519Key.generate();
+        final List<Opening.Command> opening =
+                Opening.commands(traffic.encoding(), operatorKey.publicKey(), gatewayKey.publicKey());
+        if (opens) {
+            try (ClusterClient operator = connect(cluster, driver, operatorKey)) {
+                sendAll(operator, opening.stream().filter(Opening.Command::isFromOperator));
+            }
+        }
+        // The gateway connects last, so that it can open its sender at once.
+        final ClusterClientContext ctx = context(cluster, driver, gatewayKey);
+        if (traffic.hasGroups()) {
+            // The client of a build without groups lacks this field.
+            ctx.numbersCommands = true;
+        }
+        client = connect(cluster, ctx);
+        if (opens) {
+            sendAll(client, opening.stream().filter(command -> !command.isFromOperator()));
+        }
     }
 
     ClusterClient client() {
         return client;
-    }
-
-    /** Sends the set-up commands that the cycle's orders depend on. */
-    void open(final OrderCycle cycle) throws IOException {
-        final Ed25519Key operatorKey = Ed25519Key.generate();
-        try (ClusterClient operator = connect(cluster, driver, operatorKey)) {
-            final Queue<CompletableFuture<CommandResult>> responses = new ArrayDeque<>();
-            ClusterClient last = operator;
-            for (final OrderCycle.OpeningCommand command :
-                    cycle.opening(operatorKey.publicKey(), gatewayKey.publicKey())) {
-                final ClusterClient sender = command.isFromOperator() ? operator : client;
-                while (responses.size() >= OPENING_WINDOW || sender != last && !responses.isEmpty()) {
-                    check(responses.remove().join());
-                }
-                last = sender;
-                responses.add(send(sender, new UnsafeBuffer(command.bytes()), OPENING_VALID_NS));
-            }
-            responses.forEach(response -> check(response.join()));
-        }
     }
 
     @Override
@@ -69,10 +72,19 @@ final class Session implements AutoCloseable {
 
     static ClusterClient connect(final NodeCluster cluster, final ClientDriver driver, final Ed25519Key key)
             throws IOException {
+        return connect(cluster, context(cluster, driver, key));
+    }
+
+    private static ClusterClientContext context(
+            final NodeCluster cluster, final ClientDriver driver, final Ed25519Key key) {
         final ClusterClientContext ctx = new ClusterClientContext();
         ctx.members = cluster.members();
         ctx.key = key;
         ctx.driver = driver;
+        return ctx;
+    }
+
+    private static ClusterClient connect(final NodeCluster cluster, final ClusterClientContext ctx) throws IOException {
         final ClusterClient connecting = ClusterClient.launch(ctx);
         final long deadlineNs = System.nanoTime() + CONNECT_TIMEOUT_NS;
         while (!connecting.status().connected()) {
@@ -84,6 +96,17 @@ final class Session implements AutoCloseable {
             LockSupport.parkNanos(PARK_NS);
         }
         return connecting;
+    }
+
+    private static void sendAll(final ClusterClient sender, final Stream<Opening.Command> commands) {
+        final Queue<CompletableFuture<CommandResult>> responses = new ArrayDeque<>();
+        commands.forEachOrdered(command -> {
+            if (responses.size() >= OPENING_WINDOW) {
+                check(responses.remove().join());
+            }
+            responses.add(send(sender, command.buffer(), OPENING_VALID_NS));
+        });
+        responses.forEach(response -> check(response.join()));
     }
 
     static CompletableFuture<CommandResult> send(

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.benchmarks.curve;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.Distribution;
 import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Schedule;
 import io.unidatum.exchange.benchmarks.Settings;
-import io.unidatum.exchange.benchmarks.path.Distribution;
 import io.unidatum.exchange.benchmarks.path.DurableExchange;
 import io.unidatum.exchange.benchmarks.path.Throughput;
 import io.unidatum.exchange.benchmarks.path.Traders;

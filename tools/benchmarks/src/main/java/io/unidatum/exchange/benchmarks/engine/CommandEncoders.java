@@ -14,6 +14,7 @@ import io.unidatum.exchange.sbe.order.GenesisEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
 import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /** Encodes commands into a buffer, each with a new 128-bit request id. The methods return the encoded length. */
@@ -167,6 +168,11 @@ final class CommandEncoders {
                 .account(account)
                 .actor(account)
                 .validUntil(validUntil);
+    }
+
+    /** Returns the number in the client order id at an offset. */
+    static long clientNumber(final DirectBuffer buffer, final int offset) {
+        return buffer.parseLongAscii(offset + Long.BYTES, CLIENT_ID_LENGTH - Long.BYTES);
     }
 
     private static void clientId(final MutableDirectBuffer buffer, final int offset, final long number) {

@@ -8,12 +8,12 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.BitUtil;
-import org.agrona.BufferUtil;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An off-heap sequence of commands, laid out like a term of the Raft log. Each entry has an Aeron data header, a
- * cluster header with the timestamp and session, and the SBE-encoded command.
+ * An off-heap sequence of messages, laid out like a term of the Raft log. Each entry has an Aeron data header, a
+ * cluster header with the timestamp and session, and the SBE-encoded message.
  */
 final class CommandLog {
     static final int HEADER_LENGTH = DataHeaderFlyweight.HEADER_LENGTH + AeronCluster.SESSION_HEADER_LENGTH;
@@ -26,34 +26,23 @@ final class CommandLog {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final SessionMessageHeaderEncoder sessionHeader = new SessionMessageHeaderEncoder();
     private final UnsafeBuffer buffer;
-    private final ByteBuffer memory;
     private int end;
 
+    /** Creates a log with room for the given number of commands, even if each has an entry of its own. */
     CommandLog(final int commands) {
-        final long size = (long) commands * (HEADER_LENGTH + MAX_COMMAND_LENGTH);
-        memory = ByteBuffer.allocateDirect((int) Math.min(size, Integer.MAX_VALUE - 8));
-        buffer = new UnsafeBuffer(memory);
+        buffer = new UnsafeBuffer(ByteBuffer.allocateDirect((commands + 1) * (HEADER_LENGTH + MAX_COMMAND_LENGTH)));
     }
 
     void clear() {
         end = 0;
     }
 
-    boolean isFull() {
-        return end + 2 * HEADER_LENGTH + MAX_COMMAND_LENGTH > buffer.capacity();
-    }
-
     UnsafeBuffer buffer() {
         return buffer;
     }
 
-    /** Zeroes the space for the next command and returns the offset at which to encode it. */
-    int nextOffset() {
-        buffer.setMemory(end, HEADER_LENGTH + MAX_COMMAND_LENGTH, (byte) 0);
-        return end + HEADER_LENGTH;
-    }
-
-    void commit(final long timestampNs, final int length) {
+    void append(final long timestampNs, final DirectBuffer message, final int length) {
+        buffer.putBytes(end + HEADER_LENGTH, message, 0, length);
         sessionHeader
                 .wrapAndApplyHeader(buffer, end + DataHeaderFlyweight.HEADER_LENGTH, messageHeader)
                 .leadershipTermId(1)
@@ -80,9 +69,5 @@ final class CommandLog {
 
     static int next(final int entry, final int length) {
         return BitUtil.align(entry + HEADER_LENGTH + length, FrameDescriptor.FRAME_ALIGNMENT);
-    }
-
-    void free() {
-        BufferUtil.free(memory);
     }
 }

@@ -1,58 +1,158 @@
 package io.unidatum.exchange.benchmarks.engine;
 
+import io.unidatum.exchange.benchmarks.BuildRunner;
+import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.Distribution;
+import io.unidatum.exchange.benchmarks.Figure;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.benchmarks.TurnResults;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Entry point of the {@code engine} benchmark, which runs in its own JVM. */
+/**
+ * Entry point of the {@code engine} benchmark. It generates the flows, and has each build play them in JVMs of their
+ * own. With {@code FROM}, an earlier build and this one take turns.
+ */
 public final class EngineProgram {
-    private static final long MILLION = 1_000_000;
+    /** The suffix of the figures that must be zero. */
+    static final String ALLOCATED = ".allocated_bytes";
+
+    private static final Map<String, String> DEFAULTS = Map.of("JVM_PROFILE", "server");
+    private static final Map<String, String> COMPARISON_DEFAULTS = Map.of(
+            "PART", "small,promise,state,peer", "ROUNDS", "5", "TURNS", "3", "WARMUPS", "2", "COMMANDS", "1000000");
+    private static final Pattern HEADLINES = Pattern.compile(
+            ".*(commands_per_second|(log|journal)_bytes_per_command|_to_peer|\\.(sustained|memory|snapshot).*)");
+    private static final List<String> COLLECTORS = List.of("Serial", "Parallel", "G1", "Z");
+
+    /** A concurrent collector does not report the size of the live objects. */
+    private static final String STATE_OPTIONS = "-Xms4g -Xmx4g -XX:+UseParallelGC -XX:+UseTransparentHugePages";
 
     private final Settings settings;
-    private final int turns;
-    private final int warmups;
-    private final int commands;
-    private final long seed;
+    private final List<Part> parts;
+    private final Path folder;
+    private final List<TurnResults> results = new ArrayList<>();
 
-    EngineProgram(final Map<String, String> environment) {
-        settings = new Settings(environment);
-        turns = settings.count("TURNS", 5, 1);
-        warmups = settings.count("WARMUPS", 3, 1);
-        commands = settings.count("COMMANDS", 2_000_000, Flow.PERIOD);
-        seed = settings.number("SEED", 1, 0);
+    private EngineProgram(final Settings settings, final Path folder) {
+        this.settings = settings;
+        this.folder = folder;
+        parts = settings.parts(List.of(Part.values()));
+        if (parts.contains(Part.PEER) && among(Part.SMALL, Part.PROMISE).isEmpty()) {
+            throw new IllegalArgumentException("PART=peer needs small or promise beside it");
+        }
     }
 
-    public static void main(final String[] arguments) {
+    public static void main(final String[] arguments) throws IOException, InterruptedException {
         Machine.print();
-        System.exit(new EngineProgram(System.getenv()).run() ? 0 : 1);
-    }
-
-    private boolean run() {
-        final String part = settings.word("PART", "all");
-        boolean clean = true;
-        if (part.equals("all") || part.equals("small")) {
-            clean &= throughput(Shape.SMALL);
+        final Settings given = Settings.ofEnvironment().withDefaults(DEFAULTS);
+        final Settings settings = given.word("FROM", "").isEmpty() ? given : given.withDefaults(COMPARISON_DEFAULTS);
+        final List<TurnResults> results;
+        try (Cleanup cleanup = new Cleanup()) {
+            final EngineProgram program = new EngineProgram(settings, cleanup.folder(settings, "bench-engine"));
+            results = program.run(Distribution.earlier(settings, cleanup));
         }
-        if (part.equals("all") || part.equals("large")) {
-            clean &= throughput(Shape.LARGE);
-        }
-        if (part.equals("all") || part.equals("state")) {
-            new StateCost(settings.count("STATE_SMALL", 100_000, 100), "100k", turns).run(false);
-            new StateCost(settings.count("STATE_LARGE", 1_000_000, 100), "1m", turns).run(true);
-        }
-        if (!clean) {
+        results.forEach(each -> each.printFigures(""));
+        results.forEach(each ->
+                each.printTable(figure -> HEADLINES.matcher(figure.name()).matches()));
+        final boolean allocates = results.stream()
+                .flatMap(each -> each.own().stream())
+                .flatMap(figures -> figures.entrySet().stream())
+                .anyMatch(figure -> figure.getKey().name().endsWith(ALLOCATED) && figure.getValue() > 0);
+        if (allocates) {
             System.out.println("FAILED: commands allocated memory");
         }
-        return clean;
+        System.exit(allocates ? 1 : 0);
     }
 
-    private boolean throughput(final Shape shape) {
-        final long validFor = settings.number("VALID_MS", 100, 1) * MILLION;
-        final Throughput throughput = new Throughput(shape, turns, warmups, commands, seed, validFor);
-        try {
-            return throughput.run();
-        } finally {
-            throughput.free();
+    private List<TurnResults> run(final Distribution earlier) throws IOException, InterruptedException {
+        for (final Part part : among(Part.SMALL, Part.PROMISE, Part.LARGE, Part.SUSTAINED)) {
+            System.out.printf(
+                    Locale.ROOT,
+                    "%s: %,d instruments, %,d accounts; %s%n",
+                    part.shape.name(),
+                    part.shape.instruments(),
+                    part.shape.accounts(),
+                    part.generate(folder, settings));
         }
+        alternate(among(Part.SMALL, Part.PROMISE, Part.LARGE), earlier, settings.count("ROUNDS", 1, 1));
+        alternate(among(Part.SUSTAINED), null, 1);
+        alternate(among(Part.STATE), earlier, 1);
+        return results;
+    }
+
+    private void alternate(final List<Part> chosen, final Distribution earlier, final int rounds)
+            throws IOException, InterruptedException {
+        if (chosen.isEmpty()) {
+            return;
+        }
+        final List<Part> shared = parts.contains(Part.PEER) ? among(Part.SMALL, Part.PROMISE) : List.of();
+        final TurnResults builds = new TurnResults(new ArrayList<>(), new ArrayList<>());
+        final TurnResults peer = new TurnResults(new ArrayList<>(), List.of());
+        for (int round = 1; round <= rounds; round++) {
+            if (earlier != null) {
+                System.out.println("Round " + round + " of " + rounds + ": " + settings.word("FROM", ""));
+                builds.earlier().add(measure(earlier, chosen));
+            }
+            System.out.println("Round " + round + " of " + rounds + ": this build");
+            final Map<Figure, Double> own = measure(Distribution.own(), chosen);
+            builds.own().add(own);
+            if (!Collections.disjoint(chosen, shared)) {
+                peer.own().add(measurePeer(shared, own));
+            }
+        }
+        results.add(builds);
+        if (!peer.own().isEmpty()) {
+            results.add(peer);
+        }
+    }
+
+    private Map<Figure, Double> measure(final Distribution build, final List<Part> chosen)
+            throws IOException, InterruptedException {
+        final BuildRunner runner = new BuildRunner(build, settings.asMap())
+                .with(MeasuredProgram.CYCLES, folder)
+                .with("PART", chosen.stream().map(Part::label).collect(Collectors.joining(",")));
+        return chosen.contains(Part.STATE)
+                ? runner.run(MeasuredProgram.class, STATE_OPTIONS)
+                : runner.runAsNode(MeasuredProgram.class, overrides());
+    }
+
+    private Map<Figure, Double> measurePeer(final List<Part> shared, final Map<Figure, Double> own) throws IOException {
+        final Map<Figure, Double> figures = new LinkedHashMap<>();
+        for (final Part part : shared) {
+            final String name = part.shape.name();
+            final double rate = new ExchangeCorePeer(part.shape, new OrderCycle(part.file(folder)))
+                    .commandsPerSecond(Part.commands(settings), settings.count("TURNS", 5, 1));
+            figures.put(new Figure(name + ".peer_commands_per_second", "commands/s"), rate);
+            figures.put(
+                    new Figure(name + ".ratio_to_peer", "x"),
+                    own.get(new Figure(name + ".commands_per_second", "commands/s")) / rate);
+        }
+        return figures;
+    }
+
+    /** Returns the options by which {@code GC} and {@code CHECKS} depart from a node's. */
+    private List<String> overrides() {
+        final List<String> options = new ArrayList<>();
+        if (!settings.word("GC", "").isEmpty()) {
+            COLLECTORS.forEach(collector -> options.add("-XX:-Use" + collector + "GC"));
+            options.add("-XX:+Use" + settings.word("GC", "") + "GC");
+        }
+        if (!settings.word("CHECKS", "").isEmpty()) {
+            options.add("-Dagrona.disable.bounds.checks=" + (settings.number("CHECKS", 0, 0) == 0));
+        }
+        return options;
+    }
+
+    private List<Part> among(final Part... candidates) {
+        return Stream.of(candidates).filter(parts::contains).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.benchmarks.engine;
 
+import io.unidatum.exchange.protocol.FrameEvents;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
@@ -17,6 +18,7 @@ final class EventReader {
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final JournalFrameDecoder frame = new JournalFrameDecoder();
+    private final FrameEvents frameEvents = new FrameEvents();
     private final OrderRestedDecoder rested = new OrderRestedDecoder();
     private final TradeDecoder trade = new TradeDecoder();
     private final OrderCancelledDecoder cancelled = new OrderCancelledDecoder();
@@ -58,23 +60,22 @@ final class EventReader {
             if (length == 0) {
                 position += JournalLayout.TERM_LENGTH - (position & (JournalLayout.TERM_LENGTH - 1));
             } else {
-                readFrame(index + JournalLayout.DATA_HEADER_LENGTH);
+                readFrame(index + JournalLayout.DATA_HEADER_LENGTH, index + length);
                 position += BitUtil.align(length, FRAME_ALIGNMENT);
             }
         }
     }
 
-    private void readFrame(final int offset) {
-        final DirectBuffer buffer = ring.terms();
-        frame.wrapAndApplyHeader(buffer, offset, header);
-        final int count = frame.count();
-        int at = offset + MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-        for (int i = 0; i < count; i++) {
-            header.wrap(buffer, at);
-            readEvent(buffer, at);
-            at += MessageHeaderDecoder.ENCODED_LENGTH + header.wrap(buffer, at).blockLength();
+    private void readFrame(final int offset, final int end) {
+        final String fault = frameEvents.wrap(frame.wrapAndApplyHeader(ring.terms(), offset, header), end);
+        if (fault != null) {
+            throw new IllegalStateException(fault);
         }
-        events += count;
+        while (frameEvents.next()) {
+            header.wrap(frameEvents.buffer(), frameEvents.offset());
+            readEvent(frameEvents.buffer(), frameEvents.offset());
+            events++;
+        }
     }
 
     private void readEvent(final DirectBuffer buffer, final int at) {
@@ -87,8 +88,8 @@ final class EventReader {
                         clientNumber,
                         account,
                         book,
-                        (int) (rested.price() / Twin.TICK),
-                        (int) (rested.quantity() / Twin.LOT),
+                        (int) (rested.price() / Opening.TICK),
+                        (int) (rested.quantity() / Opening.LOT),
                         filled);
             }
             case TradeDecoder.TEMPLATE_ID -> {
@@ -98,7 +99,7 @@ final class EventReader {
                 if (trade.makerLeaves() == 0) {
                     books.remove(maker);
                 } else {
-                    books.fill(maker, (int) (trade.makerLeaves() / Twin.LOT));
+                    books.fill(maker, (int) (trade.makerLeaves() / Opening.LOT));
                 }
             }
             case OrderCancelledDecoder.TEMPLATE_ID -> {
@@ -120,7 +121,7 @@ final class EventReader {
 
     private void readAmended(final int index) {
         if (amended.oldPrice() == amended.newPrice() && amended.newLeaves() < amended.oldLeaves()) {
-            books.setLots(index, (int) (amended.newLeaves() / Twin.LOT));
+            books.setLots(index, (int) (amended.newLeaves() / Opening.LOT));
         } else {
             // The order leaves the book; an OrderRested event follows.
             clientNumber = books.clientNumber(index);

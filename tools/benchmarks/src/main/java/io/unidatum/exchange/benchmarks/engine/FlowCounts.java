@@ -11,34 +11,13 @@ final class FlowCounts {
     long newOrders;
     long cancels;
     long amends;
+
+    /** Orders that are priced to trade on arrival. */
     long crossing;
+
     long rejects;
     long trades;
     long events;
-
-    FlowCounts copy() {
-        final FlowCounts copy = new FlowCounts();
-        copy.newOrders = newOrders;
-        copy.cancels = cancels;
-        copy.amends = amends;
-        copy.crossing = crossing;
-        copy.rejects = rejects;
-        copy.trades = trades;
-        copy.events = events;
-        return copy;
-    }
-
-    FlowCounts since(final FlowCounts before) {
-        final FlowCounts delta = new FlowCounts();
-        delta.newOrders = newOrders - before.newOrders;
-        delta.cancels = cancels - before.cancels;
-        delta.amends = amends - before.amends;
-        delta.crossing = crossing - before.crossing;
-        delta.rejects = rejects - before.rejects;
-        delta.trades = trades - before.trades;
-        delta.events = events - before.events;
-        return delta;
-    }
 
     long commands() {
         return newOrders + cancels + amends + crossing;
@@ -48,7 +27,7 @@ final class FlowCounts {
      * Throws unless the mix is 45 % new, 40 % cancel, 10 % amend and 5 % crossing, with under 1 % rejects and at least
      * 5 % trades.
      */
-    void check() {
+    void checkMix() {
         final double total = commands();
         final boolean right = Math.abs(newOrders / total - 0.45) < TOLERANCE
                 && Math.abs(cancels / total - 0.40) < TOLERANCE
@@ -66,7 +45,7 @@ final class FlowCounts {
         final double total = commands();
         return String.format(
                 Locale.ROOT,
-                "%.1f %% new, %.1f %% cancel, %.1f %% amend, %.1f %% crossing IOC, %.2f %% rejects,"
+                "%.1f %% new, %.1f %% cancel, %.1f %% amend, %.1f %% crossing, %.2f %% rejects,"
                         + " %.0f trades and %.0f events per million commands",
                 100 * newOrders / total,
                 100 * cancels / total,

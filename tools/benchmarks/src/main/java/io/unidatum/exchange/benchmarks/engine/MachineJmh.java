@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks.engine;
 
 import io.unidatum.exchange.engine.ExchangeStateMachine;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
@@ -53,9 +54,9 @@ public class MachineJmh {
     /** Sets up a small exchange. */
     @Setup
     public void open() {
-        final Twin twin = new Twin().open(new Shape("jmh", 1, 100, 0, 1 << 12, STEP_NS), encoders);
-        machine = twin.measured;
-        now = twin.now();
+        final Venue venue = new Venue(new Shape("jmh", 1, 100, 0, 1 << 12, STEP_NS), EncodingVersions.LAST);
+        machine = venue.machine;
+        now = machine.time();
         // Zeroing the buffer once is enough, because every iteration encodes the same fields.
         buffer.setMemory(0, BUFFER_LENGTH, (byte) 0);
     }
@@ -64,10 +65,10 @@ public class MachineJmh {
     @Benchmark
     public int newAndCancel() {
         now += STEP_NS;
-        final long account = Twin.FIRST_ACCOUNT;
+        final long account = Opening.FIRST_ACCOUNT;
         final long validUntil = now + VALID_NS;
         int length = encoders.newOrder(
-                buffer, 0, account, validUntil, 1, Side.BUY, TimeInForce.GTC, 1_000 * Twin.TICK, Twin.LOT, now);
+                buffer, 0, account, validUntil, 1, Side.BUY, TimeInForce.GTC, 1_000 * Opening.TICK, Opening.LOT, now);
         machine.onCommand(now, CommandEncoders.GATEWAY, buffer, 0, length);
         final long orderId = machine.response().getLong(ORDER_ID, ByteOrder.LITTLE_ENDIAN);
         length = encoders.cancel(buffer, 0, account, validUntil, orderId, 0);
@@ -78,7 +79,7 @@ public class MachineJmh {
     @Benchmark
     public int rejectedCancel() {
         now += STEP_NS;
-        final int length = encoders.cancel(buffer, 0, Twin.FIRST_ACCOUNT, now + VALID_NS, Long.MAX_VALUE, 0);
+        final int length = encoders.cancel(buffer, 0, Opening.FIRST_ACCOUNT, now + VALID_NS, Long.MAX_VALUE, 0);
         return machine.onCommand(now, CommandEncoders.GATEWAY, buffer, 0, length);
     }
 }

@@ -1,87 +1,91 @@
 package io.unidatum.exchange.benchmarks.engine;
 
+import io.unidatum.exchange.engine.ExchangeStateMachine;
+import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
-import io.unidatum.exchange.sbe.order.GenesisDecoder;
-import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-import org.agrona.BitUtil;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.SplittableRandom;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The engine benchmark's flow, pre-encoded for a remote exchange. It starts and ends with empty books and refers to
- * orders only by client order id, so it can be repeated. The sender must set a new request id and expiry time on each
- * command.
+ * A flow of commands in a file, so that every build plays the same commands and no measured JVM runs the generator. It
+ * starts and ends with empty books, so it can be repeated. The sender must set a new request id and expiry time on each
+ * command. The commands before and after the measured ones only fill and empty the books.
  */
 public final class OrderCycle {
-    private static final int FRAME_ALIGNMENT = 32;
-    private static final int FRAME_HEADER = 32;
-    private static final long VALID_NS = 100_000_000;
-    /** An upper bound on the commands that fill the books before the flow and empty them after it. */
-    private static final int MAX_FILL_AND_DRAIN = 4 * Shape.SMALL.restingOrders();
+    private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int ID_HIGH = BLOCK + CommandHeaderDecoder.requestIdHighEncodingOffset();
+    private static final int ID_LOW = BLOCK + CommandHeaderDecoder.requestIdLowEncodingOffset();
+    private static final int VALID_UNTIL = BLOCK + CommandHeaderDecoder.validUntilEncodingOffset();
+    private static final int TRAILER_LENGTH = 7 * Long.BYTES;
 
-    private final List<OpeningCommand> opening = new ArrayList<>();
+    /** The index of the first measured command. */
+    final int from;
+
+    /** The index after the last measured command. */
+    final int to;
+
+    /** The id of the last order before the cycle. Later ids exceed it by the number in their client order id. */
+    final long lastOrderId;
+
+    /** The number of measured commands that are accepted. */
+    final long accepted;
+
+    /** The number of orders that the measured commands place. */
+    final long orders;
+
+    /** The number of trades that the measured commands make. */
+    final long trades;
+
     private final UnsafeBuffer buffer;
     private final int[] offsets;
-    private final int frameLength;
-    private int size;
 
-    /**
-     * Generates the cycle.
-     *
-     * @param commands the number of commands, excluding those that fill and empty the books.
-     */
-    public OrderCycle(final int commands, final long seed) {
-        final CommandEncoders encoders = new CommandEncoders(seed);
-        final Twin twin = new Twin((key, command, length) -> {
-            final byte[] bytes = new byte[length];
-            command.getBytes(0, bytes);
-            opening.add(new OpeningCommand(key.equals(CommandEncoders.OPERATOR), bytes));
-        });
-        twin.open(Shape.SMALL, encoders);
-        final Flow flow = new Flow(Shape.SMALL, twin, encoders, seed, VALID_NS);
-        flow.nameByClient();
-        final CommandLog log = new CommandLog(Math.max(commands, MAX_FILL_AND_DRAIN));
-        offsets = new int[commands + MAX_FILL_AND_DRAIN + 1];
-        buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(log.buffer().capacity()));
-        flow.fill(log, MAX_FILL_AND_DRAIN);
-        append(log);
-        final long before = twin.generatorRing.position();
-        flow.next(log, commands);
-        append(log);
-        final long bytes = (twin.generatorRing.position() - before) / commands;
-        frameLength = BitUtil.align((int) bytes - FRAME_ALIGNMENT / 2, FRAME_ALIGNMENT) - FRAME_HEADER;
-        flow.target(0, 1);
-        flow.drain(log, MAX_FILL_AND_DRAIN);
-        append(log);
-        log.free();
+    /** Maps a file that {@link Cycles} has written. The file may be deleted afterwards. */
+    public OrderCycle(final Path file) throws IOException {
+        final ByteBuffer bytes;
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            bytes = channel.map(FileChannel.MapMode.PRIVATE, 0, channel.size());
+        }
+        bytes.position(bytes.capacity() - TRAILER_LENGTH);
+        offsets = new int[(int) bytes.getLong() + 1];
+        from = (int) bytes.getLong();
+        to = (int) bytes.getLong();
+        lastOrderId = bytes.getLong();
+        accepted = bytes.getLong();
+        orders = bytes.getLong();
+        trades = bytes.getLong();
+        buffer = new UnsafeBuffer(bytes);
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        for (int i = 0; i < size(); i++) {
+            offsets[i + 1] =
+                    offsets[i] + BLOCK + header.wrap(buffer, offsets[i]).blockLength();
+        }
     }
 
-    /** Returns the set-up commands in execution order, with the given public keys inserted. */
-    public List<OpeningCommand> opening(final byte[] operatorKey, final byte[] gatewayKey) {
-        final MessageHeaderDecoder header = new MessageHeaderDecoder();
-        for (final OpeningCommand command : opening) {
-            final UnsafeBuffer bytes = new UnsafeBuffer(command.bytes());
-            final int templateId = header.wrap(bytes, 0).templateId();
-            if (templateId == GenesisDecoder.TEMPLATE_ID) {
-                bytes.putBytes(
-                        MessageHeaderDecoder.ENCODED_LENGTH + GenesisDecoder.operatorKeyEncodingOffset(), operatorKey);
-            } else if (templateId == SetPrincipalDecoder.TEMPLATE_ID) {
-                bytes.putBytes(
-                        MessageHeaderDecoder.ENCODED_LENGTH + SetPrincipalDecoder.publicKeyEncodingOffset(),
-                        gatewayKey);
-            }
-        }
-        return opening;
+    /** Gives the command at an offset a new request id and expiry time. */
+    public static void stamp(
+            final MutableDirectBuffer command, final int offset, final SplittableRandom ids, final long validUntil) {
+        command.putLong(offset + ID_HIGH, ids.nextLong(), ByteOrder.LITTLE_ENDIAN);
+        command.putLong(offset + ID_LOW, ids.nextLong(), ByteOrder.LITTLE_ENDIAN);
+        command.putLong(offset + VALID_UNTIL, validUntil, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** The number of commands in the cycle. */
     public int size() {
-        return size;
+        return offsets.length - 1;
     }
 
-    /** Returns the contiguous commands, including their SBE headers. Senders write request ids into this buffer. */
+    /** Returns the contiguous commands, including their SBE headers. Writing to it does not change the file. */
     public UnsafeBuffer buffer() {
         return buffer;
     }
@@ -91,26 +95,54 @@ public final class OrderCycle {
         return offsets[index];
     }
 
-    /** Returns the average journal frame length per command in bytes, excluding the frame header. */
-    public int frameLength() {
-        return frameLength;
-    }
+    /** Writes the commands, and then a trailer with what the generator's state machine made of them. */
+    static final class Writer implements AutoCloseable {
+        private final ExchangeStateMachine machine;
+        private final DataOutputStream out;
+        private final long lastOrderId;
+        private int size;
+        private int from;
+        private int to;
+        private long accepted;
+        private long orders;
+        private long trades;
 
-    private void append(final CommandLog log) {
-        int entry = 0;
-        while (entry < log.end()) {
-            final int length = log.length(entry);
-            buffer.putBytes(offsets[size], log.buffer(), entry + CommandLog.HEADER_LENGTH, length);
-            offsets[size + 1] = offsets[size] + length;
+        Writer(final Path file, final ExchangeStateMachine machine) throws IOException {
+            this.machine = machine;
+            out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file), 1 << 16));
+            lastOrderId = machine.acceptedOrderCount();
+        }
+
+        /** Appends the command that the state machine has just executed. */
+        void add(final UnsafeBuffer command, final int length) {
+            try {
+                out.write(command.byteArray(), 0, length);
+            } catch (final IOException ex) {
+                throw new UncheckedIOException(ex);
+            }
             size++;
-            entry = CommandLog.next(entry, length);
+            accepted += to == 0 && !Responses.isReject(machine) ? 1 : 0;
+        }
+
+        /** Marks the commands that the generator adds as the measured ones. */
+        void measure(final Runnable generator) {
+            final long ordersBefore = machine.acceptedOrderCount();
+            final long tradesBefore = machine.tradeCount();
+            from = size;
+            accepted = 0;
+            generator.run();
+            to = size;
+            orders = machine.acceptedOrderCount() - ordersBefore;
+            trades = machine.tradeCount() - tradesBefore;
+        }
+
+        @Override
+        public void close() throws IOException {
+            try (out) {
+                for (final long value : new long[] {size, from, to, lastOrderId, accepted, orders, trades}) {
+                    out.writeLong(value);
+                }
+            }
         }
     }
-
-    /**
-     * A command that sets up the exchange.
-     *
-     * @param isFromOperator true if the operator sends it, false if the gateway does.
-     */
-    public record OpeningCommand(boolean isFromOperator, byte[] bytes) {}
 }

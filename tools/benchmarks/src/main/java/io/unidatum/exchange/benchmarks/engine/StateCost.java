@@ -6,6 +6,8 @@ import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -26,20 +28,23 @@ final class StateCost {
     private final int size;
     private final String name;
     private final int turns;
+    private final int encoding;
     private final RecordingRing ring = new RecordingRing();
     private final ExchangeStateMachine machine = new ExchangeStateMachine(ring);
     private final CommandEncoders encoders = new CommandEncoders(1);
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
-    private long now = Twin.START_NS;
+    private long now = Opening.START_NS;
 
-    StateCost(final int size, final String name, final int turns) {
+    StateCost(final int size, final String name, final int turns, final int encoding) {
         this.size = size;
         this.name = name;
         this.turns = turns;
+        this.encoding = encoding;
     }
 
     void run(final boolean withMemory) {
         open();
+        command(CommandEncoders.OPERATOR, encoders.encodingVersion(clear(), validUntil(), encoding));
         final long empty = usedHeap(withMemory);
         accounts();
         final long withAccounts = usedHeap(withMemory);
@@ -69,23 +74,23 @@ final class StateCost {
     private void open() {
         command(CommandEncoders.OPERATOR, encoders.genesis(clear(), validUntil()));
         command(CommandEncoders.OPERATOR, encoders.gateway(clear(), validUntil()));
-        command(CommandEncoders.OPERATOR, encoders.asset(clear(), validUntil(), Twin.QUOTE));
+        command(CommandEncoders.OPERATOR, encoders.asset(clear(), validUntil(), Opening.QUOTE));
         for (int i = 0; i < INSTRUMENTS; i++) {
-            final int base = Twin.FIRST_BASE + i;
+            final int base = Opening.FIRST_BASE + i;
             command(CommandEncoders.OPERATOR, encoders.asset(clear(), validUntil(), base));
             command(
                     CommandEncoders.OPERATOR,
-                    encoders.instrument(clear(), validUntil(), 1 + i, base, Twin.QUOTE, Twin.TICK, Twin.LOT));
+                    encoders.instrument(clear(), validUntil(), 1 + i, base, Opening.QUOTE, Opening.TICK, Opening.LOT));
         }
     }
 
     private void accounts() {
         for (int i = 0; i < size; i++) {
-            final long account = Twin.FIRST_ACCOUNT + i;
+            final long account = Opening.FIRST_ACCOUNT + i;
             command(CommandEncoders.OPERATOR, encoders.account(clear(), validUntil(), account));
-            credit(account, Twin.QUOTE);
-            credit(account, Twin.FIRST_BASE + i % INSTRUMENTS);
-            credit(account, Twin.FIRST_BASE + (i + 1) % INSTRUMENTS);
+            credit(account, Opening.QUOTE);
+            credit(account, Opening.FIRST_BASE + i % INSTRUMENTS);
+            credit(account, Opening.FIRST_BASE + (i + 1) % INSTRUMENTS);
         }
     }
 
@@ -98,19 +103,19 @@ final class StateCost {
         for (int i = 0; i < size; i++) {
             final boolean buy = random.next(2) == 0;
             final int level = random.next(LEVELS);
-            final long price = (FIRST_LEVEL + (buy ? -level : 1 + level)) * Twin.TICK;
+            final long price = (FIRST_LEVEL + (buy ? -level : 1 + level)) * Opening.TICK;
             command(
                     CommandEncoders.GATEWAY,
                     encoders.newOrder(
                             clear(),
                             0,
-                            Twin.FIRST_ACCOUNT + i,
+                            Opening.FIRST_ACCOUNT + i,
                             validUntil(),
                             1 + i % INSTRUMENTS,
                             buy ? Side.BUY : Side.SELL,
                             TimeInForce.GTC,
                             price,
-                            Twin.LOT,
+                            Opening.LOT,
                             1 + i));
         }
     }
@@ -134,12 +139,16 @@ final class StateCost {
         return bytes[0];
     }
 
+    /** Includes direct buffers, so that moving state off the heap does not count as a saving. */
     private static long usedHeap(final boolean wanted) {
         final Runtime runtime = Runtime.getRuntime();
         if (wanted) {
             System.gc();
         }
-        return runtime.totalMemory() - runtime.freeMemory();
+        final long offHeap = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                .mapToLong(BufferPoolMXBean::getMemoryUsed)
+                .sum();
+        return runtime.totalMemory() - runtime.freeMemory() + offHeap;
     }
 
     private UnsafeBuffer clear() {

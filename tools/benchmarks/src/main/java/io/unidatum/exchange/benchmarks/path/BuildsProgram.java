@@ -1,10 +1,12 @@
 package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.Distribution;
+import io.unidatum.exchange.benchmarks.Figure;
 import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
-import io.unidatum.exchange.drills.OlderBuild;
+import io.unidatum.exchange.benchmarks.TurnResults;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -13,6 +15,8 @@ import java.util.Map;
 
 /** Entry point of the {@code path} benchmark with {@code FROM}: an earlier build and this one take turns. */
 public final class BuildsProgram {
+    private static final String PREFIX = "path.durable.";
+
     private final Settings settings = Settings.ofEnvironment();
     private final int turns = settings.count("TURNS", 3, 1);
     private int repeatedTurns;
@@ -27,20 +31,19 @@ public final class BuildsProgram {
             results = program.run(cleanup);
         }
         results.printTable();
-        results.printFigures();
-        Figures.print(TurnResults.PREFIX + "repeated_turns", program.repeatedTurns, "turns");
-        if (!results.isValid()) {
+        results.printFigures(PREFIX);
+        Figures.print(PREFIX + "repeated_turns", program.repeatedTurns, "turns");
+        if (!results.isValid(Turn.NOT_ACCEPTED)) {
             System.out.println("The figures are not valid: the exchange rejected too many orders.");
         }
-        System.exit(results.isValid() ? 0 : 1);
+        System.exit(results.isValid(Turn.NOT_ACCEPTED) ? 0 : 1);
     }
 
     private TurnResults run(final Cleanup cleanup) throws IOException, InterruptedException, SQLException {
         final String from = settings.word("FROM", "none");
-        final Distribution earlier = from.equals("none")
-                ? null
-                : prepared(new Distribution(cleanup.add(OlderBuild.of(from)).launcher()));
-        final Distribution own = prepared(Distribution.own());
+        final Distribution earlier = Distribution.earlier(settings, cleanup);
+        final Distribution own = Distribution.own();
+        Distribution.prepare(settings, earlier, own);
         final List<Map<Figure, Double>> ownTurns = new ArrayList<>();
         final List<Map<Figure, Double>> earlierTurns = new ArrayList<>();
         for (int turn = 1; turn <= turns; turn++) {
@@ -52,14 +55,6 @@ public final class BuildsProgram {
             ownTurns.add(measure(own));
         }
         return new TurnResults(ownTurns, earlierTurns);
-    }
-
-    private Distribution prepared(final Distribution build) throws IOException, InterruptedException {
-        if (!settings.word("PREPARE", "yes").equals("no")) {
-            System.out.println("Preparing " + build.launcher());
-            build.prepare();
-        }
-        return build;
     }
 
     /** Repeats a failed turn once, so that a port taken by another program does not void the other turns. */

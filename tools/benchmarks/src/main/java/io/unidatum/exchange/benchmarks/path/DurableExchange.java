@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.Distribution;
 import io.unidatum.exchange.benchmarks.Flush;
 import io.unidatum.exchange.benchmarks.Sample;
 import io.unidatum.exchange.drills.exchange.RunningExchange;

@@ -2,6 +2,7 @@ package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
 import io.unidatum.exchange.benchmarks.Comparison;
+import io.unidatum.exchange.benchmarks.Distribution;
 import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Flush;
 import io.unidatum.exchange.benchmarks.Machine;

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.Distribution;
+import io.unidatum.exchange.benchmarks.Figure;
 import io.unidatum.exchange.benchmarks.Flush;
 import io.unidatum.exchange.benchmarks.Memory;
 import io.unidatum.exchange.benchmarks.ProcessorTimes;

@@ -1,41 +1,106 @@
 package io.unidatum.exchange.benchmarks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.unidatum.exchange.node.service.LogLookahead;
-import org.HdrHistogram.Histogram;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks that the generated flow has the intended mix, and that both state machines write the same journal. */
+/** Checks that the generated flows have the intended mix, and the same effect in every form in which they are sent. */
 class FlowTest {
     private static final int COMMANDS = 20_000;
+    private static final long VALID_NS = 1_000_000;
+    private static final Shape SMALL = new Shape("small", 1, 500, 1_000, 1 << 12, 400);
+    private static final Traffic NUMBERED = new Traffic(EncodingVersions.LAST, false, VALID_NS);
+
+    private final Cycles cycles = new Cycles(EncodingVersions.LAST, 1);
+
+    @TempDir
+    private Path folder;
 
     @Test
-    void shouldKeepItsSharesAndWriteTheSameFromBothMachines() {
-        run(new Shape("small", 1, 100, 1_000, 1 << 12, 400));
-        run(new Shape("large", 20, 500, 2_000, 1 << 12, 1_000));
+    void shouldKeepItsSharesInManyMarkets() throws IOException {
+        final Shape shape = new Shape("large", 20, 500, 2_000, 1 << 12, 1_000);
+        final FlowCounts counts = cycles.mixed(file(), shape, COMMANDS);
+
+        final Cost cost = playTwice(shape, NUMBERED, Replay.DEFAULT_GROUP);
+
+        assertThat(counts.commands()).isEqualTo(COMMANDS);
+        assertThat(counts.rejects).isPositive();
+        assertThat(cost.accepted).isEqualTo(2 * (COMMANDS - counts.rejects));
     }
 
-    private static void run(final Shape shape) {
-        final CommandEncoders encoders = new CommandEncoders(1);
-        final Twin twin = new Twin().open(shape, encoders);
-        final Flow flow = new Flow(shape, twin, encoders, 1, 1_000_000);
-        final CommandLog log = new CommandLog(COMMANDS);
-        final LogLookahead lookahead = new LogLookahead(twin.measured);
-        flow.fill(log, COMMANDS);
-        Run.commands(log, twin.measured, lookahead);
-        assertThat(flow.resting()).isEqualTo(shape.restingOrders());
+    @ParameterizedTest
+    @CsvSource({
+        "10, false, 1, 40000",
+        "10, false, 200, 626",
+        "11, false, 1, 40000",
+        "11, false, 200, 200",
+        "11, true, 50, 800"
+    })
+    void shouldHaveTheSameEffectInEveryForm(
+            final int encoding, final boolean hasClientIds, final int group, final long entries) throws IOException {
+        final FlowCounts counts = cycles.mixed(file(), SMALL, COMMANDS);
 
-        flow.next(log, COMMANDS);
-        final Histogram histogram = new Histogram(10_000_000_000L, 3);
-        Run.timed(log, twin.measured, lookahead, histogram);
-        twin.checkAgreement();
-        assertThat(histogram.getTotalCount()).isEqualTo(COMMANDS);
-        assertThat(flow.counts.commands()).isEqualTo(COMMANDS);
-        flow.counts.check();
-        assertThat(flow.resting())
-                .isEqualTo(twin.measured.openOrderCount())
-                .isBetween(shape.restingOrders() * 9 / 10, shape.restingOrders() * 11 / 10);
-        log.free();
+        final Cost cost = playTwice(SMALL, new Traffic(encoding, hasClientIds, VALID_NS), group);
+
+        assertThat(cost.accepted).isEqualTo(2 * (COMMANDS - counts.rejects));
+        assertThat(cost.entries.getTotalCount()).isEqualTo(entries);
+    }
+
+    @Test
+    void shouldFailRatherThanCountCommandsThatExpired() throws IOException {
+        cycles.mixed(file(), SMALL, COMMANDS);
+
+        assertThatThrownBy(() -> playTwice(SMALL, new Traffic(EncodingVersions.LAST, false, 1), 64))
+                .hasMessageContaining("accepted commands instead of");
+    }
+
+    @Test
+    void shouldPromiseOnlyNewOrdersOfWhichOneInSevenTrades() throws IOException {
+        final FlowCounts counts = cycles.promise(file(), COMMANDS);
+
+        final Cost cost = playTwice(Shape.PROMISE, NUMBERED, Replay.DEFAULT_GROUP);
+
+        assertThat(cost.orders).isEqualTo(cost.accepted).isEqualTo(2 * COMMANDS);
+        assertThat(100.0 * counts.crossing / COMMANDS).isBetween(13.0, 15.0);
+        assertThat(counts.trades).isGreaterThanOrEqualTo(counts.crossing);
+    }
+
+    @Test
+    void shouldMeasureTheCancelsThatBoundTheBook() throws IOException {
+        final FlowCounts counts = cycles.sustained(file(), SMALL, COMMANDS);
+
+        final Cost cost = playTwice(SMALL, NUMBERED, Replay.DEFAULT_GROUP);
+
+        assertThat(cost.orders).isEqualTo(2 * COMMANDS);
+        assertThat((cost.accepted - cost.orders) / 2 - counts.cancels)
+                .as("orders that rest at the end")
+                .isBetween(SMALL.restingOrders() * 9L / 10, (long) SMALL.restingOrders());
+    }
+
+    @Test
+    void shouldMakeNearlyTheSameTradesOnThePeer() throws IOException {
+        cycles.mixed(file(), SMALL, COMMANDS);
+
+        assertThat(new ExchangeCorePeer(SMALL, new OrderCycle(file())).commandsPerSecond(COMMANDS, 1))
+                .isPositive();
+    }
+
+    private Cost playTwice(final Shape shape, final Traffic traffic, final int group) throws IOException {
+        final Replay replay = new Replay(shape, new OrderCycle(file()), traffic, group, shape.stepNs());
+        final Cost cost = new Cost();
+        replay.play(cost);
+        replay.play(cost);
+        return cost;
+    }
+
+    private Path file() {
+        return folder.resolve("cycle");
     }
 }

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.benchmarks.path;
+package io.unidatum.exchange.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

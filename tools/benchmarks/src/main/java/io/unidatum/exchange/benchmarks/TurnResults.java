@@ -1,10 +1,10 @@
-package io.unidatum.exchange.benchmarks.path;
+package io.unidatum.exchange.benchmarks;
 
-import io.unidatum.exchange.benchmarks.Spread;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The figures of all turns.
@@ -12,10 +12,9 @@ import java.util.Optional;
  * @param own those of this build.
  * @param earlier those of the build that it is compared with: as many turns, or none.
  */
-record TurnResults(List<Map<Figure, Double>> own, List<Map<Figure, Double>> earlier) {
-    static final String PREFIX = "path.durable.";
+public record TurnResults(List<Map<Figure, Double>> own, List<Map<Figure, Double>> earlier) {
     private static final double MAX_NOT_ACCEPTED_PERCENT = 2;
-    private static final String ROW = "%-31s %-10s %28s %28s %22s%n";
+    private static final String ROW = "%-44s %-10s %36s %36s %22s%n";
 
     /**
      * Returns this build's values relative to the earlier build's, or empty if one of those is missing or 0. Adjacent
@@ -33,14 +32,18 @@ record TurnResults(List<Map<Figure, Double>> own, List<Map<Figure, Double>> earl
     }
 
     /** Returns whether this build accepted nearly all orders of every measured load. */
-    boolean isValid() {
-        return spread(own, Turn.NOT_ACCEPTED).max() <= MAX_NOT_ACCEPTED_PERCENT;
+    public boolean isValid(final Figure notAcceptedPercent) {
+        return spread(own, notAcceptedPercent).max() <= MAX_NOT_ACCEPTED_PERCENT;
     }
 
-    void printTable() {
+    public void printTable() {
+        printTable(figure -> true);
+    }
+
+    public void printTable(final Predicate<Figure> isShown) {
         System.out.println();
         System.out.printf(ROW, "median (range) of the turns", "", "this build", "earlier build", "ratio");
-        for (final Figure figure : own.get(0).keySet()) {
+        for (final Figure figure : own.get(0).keySet().stream().filter(isShown).toList()) {
             System.out.printf(
                     ROW,
                     figure.name(),
@@ -52,9 +55,9 @@ record TurnResults(List<Map<Figure, Double>> own, List<Map<Figure, Double>> earl
         System.out.println();
     }
 
-    void printFigures() {
+    public void printFigures(final String prefix) {
         for (final Figure figure : own.get(0).keySet()) {
-            final String name = PREFIX + figure.name();
+            final String name = prefix + figure.name();
             spread(own, figure).print(name, figure.unit());
             if (!earlier.isEmpty()) {
                 spread(earlier, figure).print(name + "_from", figure.unit());

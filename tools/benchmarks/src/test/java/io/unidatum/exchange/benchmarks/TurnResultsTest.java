@@ -1,8 +1,7 @@
-package io.unidatum.exchange.benchmarks.path;
+package io.unidatum.exchange.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.benchmarks.Spread;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class TurnResultsTest {
     private static final Figure RATE = new Figure("rate", "1/s");
+    private static final Figure NOT_ACCEPTED = new Figure("not_accepted", "%");
 
     @Test
     void shouldCompareAdjacentTurns() {
@@ -30,11 +30,11 @@ class TurnResultsTest {
 
     @Test
     void shouldBeInvalidIfOneTurnHadTooManyRejects() {
-        final TurnResults few = new TurnResults(turns(Turn.NOT_ACCEPTED, 0, 2, 0), List.of());
-        final TurnResults many = new TurnResults(turns(Turn.NOT_ACCEPTED, 0, 2.1, 0), List.of());
+        final TurnResults few = new TurnResults(turns(NOT_ACCEPTED, 0, 2, 0), List.of());
+        final TurnResults many = new TurnResults(turns(NOT_ACCEPTED, 0, 2.1, 0), List.of());
 
-        assertThat(few.isValid()).isTrue();
-        assertThat(many.isValid()).isFalse();
+        assertThat(few.isValid(NOT_ACCEPTED)).isTrue();
+        assertThat(many.isValid(NOT_ACCEPTED)).isFalse();
     }
 
     private static List<Map<Figure, Double>> turns(final Figure figure, final double... values) {

@@ -1,22 +1,20 @@
 package io.unidatum.exchange.benchmarks.engine;
 
-import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.sbe.order.GenesisDecoder;
+import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Two state machines that receive the same commands and must produce the same journal. One is measured; the generator
- * reads the other's events to find orders to cancel and amend.
- */
-final class Twin {
+/** The commands that set up an exchange for the benchmarks' flows. */
+public final class Opening {
     static final long START_NS = 1_800_000_000_000_000_000L;
-    /** The encoding version under test, which enables position tracking. */
-    private static final int ENCODING_VERSION = 2;
-
     static final int QUOTE = 1;
     static final int FIRST_BASE = 2;
     static final long FIRST_ACCOUNT = 1_000;
@@ -29,28 +27,44 @@ final class Twin {
     private static final int BUFFER_LENGTH = 512;
     private static final int NO_ACCOUNT = -1;
 
-    final RecordingRing generatorRing = new RecordingRing();
-    final RecordingRing measuredRing = new RecordingRing();
-    final ExchangeStateMachine generator = new ExchangeStateMachine(generatorRing);
-    final ExchangeStateMachine measured = new ExchangeStateMachine(measuredRing);
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
-    private final Opening opening;
+    private final CommandEncoders encoders = new CommandEncoders(-1);
+    private final Sink sink;
     private long now = START_NS;
 
-    Twin() {
-        this((key, command, length) -> {});
+    private Opening(final Sink sink) {
+        this.sink = sink;
     }
 
-    /** Creates the state machines with a listener for the set-up commands. */
-    Twin(final Opening opening) {
-        this.opening = opening;
+    /** Passes the commands to a sink: first all of the operator's, and then the gateway's. */
+    static void generate(final Shape shape, final int encoding, final Sink sink) {
+        new Opening(sink).open(shape, encoding);
     }
 
-    /** Sets up the exchange and its accounts. */
-    Twin open(final Shape shape, final CommandEncoders encoders) {
+    /** Returns the commands for a remote exchange that is to play an {@link OrderCycle}, with the keys inserted. */
+    public static List<Command> commands(final int encoding, final byte[] operatorKey, final byte[] gatewayKey) {
+        final List<Command> commands = new ArrayList<>();
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        generate(Shape.SMALL, encoding, (timeNs, key, command, length) -> {
+            final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
+            copy.putBytes(0, command, 0, length);
+            final int templateId = header.wrap(copy, 0).templateId();
+            if (templateId == GenesisDecoder.TEMPLATE_ID) {
+                copy.putBytes(
+                        MessageHeaderDecoder.ENCODED_LENGTH + GenesisDecoder.operatorKeyEncodingOffset(), operatorKey);
+            } else if (templateId == SetPrincipalDecoder.TEMPLATE_ID) {
+                copy.putBytes(
+                        MessageHeaderDecoder.ENCODED_LENGTH + SetPrincipalDecoder.publicKeyEncodingOffset(),
+                        gatewayKey);
+            }
+            commands.add(new Command(key.equals(CommandEncoders.OPERATOR), copy));
+        });
+        return commands;
+    }
+
+    private void open(final Shape shape, final int encoding) {
         operate(encoders.genesis(clear(), validUntil()));
         operate(encoders.gateway(clear(), validUntil()));
-        operate(encoders.encodingVersion(clear(), validUntil(), ENCODING_VERSION));
         operate(encoders.asset(clear(), validUntil(), QUOTE));
         for (int i = 0; i < shape.instruments(); i++) {
             operate(encoders.asset(clear(), validUntil(), FIRST_BASE + i));
@@ -67,12 +81,13 @@ final class Twin {
                 operate(encoders.credit(clear(), validUntil(), account, asset, SUPPLY / (2 * holders)));
             }
         }
-        tradeOnce(shape, traded, encoders);
-        return this;
+        // Under the newer versions, every node would check a signature for each of the commands above.
+        operate(encoders.encodingVersion(clear(), validUntil(), encoding));
+        tradeOnce(shape, traded);
     }
 
     /** Every account trades once in each of its instruments, so that it has a position there. */
-    private void tradeOnce(final Shape shape, final int traded, final CommandEncoders encoders) {
+    private void tradeOnce(final Shape shape, final int traded) {
         final int[] waiting = new int[shape.instruments()];
         final int[] first = new int[shape.instruments()];
         Arrays.fill(waiting, NO_ACCOUNT);
@@ -86,24 +101,19 @@ final class Twin {
                 if (waiting[instrument] == NO_ACCOUNT || waiting[instrument] == i) {
                     waiting[instrument] = i;
                 } else {
-                    trade(shape, instrument, waiting[instrument], i, encoders);
+                    trade(shape, instrument, waiting[instrument], i);
                     waiting[instrument] = NO_ACCOUNT;
                 }
             }
         }
         for (int instrument = 0; instrument < waiting.length; instrument++) {
             if (waiting[instrument] != NO_ACCOUNT && waiting[instrument] != first[instrument]) {
-                trade(shape, instrument, waiting[instrument], first[instrument], encoders);
+                trade(shape, instrument, waiting[instrument], first[instrument]);
             }
         }
     }
 
-    private void trade(
-            final Shape shape,
-            final int instrument,
-            final int seller,
-            final int buyer,
-            final CommandEncoders encoders) {
+    private void trade(final Shape shape, final int instrument, final int seller, final int buyer) {
         for (int i = 0; i < 2; i++) {
             final int length = encoders.newOrder(
                     clear(),
@@ -128,19 +138,6 @@ final class Twin {
         return (int) ((account + which * (1 + (long) account / shape.instruments() * 7L)) % shape.instruments());
     }
 
-    long now() {
-        return now;
-    }
-
-    /** Throws unless both state machines have written the same journal. */
-    void checkAgreement() {
-        if (generator.chainHash() != measured.chainHash()
-                || generator.journalPosition() != measured.journalPosition()
-                || generator.openOrderCount() != measured.openOrderCount()) {
-            throw new IllegalStateException("the same commands produced different journals");
-        }
-    }
-
     private UnsafeBuffer clear() {
         buffer.setMemory(0, BUFFER_LENGTH, (byte) 0);
         return buffer;
@@ -156,17 +153,18 @@ final class Twin {
 
     private void command(final PrincipalKey key, final int length) {
         now += SETUP_STEP_NS;
-        opening.onCommand(key, buffer, length);
-        generator.onCommand(now, key, buffer, 0, length);
-        measured.onCommand(now, key, buffer, 0, length);
-        if (Responses.isReject(generator)) {
-            throw new IllegalStateException("the exchange could not be opened: " + Responses.reason(generator));
-        }
+        sink.onCommand(now, key, buffer, length);
     }
 
-    /** Receives the commands that set up the exchange. */
-    interface Opening {
+    interface Sink {
         /** The command starts at offset 0 and is valid only during the call. */
-        void onCommand(PrincipalKey key, DirectBuffer buffer, int length);
+        void onCommand(long timeNs, PrincipalKey key, DirectBuffer buffer, int length);
     }
+
+    /**
+     * A command that fills its buffer.
+     *
+     * @param isFromOperator true if the operator sends it, false if the gateway does.
+     */
+    public record Command(boolean isFromOperator, UnsafeBuffer buffer) {}
 }

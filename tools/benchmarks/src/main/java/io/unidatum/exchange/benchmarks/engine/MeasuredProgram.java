@@ -1,0 +1,36 @@
+package io.unidatum.exchange.benchmarks.engine;
+
+import io.unidatum.exchange.benchmarks.Settings;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs parts of the engine benchmark on the jars of one build, in a JVM that {@link EngineProgram} starts. */
+public final class MeasuredProgram {
+    /** The setting for the folder with the flows. */
+    static final String CYCLES = "BENCH_CYCLES";
+
+    private MeasuredProgram() {}
+
+    public static void main(final String[] arguments) throws IOException {
+        final Settings settings = Settings.ofEnvironment();
+        final Path folder = Path.of(settings.word(CYCLES, ""));
+        System.out.println("Options "
+                + String.join(" ", ManagementFactory.getRuntimeMXBean().getInputArguments()));
+        for (final Part part : settings.parts(List.of(Part.values()))) {
+            switch (part) {
+                case STATE -> state(settings);
+                case SUSTAINED -> Endurance.run(new OrderCycle(part.file(folder)), settings);
+                default -> new Throughput(part.shape, new OrderCycle(part.file(folder)), settings).run();
+            }
+        }
+    }
+
+    private static void state(final Settings settings) {
+        final int turns = settings.count("TURNS", 5, 1);
+        final int encoding = Traffic.of(settings, 1).encoding();
+        new StateCost(settings.count("STATE_SMALL", 100_000, 100), "100k", turns, encoding).run(false);
+        new StateCost(settings.count("STATE_LARGE", 1_000_000, 100), "1m", turns, encoding).run(true);
+    }
+}
