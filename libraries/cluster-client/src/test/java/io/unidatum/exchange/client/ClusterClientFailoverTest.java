@@ -99,7 +99,25 @@ class ClusterClientFailoverTest {
         assertThat(client.clusterSessionId()).isEqualTo(session);
     }
 
-    private void tradeThrough(final IntConsumer endOfLeader) {
+    @Test
+    void shouldExecuteNumberedCommandsOnceAndInOrderWhenTheLeaderDies() {
+        client.close();
+        final ClusterClientContext ctx = new ClusterClientContext();
+        ctx.members = cluster.members();
+        ctx.driver = driver;
+        ctx.key = cluster.gatewayKey();
+        ctx.numbersCommands = true;
+        client = ClusterClient.launch(ctx);
+        await().until(() -> client.status().connected());
+
+        final List<Told> told = tradeThrough(cluster::abort);
+
+        assertThat(told).extracting(each -> each.result.orderId()).isSorted();
+        assertThat(client.status().lastSequence())
+                .isEqualTo(told.get(COMMANDS - 1).result.lastSequence());
+    }
+
+    private List<Told> tradeThrough(final IntConsumer endOfLeader) {
         final List<Told> told = new ArrayList<>();
         final int leader = cluster.awaitLeader();
         for (int i = 0; i < COMMANDS; i++) {
@@ -122,6 +140,7 @@ class ClusterClientFailoverTest {
             assertThat(ordersByRequest).containsEntry(each.requestIdHigh, each.result.orderId());
         }
         assertThat(ordersByRequest).hasSize(COMMANDS);
+        return told;
     }
 
     @Test
