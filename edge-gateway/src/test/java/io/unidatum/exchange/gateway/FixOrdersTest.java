@@ -95,6 +95,24 @@ class FixOrdersTest {
     }
 
     @Test
+    void shouldNotLetARequestOvertakeACancelThatNamesItsMarket() {
+        for (int i = 0; i < 20; i++) {
+            final String order = "overtaken" + i;
+            trader.send("D", "11=" + order + "|55=DEC53USD|54=1|40=2|38=1|44=10|59=1");
+            trader.report(order, '0');
+
+            trader.send("F", "11=first-" + order + "|41=" + order + "|55=DEC53USD|54=1");
+            trader.send("F", "11=second-" + order + "|41=" + order + "|54=1");
+
+            assertThat(FixTrader.text(
+                            trader.await(message ->
+                                    FixTrader.type(message).equals("9") && order.equals(FixTrader.text(message, 41))),
+                            11))
+                    .isEqualTo("second-" + order);
+        }
+    }
+
+    @Test
     void shouldNameWhatIsWrong() {
         trader.send("D", "11=b1|55=DEC53USD|54=1|40=2|38=3|44=90.123456");
         final Message rejected = trader.report("b1", '8');

@@ -65,6 +65,21 @@ class OrdersOverWebSocketTest {
     }
 
     @Test
+    void shouldNotLetAnOrderOvertakeACancelThatNamesItsMarket() {
+        final String place = "\"type\":\"place\",\"order\":" + ORDER.replace("}", ",\"client_order_id\":\"again\"}");
+        final String cancel = "\"type\":\"cancel\",\"client_order_id\":\"again\",\"symbol\":\"DEC17/USD\"";
+        try (WsClient client = connect()) {
+            ask(client, place);
+            for (int i = 0; i < 20; i++) {
+                client.send("{" + cancel + "}");
+                assertThat(code(client, place)).isEmpty();
+            }
+            assertThat(code(client, cancel.replace("DEC17/USD", "BTC/USD"))).isEqualTo("UNKNOWN_ORDER");
+            assertThat(code(client, cancel)).isEmpty();
+        }
+    }
+
+    @Test
     void shouldSayWhatIsWrongAndDoNothing() {
         try (WsClient client = connect()) {
             assertThat(code(client, "\"type\":\"place\",\"order\":{\"symbol\":\"DEC17/USD\"}"))

@@ -223,20 +223,30 @@ public final class OrderEntry {
     /** Cancels an open order. Fails without effect if the order belongs to another instrument. */
     public CompletableFuture<PlacedOrder> cancel(
             final CommandOrigin origin, final OrderRef target, final Instrument instrument) {
+        return checkMarket(origin.account(), target, instrument).thenCompose(checked -> cancel(origin, target));
+    }
+
+    /** Looks up an order that is to be cancelled, and fails if it belongs to another instrument. */
+    CompletableFuture<Void> checkMarket(final long account, final OrderRef target, final Instrument instrument) {
         return readModel
-                .orderNow(origin.account(), target.orderId(), target.clientOrderId())
-                // If the read model does not have the order yet, cancel it without checking the instrument.
+                .orderNow(account, target.orderId(), target.clientOrderId())
                 .exceptionally(failure -> null)
-                .thenCompose(found -> {
-                    if (found != null && found.isOpen() && !found.symbol().equals(instrument.symbol())) {
-                        throw new ApiException(
-                                404,
-                                RejectReason.UNKNOWN_ORDER.name(),
-                                "this order is in " + found.symbol() + ", not in " + instrument.symbol()
-                                        + ": it was not cancelled");
-                    }
-                    return cancel(origin, target);
-                });
+                .thenAccept(found -> requireMarket(found, instrument));
+    }
+
+    /**
+     * Checks that an order that is to be cancelled belongs to an instrument.
+     *
+     * @param found null if the read model does not have the order yet, which is then cancelled without this check.
+     */
+    public static void requireMarket(final OrderRecord found, final Instrument instrument) {
+        if (found != null && found.isOpen() && !found.symbol().equals(instrument.symbol())) {
+            throw new ApiException(
+                    404,
+                    RejectReason.UNKNOWN_ORDER.name(),
+                    "this order is in " + found.symbol() + ", not in " + instrument.symbol()
+                            + ": it was not cancelled");
+        }
     }
 
     /** Amends an open order and returns its resulting state. */

@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnection;
 import io.unidatum.exchange.gateway.core.orders.BodyFields;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence;
 import io.unidatum.exchange.gateway.core.orders.Fields;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
@@ -81,7 +82,7 @@ final class OrderMessages {
         }
         final CompletableFuture<OrderService.Response> response;
         try {
-            response = execute(kind, origin, json);
+            response = send(connection.sequence(), kind, origin, json);
         } catch (final RuntimeException ex) {
             connection.endCommand();
             throw ex;
@@ -98,6 +99,16 @@ final class OrderMessages {
         }));
     }
 
+    /** A cancel with a symbol first looks its order up, and later messages must not overtake it meanwhile. */
+    private CompletableFuture<OrderService.Response> send(
+            final CommandSequence sequence, final Kind kind, final CommandOrigin origin, final ObjectNode json) {
+        final String symbol = kind == Kind.CANCEL ? ClientMessage.scalar(json, "symbol") : null;
+        return symbol == null
+                ? sequence.send(() -> execute(kind, origin, json))
+                : sequence.sendAfter(
+                        orders.checkMarket(origin, target(json), symbol), () -> execute(kind, origin, json));
+    }
+
     private CompletableFuture<OrderService.Response> execute(
             final Kind kind, final CommandOrigin origin, final ObjectNode json) {
         return switch (kind) {
@@ -105,7 +116,7 @@ final class OrderMessages {
             case PLACE_OCO -> orders.placeOco(origin, object(json, "order"));
             case BATCH -> orders.batch(origin, json.retain("orders"));
             case AMEND -> orders.amend(origin, target(json), json.retain("price", "quantity", "stop_price"));
-            case CANCEL -> orders.cancel(origin, target(json), ClientMessage.scalar(json, "symbol"));
+            case CANCEL -> orders.cancel(origin, target(json), null);
             case CANCEL_ALL ->
                 orders.cancelMany(
                         origin,

@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.AmendRequest;
-import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.PlacedOrder;
@@ -19,7 +19,6 @@ import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.sbe.common.Side;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectTagValue;
@@ -47,23 +46,24 @@ record OrderChanges(Core core) {
         final String name = message.getString(ClOrdID.FIELD);
         final OrderRef target = target(session, message);
         final Changes.Change change = new Changes.Change(number, target, Execution.Kind.CANCELLED, name, null);
+        final boolean isSure = !message.isSetField(Tags.CANCEL_RESTRICTIONS)
+                && !(message.isSetField(OrderID.FIELD) && message.isSetField(OrigClOrdID.FIELD));
+        final boolean isPlain = isSure && !namesList(message);
+        final long account = session.client().caller().account();
+        // Start this lookup before the request's turn, so that a burst of cancels waits for the read model only once.
+        final CompletableFuture<OrderRecord> forSymbol =
+                isPlain && message.isSetField(Symbol.FIELD) ? orderNow(account, target) : null;
         change(session, message, MsgType.ORDER_CANCEL_REQUEST, change, () -> {
-            final Instrument instrument = instrument(message);
-            final var origin = session.origin("change", name);
-            final boolean isSure = !message.isSetField(Tags.CANCEL_RESTRICTIONS)
-                    && !(message.isSetField(OrderID.FIELD) && message.isSetField(OrigClOrdID.FIELD));
-            final Function<OrderRef, CompletableFuture<PlacedOrder>> cancel = order -> cancel(origin, order, instrument)
-                    .exceptionallyCompose(failure -> mayBeStaleReject(message, failure)
-                            ? cancel(session.origin("resent cancel", name), order, instrument)
-                            : CompletableFuture.failedFuture(failure));
-            if (isSure && !namesList(message)) {
-                return cancel.apply(target);
+            if (isPlain) {
+                return forSymbol == null
+                        ? cancel(session, message, name, target, null)
+                        : session.lookUp(forSymbol, known -> cancel(session, message, name, target, known));
             }
             final CompletableFuture<OrderRecord> matched =
-                    isSure ? orderNow(origin.account(), target) : requireMatch(session, message, target);
+                    isSure ? orderNow(account, target) : requireMatch(session, message, target);
             return session.lookUp(namesList(message) ? matched.thenCompose(this::lastOfList) : matched, known -> {
                 if (!namesList(message) || known == null || !known.isPersistentStop()) {
-                    return cancel.apply(target);
+                    return cancel(session, message, name, target, matched.join());
                 }
                 // A persistent stop survives the cancellation of its siblings. Cancel the stop itself to end the whole
                 // list.
@@ -71,16 +71,27 @@ record OrderChanges(Core core) {
                 final Changes.Change redirected =
                         new Changes.Change(number, stop, Execution.Kind.CANCELLED, name, null);
                 session.client().execute(() -> session.changes().add(redirected));
-                return cancel.apply(stop);
+                return cancel(session, message, name, stop, known);
             });
         });
     }
 
+    /** Sends a cancel at once, unless the order as the read model knows it belongs to another instrument. */
     private CompletableFuture<PlacedOrder> cancel(
-            final CommandOrigin origin, final OrderRef order, final Instrument instrument) {
-        return instrument == null
-                ? core.entry().cancel(origin, order)
-                : core.entry().cancel(origin, order, instrument);
+            final OrderSession session,
+            final Message message,
+            final String name,
+            final OrderRef order,
+            final OrderRecord known) {
+        final Instrument instrument = instrument(message);
+        if (instrument != null) {
+            OrderEntry.requireMarket(known, instrument);
+        }
+        return core.entry()
+                .cancel(session.origin("change", name), order)
+                .exceptionallyCompose(failure -> mayBeStaleReject(message, failure)
+                        ? core.entry().cancel(session.origin("resent cancel", name), order)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /**
