@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
@@ -74,6 +75,31 @@ class JournalReaderTest {
         read(events, middle, 1);
         stepUntil(() -> events.point().equals(frames.point()));
         assertThat(events.count()).isEqualTo(frames.point().sequence() - middle.sequence());
+    }
+
+    @Test
+    void shouldEndADutyCycleWithTheFrameThatReachesTheEventLimit() throws IOException {
+        final TestMember member = member(0);
+        member.startJournal(0);
+        final TestFrames frames = new TestFrames();
+        for (int i = 0; i < 40; i++) {
+            frames.next(10, 7);
+            member.append(frames);
+        }
+        member.awaitRecorded();
+        final CollectedEvents events = new CollectedEvents(0);
+        final JournalReaderContext ctx = new JournalAccess(
+                        endpoints.subList(0, 1), driver.aeronDirectoryName(), "127.0.0.1")
+                .readerContext(JournalPoint.START, events);
+        ctx.eventLimit = 15;
+        reader = new JournalReader(ctx);
+
+        ExchangeTestCluster.await("the journal's end", () -> {
+            final long before = events.count();
+            reader.doWork();
+            assertThat(events.count() - before).isLessThanOrEqualTo(20);
+            return events.point().equals(frames.point());
+        });
     }
 
     @Test
