@@ -28,8 +28,8 @@ public final class EngineProgram {
     static final String ALLOCATED = ".allocated_bytes";
 
     private static final Map<String, String> DEFAULTS = Map.of("JVM_PROFILE", "server");
-    private static final Map<String, String> COMPARISON_DEFAULTS = Map.of(
-            "PART", "small,promise,state,peer", "ROUNDS", "5", "TURNS", "3", "WARMUPS", "2", "COMMANDS", "1000000");
+    private static final Map<String, String> COMPARISON_DEFAULTS =
+            Map.of("PART", "small,promise,state,peer", "ROUNDS", "3", "TURNS", "3", "COMMANDS", "600000");
     private static final Pattern HEADLINES = Pattern.compile(
             ".*(commands_per_second|(log|journal)_bytes_per_command|_to_peer|\\.(sustained|memory|snapshot).*)");
     private static final List<String> COLLECTORS = List.of("Serial", "Parallel", "G1", "Z");

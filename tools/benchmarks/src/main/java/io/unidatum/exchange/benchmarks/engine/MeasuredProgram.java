@@ -30,7 +30,8 @@ public final class MeasuredProgram {
     private static void state(final Settings settings) {
         final int turns = settings.count("TURNS", 5, 1);
         final int encoding = Traffic.of(settings, 1).encoding();
-        new StateCost(settings.count("STATE_SMALL", 100_000, 100), "100k", turns, encoding).run(false);
+        // Memory is measured first, because the direct buffers of an earlier state would be freed at an unknown time.
         new StateCost(settings.count("STATE_LARGE", 1_000_000, 100), "1m", turns, encoding).run(true);
+        new StateCost(settings.count("STATE_SMALL", 100_000, 100), "100k", turns, encoding).run(false);
     }
 }
