@@ -1,41 +1,18 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.protocol.FeeSchedule;
 import java.util.Arrays;
 import org.agrona.collections.ArrayUtil;
 import org.agrona.collections.MutableLong;
 
 /** An account, with its status, limits, balances, open orders and event sequence. */
-final class Account extends Balances implements Timed {
+final class Account extends TradingAccount implements Timed {
     static final long RATE_WINDOW_NS = 1_000_000_000L;
 
     private static final Account[] NO_ACCOUNTS = {};
     private static final long[] NO_IDS = {};
 
-    final long id;
     /** A dense index that is local to this process and not part of the replicated state. */
     final int slot;
-
-    /** The master account of its firm; itself unless it is a sub-account. */
-    Account master = this;
-
-    long sequence;
-    boolean blocked;
-    int feeTier;
-
-    /** The fee tier earned by the firm's volume. Set only on master accounts. */
-    int earnedTier = FeeSchedule.NONE;
-    /** The maximum number of open orders; 0 means the exchange's default. */
-    int maxOpenOrders;
-    /** The order rate limit; 0 means no limit. */
-    int maxOrdersPerSecond;
-
-    long rateWindowStart;
-    int rateWindowCount;
-    int openOrders;
-
-    /** The number of open orders of the whole firm. Maintained only on master accounts. */
-    int firmOrders;
 
     int openWithdrawals;
     int positionCount;
@@ -44,31 +21,14 @@ final class Account extends Balances implements Timed {
     /** The ids of its API keys, in no particular order. Only the first {@link #apiKeyCount} are valid. */
     long[] apiKeyIds = NO_IDS;
 
-    /** The number of spending limits of all of this account's API keys. */
-    int spendingLimitCount;
-
-    /** The head of the list of open orders, sorted by id; see {@link AccountOrders}. */
-    EngineOrder firstOrder;
-
-    EngineOrder lastOrder;
-
     /** The default limits for instruments without specific ones; null if there are none. */
     RiskLimits limits;
 
     /** The number of instruments in which this account has specific limits. */
     int limitedInstruments;
 
-    /** The most recently used position, or null. Cached because most accounts trade few instruments. */
-    AccountPosition recentPosition;
-
     /** The head of the unordered list of all its positions. */
     AccountPosition firstPosition;
-
-    /** Whether this account or its master has any risk limits, so that open quantities must be tracked. */
-    boolean limited;
-
-    /** The head of the list of logical connections; see {@link Connections}. */
-    Connection firstConnection;
 
     /** The dead-man timeout in ns; 0 means off. */
     long deadManTimeoutNs;
@@ -88,8 +48,8 @@ final class Account extends Balances implements Timed {
     private int heapIndex = NOT_TIMED;
 
     Account(final long id, final int slot, final MutableLong exchangeBalanceCount) {
-        super(exchangeBalanceCount);
-        this.id = id;
+        super(id, exchangeBalanceCount);
+        master = this;
         this.slot = slot;
     }
 
@@ -106,11 +66,6 @@ final class Account extends Balances implements Timed {
     @Override
     public void heapIndex(final int index) {
         heapIndex = index;
-    }
-
-    /** Prefetches this account's fields; see {@link Lookahead}. */
-    long touch() {
-        return sequence + openOrders + (lastOrder == null ? 1 : 0);
     }
 
     boolean isSubAccount() {

@@ -1,73 +1,116 @@
 package io.unidatum.exchange.engine;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/** Maintains each account's open orders in an intrusive linked list, sorted by id. */
+/**
+ * Maintains each account's open orders in a linked list, sorted by id. The links are order numbers in one dense array,
+ * so adding or removing an order does not bring its neighbours into the cache.
+ */
 final class AccountOrders {
-    private AccountOrders() {}
+    /** The order number that ends a list. */
+    static final int END = -1;
+
+    private static final int INITIAL_CAPACITY = 1024;
+
+    private final OrderPool pool;
+    /** For each order number, its predecessor and then its successor. */
+    private int[] links = new int[2 * INITIAL_CAPACITY];
+    /** The highest id in any list so far. An order with a higher one is the last of its account. */
+    private long highestId;
+
+    AccountOrders(final OrderPool pool) {
+        this.pool = pool;
+    }
+
+    /** The account's open order with the lowest id; null if it has none. */
+    EngineOrder first(final Account account) {
+        return order(account.firstOrder);
+    }
+
+    /** The open order of the same account with the next higher id; null if there is none. */
+    EngineOrder next(final EngineOrder order) {
+        return order(links[successor(order.number)]);
+    }
+
+    /** The open order of the same account with the next lower id; null if there is none. */
+    EngineOrder previous(final EngineOrder order) {
+        return order(links[predecessor(order.number)]);
+    }
 
     /** Inserts an order in id order, searching from the tail because new orders have the highest ids. */
-    static void add(final EngineOrder order) {
-        final Account account = order.account;
-        EngineOrder before = account.lastOrder;
-        while (before != null && before.id > order.id) {
-            before = before.previousOfAccount;
+    void add(final EngineOrder order) {
+        int before = order.account.lastOrder;
+        while (order.id < highestId && before != END && pool.get(before).id > order.id) {
+            before = links[predecessor(before)];
         }
         insertAfter(before, order);
     }
 
     /** Appends an order regardless of its id. The caller must call {@link #sort} afterwards. */
-    static void append(final EngineOrder order) {
+    void append(final EngineOrder order) {
         insertAfter(order.account.lastOrder, order);
     }
 
-    static void remove(final EngineOrder order) {
-        final Account account = order.account;
-        if (order.previousOfAccount == null) {
-            account.firstOrder = order.nextOfAccount;
-        } else {
-            order.previousOfAccount.nextOfAccount = order.nextOfAccount;
-        }
-        if (order.nextOfAccount == null) {
-            account.lastOrder = order.previousOfAccount;
-        } else {
-            order.nextOfAccount.previousOfAccount = order.previousOfAccount;
-        }
-        order.previousOfAccount = null;
-        order.nextOfAccount = null;
+    void remove(final EngineOrder order) {
+        join(order.account, links[predecessor(order.number)], links[successor(order.number)]);
     }
 
     /** Sorts the account's orders by id. Allocates. */
-    static void sort(final Account account) {
+    void sort(final Account account) {
         if (account.firstOrder == account.lastOrder) {
             return;
         }
         final List<EngineOrder> orders = new ArrayList<>();
-        for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
+        for (EngineOrder order = first(account); order != null; order = next(order)) {
             orders.add(order);
         }
         orders.sort(Comparator.comparingLong(order -> order.id));
-        account.firstOrder = null;
-        account.lastOrder = null;
-        orders.forEach(AccountOrders::append);
+        join(account, END, END);
+        orders.forEach(this::append);
     }
 
-    private static void insertAfter(final EngineOrder before, final EngineOrder order) {
+    /** Prefetches an order's links; see {@link Lookahead}. */
+    long touch(final EngineOrder order) {
+        return predecessor(order.number) < links.length ? links[predecessor(order.number)] : 0;
+    }
+
+    private void insertAfter(final int before, final EngineOrder order) {
+        if (successor(order.number) >= links.length) {
+            links = Arrays.copyOf(links, 2 * pool.capacity());
+        }
         final Account account = order.account;
-        final EngineOrder after = before == null ? account.firstOrder : before.nextOfAccount;
-        order.previousOfAccount = before;
-        order.nextOfAccount = after;
-        if (before == null) {
-            account.firstOrder = order;
+        final int after =
+                before == account.lastOrder ? END : before == END ? account.firstOrder : links[successor(before)];
+        join(account, before, order.number);
+        join(account, order.number, after);
+        highestId = Math.max(highestId, order.id);
+    }
+
+    private void join(final Account account, final int before, final int after) {
+        if (before == END) {
+            account.firstOrder = after;
         } else {
-            before.nextOfAccount = order;
+            links[successor(before)] = after;
         }
-        if (after == null) {
-            account.lastOrder = order;
+        if (after == END) {
+            account.lastOrder = before;
         } else {
-            after.previousOfAccount = order;
+            links[predecessor(after)] = before;
         }
+    }
+
+    private EngineOrder order(final int number) {
+        return number == END ? null : pool.get(number);
+    }
+
+    private static int predecessor(final int number) {
+        return 2 * number;
+    }
+
+    private static int successor(final int number) {
+        return 2 * number + 1;
     }
 }

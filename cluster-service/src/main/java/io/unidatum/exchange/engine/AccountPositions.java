@@ -85,6 +85,12 @@ final class AccountPositions {
 
     /** Drops a few unused entries. Call this between commands only, because handlers hold on to blank positions. */
     void dropUnused() {
+        if (unused.size() > KEPT_UNUSED) {
+            dropExcess();
+        }
+    }
+
+    private void dropExcess() {
         for (int i = 0; i < DROPPED_PER_COMMAND && unused.size() > KEPT_UNUSED; i++) {
             final AccountPosition position = unused.remove();
             position.isQueued = false;

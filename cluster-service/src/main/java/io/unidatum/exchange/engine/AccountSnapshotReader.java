@@ -68,7 +68,7 @@ final class AccountSnapshotReader {
     /** Sorts each account's orders, and checks that held balances equal the holds of open orders and withdrawals. */
     void finish() {
         for (final Account each : state.accounts.sorted()) {
-            AccountOrders.sort(each);
+            state.accountOrders.sort(each);
             // Recount now that the OCO legs are linked, because a pair counts only once.
             state.openQuantities.recountAll(each);
             for (int place = each.firstBalance(); place != Balances.END; place = each.nextBalance(place)) {

@@ -20,6 +20,12 @@ final class AmendOrderHandler implements CommandHandler {
     private final OrderEvents events;
     private final OrderExecution execution;
 
+    /** The current command's values; 0 leaves one unchanged. */
+    private long newPrice;
+
+    private long newQuantity;
+    private long newStopPrice;
+
     AmendOrderHandler(final ExchangeState state, final OrderEvents events, final OrderExecution execution) {
         this.state = state;
         this.rates = new CurrentRates(state);
@@ -35,6 +41,9 @@ final class AmendOrderHandler implements CommandHandler {
                 command.blockOffset(),
                 command.blockLength(),
                 command.version(AmendOrderDecoder.BLOCK_LENGTH));
+        newPrice = decoder.newPrice();
+        newQuantity = decoder.newQuantity();
+        newStopPrice = decoder.newStopPrice() == AmendOrderDecoder.newStopPriceNullValue() ? 0 : decoder.newStopPrice();
         final Account account = state.accounts.get(command.account());
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
@@ -48,7 +57,7 @@ final class AmendOrderHandler implements CommandHandler {
                         && !execution.stopLosses().isStopLoss(order)) {
             return RejectReason.UNKNOWN_ORDER;
         }
-        if (order.isTied() && !isMove(order) || newStopPrice() != 0 && !state.knowsVersion2()) {
+        if (order.isTied() && !isMove(order) || newStopPrice != 0 && !state.knowsVersion2()) {
             return RejectReason.UNSUPPORTED;
         }
         if (state.retention.isOrderEntrySuspended() && !isReductionInPlace(order)) {
@@ -67,21 +76,20 @@ final class AmendOrderHandler implements CommandHandler {
     private boolean isMove(final EngineOrder order) {
         return state.knowsVersion9()
                 && OrderListRules.mayMove(order)
-                && (decoder.newQuantity() == 0 || decoder.newQuantity() == order.quantity());
+                && (newQuantity == 0 || newQuantity == order.quantity());
     }
 
     private RejectReason checkValues(final EngineOrder order) {
         final Instrument instrument = order.instrument;
-        if (decoder.newPrice() != 0) {
-            final RejectReason reason = order.isMarket()
-                    ? RejectReason.INVALID_PRICE
-                    : OrderRules.checkPrice(instrument, decoder.newPrice());
+        if (newPrice != 0) {
+            final RejectReason reason =
+                    order.isMarket() ? RejectReason.INVALID_PRICE : OrderRules.checkPrice(instrument, newPrice);
             if (reason != RejectReason.NONE) {
                 return reason;
             }
         }
-        if (decoder.newQuantity() != 0) {
-            final RejectReason reason = OrderRules.checkQuantity(instrument, decoder.newQuantity());
+        if (newQuantity != 0) {
+            final RejectReason reason = OrderRules.checkQuantity(instrument, newQuantity);
             if (reason != RejectReason.NONE) {
                 return reason;
             }
@@ -89,12 +97,12 @@ final class AmendOrderHandler implements CommandHandler {
                 return RejectReason.INVALID_DISPLAY_QUANTITY;
             }
         }
-        final long stopPrice = newStopPrice();
+
         final boolean mayHaveStopPrice = order.waitingPlace != null
-                && OrderTypes.hasStopPrice(order.type)
-                && stopPrice > 0
+                && OrderTypes.hasStopPrice(order.type())
+                && newStopPrice > 0
                 && !wouldUndoTrigger(order);
-        return stopPrice == 0 || mayHaveStopPrice && stopPrice % instrument.tickSize == 0
+        return newStopPrice == 0 || mayHaveStopPrice && instrument.tick.divides(newStopPrice)
                 ? RejectReason.NONE
                 : RejectReason.INVALID_STOP_PRICE;
     }
@@ -108,7 +116,7 @@ final class AmendOrderHandler implements CommandHandler {
         final long lastPrice = order.instrument.lastPrice;
         return order.has(OrderFlag.SUSPENDED)
                 && newStopTicks(order) != order.stopTicks
-                && (order.isBuy() ? newStopPrice() > lastPrice : newStopPrice() < lastPrice);
+                && (order.isBuy() ? newStopPrice > lastPrice : newStopPrice < lastPrice);
     }
 
     private RejectReason checkChange(final EngineOrder order) {
@@ -116,8 +124,8 @@ final class AmendOrderHandler implements CommandHandler {
         if (newLots <= order.quantityLots - order.leaves()) {
             return RejectReason.QUANTITY_BELOW_FILLED;
         }
-        final boolean samePrices = (decoder.newPrice() == 0 || decoder.newPrice() == order.protocolPrice())
-                && newStopTicks(order) == order.stopTicks;
+        final boolean samePrices =
+                (newPrice == 0 || newPrice == order.protocolPrice()) && newStopTicks(order) == order.stopTicks;
         return newLots == order.quantityLots && samePrices ? RejectReason.NOTHING_TO_AMEND : RejectReason.NONE;
     }
 
@@ -298,8 +306,8 @@ final class AmendOrderHandler implements CommandHandler {
 
     /** Returns the new price in ticks, or OVERFLOW. A market order's price is derived from its trigger. */
     private long newTicks(final EngineOrder order) {
-        if (decoder.newPrice() != 0) {
-            return decoder.newPrice() / order.instrument.tickSize;
+        if (newPrice != 0) {
+            return order.instrument.ticks(newPrice);
         }
         final long stopTicks = newStopTicks(order);
         return order.isMarket() && stopTicks != order.stopTicks
@@ -308,16 +316,11 @@ final class AmendOrderHandler implements CommandHandler {
     }
 
     private long newLots(final EngineOrder order) {
-        return decoder.newQuantity() == 0 ? order.quantityLots : decoder.newQuantity() / order.instrument.lotSize;
+        return newQuantity == 0 ? order.quantityLots : order.instrument.lots(newQuantity);
     }
 
     private long newStopTicks(final EngineOrder order) {
-        final long stopPrice = newStopPrice();
-        return stopPrice == 0 ? order.stopTicks : stopPrice / order.instrument.tickSize;
-    }
 
-    private long newStopPrice() {
-        final long stopPrice = decoder.newStopPrice();
-        return stopPrice == AmendOrderDecoder.newStopPriceNullValue() ? 0 : stopPrice;
+        return newStopPrice == 0 ? order.stopTicks : order.instrument.ticks(newStopPrice);
     }
 }

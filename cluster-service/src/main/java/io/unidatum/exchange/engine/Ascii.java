@@ -6,6 +6,7 @@ import org.agrona.DirectBuffer;
 /** Validates fixed-length character fields. */
 final class Ascii {
     private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
+    private static final long BELOW_HIGH_BITS = ~HIGH_BITS;
     private static final int LAST_CHARACTER = 56;
 
     private Ascii() {}
@@ -15,30 +16,28 @@ final class Ascii {
      * bytes at a time, so the field must be at least that long.
      */
     static boolean isPrintable(final DirectBuffer buffer, final int offset, final int length) {
-        boolean ended = false;
-        int i = 0;
-        for (; i + Long.BYTES <= length; i += Long.BYTES) {
-            final long characters = word(buffer, offset + i);
-            if (ended ? characters != 0 : !isPrintable(characters)) {
-                return false;
-            }
-            ended = characters >>> LAST_CHARACTER == 0;
+        long faults = 0;
+        long characters = word(buffer, offset);
+        for (int i = Long.BYTES; i < length; i += Long.BYTES) {
+            // A last, partial word is read from the field's end, and the bytes that were already seen are shifted out.
+            final int seen = Math.max(0, i + Long.BYTES - length);
+            final long next = word(buffer, offset + i - seen) >>> Byte.SIZE * seen;
+            faults |= faults(characters, next);
+            characters = next;
         }
-        if (i == length) {
-            return true;
-        }
-        // Read the last word and shift out the bytes that were already checked.
-        final long rest = word(buffer, offset + length - Long.BYTES) >>> Byte.SIZE * (Long.BYTES + i - length);
-        return ended ? rest == 0 : isPrintable(rest);
+        return (faults | faults(characters, 0)) == 0;
     }
 
-    /** Whether a little-endian word consists of printable characters followed by zero padding. */
-    private static boolean isPrintable(final long bytes) {
-        final long used = bytes + 0x7f7f_7f7f_7f7f_7f7fL & HIGH_BITS;
-        final long atLeastSpace = bytes + 0x6060_6060_6060_6060L & HIGH_BITS;
-        final long delete = bytes + 0x0101_0101_0101_0101L & HIGH_BITS;
-        final long usedBytes = (used >>> 7) * 0xff;
-        return (bytes & HIGH_BITS) == 0 && used == atLeastSpace && delete == 0 && (usedBytes & usedBytes + 1) == 0;
+    /**
+     * Returns 0 if a little-endian word consists of printable characters followed by zero padding, and the first byte
+     * of the next word does not end that padding.
+     */
+    static long faults(final long word, final long next) {
+        final long used = word + BELOW_HIGH_BITS;
+        final long belowSpace = used ^ word + 0x6060_6060_6060_6060L;
+        final long delete = word + 0x0101_0101_0101_0101L;
+        final long beforeUsed = (word >>> Byte.SIZE | next << LAST_CHARACTER) + BELOW_HIGH_BITS;
+        return (word | belowSpace | delete | beforeUsed & ~used) & HIGH_BITS;
     }
 
     /**

@@ -61,7 +61,7 @@ final class AuctionEntrants {
     private static boolean mayEnter(final EngineOrder order) {
         return order.mayRest
                 || order.isConditional()
-                        && order.timeInForce != TimeInForce.FOK
+                        && order.timeInForce() != TimeInForce.FOK
                         && order.instrument.hasRoomFor(order, order.leaves());
     }
 }

@@ -29,6 +29,9 @@ abstract class Balances {
     /** A power-of-two number of entries, each holding the asset slot + 1 (0 if empty), available and held. */
     private long[] table = NOTHING;
 
+    /** The number of entries minus one. */
+    private int mask;
+
     private int assets;
     private int nonZero;
 
@@ -108,36 +111,43 @@ abstract class Balances {
 
     /** Returns the index of the asset's entry, or of an empty one. The table always has an empty entry. */
     final int find(final Asset asset) {
-        final long[] words = table;
+        final int home = (asset.slot & mask) * WORDS;
+        return table[home] == asset.slot + 1 ? home : probe(asset);
+    }
+
+    private int probe(final Asset asset) {
         final long key = asset.slot + 1L;
-        final int mask = words.length / WORDS - 1;
         int place = asset.slot & mask;
-        while (words[place * WORDS] != key && words[place * WORDS] != 0) {
+        while (table[place * WORDS] != key && table[place * WORDS] != 0) {
             place = place + 1 & mask;
         }
         return place * WORDS;
     }
 
     private int ensure(final Asset asset) {
-        int index = find(asset);
-        if (table[index] == 0) {
-            if ((assets + 1) * WORDS >= table.length) {
-                resize();
-                index = find(asset);
-            }
-            table[index] = asset.slot + 1L;
-            assets++;
+        final int index = find(asset);
+        return table[index] == 0 ? insert(asset) : index;
+    }
+
+    private int insert(final Asset asset) {
+        if ((assets + 1) * WORDS >= table.length) {
+            resize();
         }
+        final int index = find(asset);
+        table[index] = asset.slot + 1L;
+        assets++;
         return index;
     }
 
     /** Updates the counts after an entry's total has changed by an amount. */
     private void recount(final int index, final long amount) {
         final long total = table[index + AVAILABLE] + table[index + HELD];
-        if (amount == 0 || total != 0 && total != amount) {
-            return;
+        if (amount != 0 && (total == 0 || total == amount)) {
+            count(total == 0 ? -1 : 1);
         }
-        final int change = total == 0 ? -1 : 1;
+    }
+
+    private void count(final int change) {
         nonZero += change;
         exchangeCount.addAndGet(change);
         if (table.length > Math.max(SMALL_TABLE, nonZero * SHRINK_RATIO) * WORDS) {
@@ -159,11 +169,12 @@ abstract class Balances {
                 ? INITIAL_ASSETS
                 : Math.max(SMALL_TABLE, BitUtil.findNextPositivePowerOfTwo(2 * (assets + 1)));
         table = new long[places * WORDS];
+        mask = places - 1;
         for (int i = 0; i < old.length; i += WORDS) {
             if (!isZero(old, i)) {
-                int place = (int) (old[i] - 1) & places - 1;
+                int place = (int) (old[i] - 1) & mask;
                 while (table[place * WORDS] != 0) {
-                    place = place + 1 & places - 1;
+                    place = place + 1 & mask;
                 }
                 System.arraycopy(old, i, table, place * WORDS, WORDS);
             }

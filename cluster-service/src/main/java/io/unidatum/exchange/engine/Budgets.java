@@ -15,6 +15,7 @@ final class Budgets {
 
     private final Long2ObjectHashMap<Budget[]> byKey = new Long2ObjectHashMap<>();
     private final List<Budget> touched = new ArrayList<>();
+    private final AccountOrders accountOrders;
     final SnapshotBarrier barrier;
 
     /** A zero budget for assets in which a limited key has no limit. Nothing is ever charged to it. */
@@ -22,7 +23,8 @@ final class Budgets {
 
     private int size;
 
-    Budgets(final SnapshotBarrier barrier) {
+    Budgets(final SnapshotBarrier barrier, final AccountOrders accountOrders) {
+        this.accountOrders = accountOrders;
         this.barrier = barrier;
     }
 
@@ -79,7 +81,7 @@ final class Budgets {
         }
         account.spendingLimitCount -= own.length;
         size -= own.length;
-        for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
+        for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
             if (order.budget != null && order.budget.apiKeyId == apiKeyId) {
                 barrier.preserve(order);
                 order.budget = null;
@@ -96,9 +98,12 @@ final class Budgets {
 
     /** Writes one event for each changed budget. Called at the end of a command. */
     void announce(final SpendingEvents events) {
-        if (touched.isEmpty()) {
-            return;
+        if (!touched.isEmpty()) {
+            announceTouched(events);
         }
+    }
+
+    private void announceTouched(final SpendingEvents events) {
         touched.sort(BY_KEY_AND_ASSET);
         for (int i = 0; i < touched.size(); i++) {
             final Budget budget = touched.get(i);

@@ -25,8 +25,9 @@ final class CancelOrderHandler implements CommandHandler {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         final int idOffset = decoder.offset() + CancelOrderDecoder.clientOrderIdEncodingOffset();
-        final EngineOrder order = decoder.orderId() != 0
-                ? state.openOrders.get(account, decoder.orderId())
+        final long orderId = decoder.orderId();
+        final EngineOrder order = orderId != 0
+                ? state.openOrders.get(account, orderId)
                 : state.openOrders.get(account, clientOrderId.read(decoder.buffer(), idOffset));
         if (order == null) {
             return RejectReason.UNKNOWN_ORDER;

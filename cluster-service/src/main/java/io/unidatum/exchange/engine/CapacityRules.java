@@ -70,10 +70,17 @@ final class CapacityRules {
      * @param more the net change, which always passes unless it is positive.
      */
     RejectReason check(final Resource resource, final Account account, final int more) {
-        final long after = usage(resource) + more;
-        if (more <= 0 || after <= unreserved(resource)) {
-            return RejectReason.NONE;
-        }
+        return check(resource, usage(resource), account, more);
+    }
+
+    private RejectReason check(final Resource resource, final long usage, final Account account, final int more) {
+        return more <= 0 || usage + more <= unreserved(resource)
+                ? RejectReason.NONE
+                : checkReserve(resource, usage + more, account, more);
+    }
+
+    private RejectReason checkReserve(
+            final Resource resource, final long after, final Account account, final int more) {
         if (!state.knowsVersion10()) {
             return hadFixedLimit(resource) && after > resource.maximum() ? RejectReason.OVERLOADED : RejectReason.NONE;
         }
@@ -90,7 +97,7 @@ final class CapacityRules {
         if (!account.mayOpen(more)) {
             return RejectReason.TOO_MANY_OPEN_ORDERS;
         }
-        final RejectReason reason = check(Resource.ORDERS, account, more);
+        final RejectReason reason = check(Resource.ORDERS, state.openOrders.size(), account, more);
         return reason == RejectReason.NONE && more > 0 ? checkFill(account, instrument) : reason;
     }
 

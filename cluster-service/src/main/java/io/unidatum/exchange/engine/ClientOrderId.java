@@ -6,9 +6,12 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** A 36-character, zero-padded client order id packed into words. Mutable, for reuse in pooled orders and lookups. */
+/** A 36-character, zero-padded client order id packed into words. Mutable, so that it can be reused. */
 final class ClientOrderId {
     static final int LENGTH = NewOrderDecoder.clientOrderIdLength();
+
+    /** The hash of the empty id, and of no other. */
+    static final int NO_HASH = 0;
 
     private long w0;
     private long w1;
@@ -16,12 +19,18 @@ final class ClientOrderId {
     private long w3;
     private int w4;
 
+    /** The hash that was computed last, and for which account. A new order needs it for its look-up and its entry. */
+    private int hash;
+
+    private long hashedAccount;
+
     ClientOrderId read(final DirectBuffer buffer, final int offset) {
         w0 = buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN);
         w1 = buffer.getLong(offset + 8, ByteOrder.LITTLE_ENDIAN);
         w2 = buffer.getLong(offset + 16, ByteOrder.LITTLE_ENDIAN);
         w3 = buffer.getLong(offset + 24, ByteOrder.LITTLE_ENDIAN);
         w4 = buffer.getInt(offset + 32, ByteOrder.LITTLE_ENDIAN);
+        hash = NO_HASH;
         return this;
     }
 
@@ -41,17 +50,44 @@ final class ClientOrderId {
         LittleEndian.putInt(bytes, index + 32, w4);
     }
 
-    void copy(final ClientOrderId other) {
-        w0 = other.w0;
-        w1 = other.w1;
-        w2 = other.w2;
-        w3 = other.w3;
-        w4 = other.w4;
+    /** Gives this id to an order that already has its account. */
+    void copyTo(final AcceptedOrder order, final KeyedHash hashing) {
+        order.clientId0 = w0;
+        order.clientId1 = w1;
+        order.clientId2 = w2;
+        order.clientId3 = w3;
+        order.clientId4 = w4;
+        order.clientHash = hash(hashing, order.account.id);
     }
 
-    /** Prefetches this id's fields; see {@link Lookahead}. */
-    long touch() {
-        return w0 + w3;
+    ClientOrderId copyFrom(final AcceptedOrder order) {
+        w0 = order.clientId0;
+        w1 = order.clientId1;
+        w2 = order.clientId2;
+        w3 = order.clientId3;
+        w4 = order.clientId4;
+        hash = NO_HASH;
+        return this;
+    }
+
+    /** Whether this is the order's id. */
+    boolean names(final AcceptedOrder order) {
+        return (w0 ^ order.clientId0
+                        | w1 ^ order.clientId1
+                        | w2 ^ order.clientId2
+                        | w3 ^ order.clientId3
+                        | w4 ^ order.clientId4)
+                == 0;
+    }
+
+    /** Whether the id is zero-padded printable ASCII, possibly empty. */
+    boolean isPrintable() {
+        return (Ascii.faults(w0, w1)
+                        | Ascii.faults(w1, w2)
+                        | Ascii.faults(w2, w3)
+                        | Ascii.faults(w3, w4)
+                        | Ascii.faults(Integer.toUnsignedLong(w4), 0))
+                == 0;
     }
 
     /** Whether the client supplied no id. */
@@ -63,7 +99,17 @@ final class ClientOrderId {
         return w0 == other.w0 && w1 == other.w1 && w2 == other.w2 && w3 == other.w3 && w4 == other.w4;
     }
 
-    long hash(final KeyedHash hashing, final long account) {
-        return hashing.of(account, w0, w1, w2, w3, w4);
+    /** Returns the key of an account's order with this id in the {@link ClientOrderIndex}. */
+    int hash(final KeyedHash hashing, final long account) {
+        if (hash == NO_HASH || hashedAccount != account) {
+            rehash(hashing, account);
+        }
+        return hash;
+    }
+
+    private void rehash(final KeyedHash hashing, final long account) {
+        final int mixed = (int) hashing.of(account, w0, w1, w2, w3, w4);
+        hash = isEmpty() ? NO_HASH : mixed == NO_HASH ? 1 : mixed;
+        hashedAccount = account;
     }
 }

@@ -2,9 +2,6 @@ package io.unidatum.exchange.engine;
 
 /** Open orders by account and client order id. */
 final class ClientOrderIndex {
-    /** The sentinel hash of an order without a client order id. */
-    private static final int NO_ID = 0;
-
     private final HashIndex index = new HashIndex();
     private final OrderPool orders;
     private final KeyedHash hashing;
@@ -19,11 +16,11 @@ final class ClientOrderIndex {
     }
 
     EngineOrder find(final Account account, final ClientOrderId id) {
-        final int hash = hash(account, id);
+        final int hash = id.hash(hashing, account.id);
         int place = index.first(hash);
         while (place != HashIndex.NONE) {
             final EngineOrder order = orders.get(index.number(place));
-            if (order.account == account && order.clientOrderId.matches(id)) {
+            if (order.account == account && id.names(order)) {
                 return order;
             }
             place = index.next(place, hash);
@@ -32,20 +29,15 @@ final class ClientOrderIndex {
     }
 
     void add(final EngineOrder order) {
-        order.clientHash = order.clientOrderId.isEmpty() ? NO_ID : hash(order.account, order.clientOrderId);
-        if (order.clientHash != NO_ID) {
+
+        if (order.clientHash != ClientOrderId.NO_HASH) {
             index.add(order.clientHash, order.number);
         }
     }
 
     void remove(final EngineOrder order) {
-        if (order.clientHash != NO_ID) {
+        if (order.clientHash != ClientOrderId.NO_HASH) {
             index.remove(order.clientHash, order.number);
         }
-    }
-
-    private int hash(final Account account, final ClientOrderId id) {
-        final int hash = (int) id.hash(hashing, account.id);
-        return hash == NO_ID ? 1 : hash;
     }
 }

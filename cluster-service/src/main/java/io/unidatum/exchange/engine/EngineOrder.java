@@ -11,12 +11,24 @@ import io.unidatum.exchange.sbe.common.Side;
 
 /**
  * A pooled order; see {@link OrderPool}. The book price is in ticks and the leaves quantity in lots. Other values are
- * in protocol units unless their name or comment states otherwise. This class holds the fields that only some orders
- * use or that matching does not read; the hot fields are in {@link TradingOrder}.
+ * in protocol units unless their name or comment states otherwise. This class holds the fields that only filled or
+ * special orders use; see {@link TradingOrder}.
  */
-final class EngineOrder extends TradingOrder implements Timed {
+final class EngineOrder extends AcceptedOrder implements Timed {
     private static final int BUY_CODE = Side.BUY.value();
     private static final int SELL_CODE = Side.SELL.value();
+    private static final int LIMIT_CODE = OrderType.LIMIT.value();
+
+    /** The notional filled as maker and as taker. Code that sets these must also set {@link #hasFills}. */
+    long makerNotional;
+
+    long takerNotional;
+    /** The fee on all fills at the current rates. The amount actually charged is this minus {@link #feeCredit}. */
+    private long fee;
+    /**
+     * Rebates earned, plus an adjustment for fills charged at earlier rates, which is negative if those were higher.
+     */
+    private long feeCredit;
 
     /** The current trigger price in ticks; 0 if there is none. */
     long stopTicks;
@@ -84,12 +96,17 @@ final class EngineOrder extends TradingOrder implements Timed {
      * rests.
      */
     boolean isMarket() {
-        return !OrderTypes.hasLimitPrice(type);
+        return !isLimit() && !OrderTypes.hasLimitPrice(type());
     }
 
     /** Whether the order's type has a trigger. */
     boolean isConditional() {
-        return OrderTypes.isConditional(type);
+        return !isLimit() && OrderTypes.isConditional(type());
+    }
+
+    /** Whether the order's type is LIMIT, as that of most orders is. */
+    boolean isLimit() {
+        return typeCode == LIMIT_CODE;
     }
 
     /** Whether this is the stop leg of an OCO pair. The first leg carries the hold and open quantity for both. */
@@ -109,7 +126,7 @@ final class EngineOrder extends TradingOrder implements Timed {
 
     /** The open entry that can still enlarge this exit; null if there is none. */
     EngineOrder openEntry() {
-        return list == null ? null : holder().list.entry;
+        return !special || list == null ? null : holder().list.entry;
     }
 
     /**
@@ -117,20 +134,17 @@ final class EngineOrder extends TradingOrder implements Timed {
      * post-only orders.
      */
     boolean isQuote() {
-        return has(OrderFlag.MASS_QUOTE | OrderFlag.POST_ONLY)
-                && type == OrderType.LIMIT
-                && linked == null
-                && list == null;
+        return has(OrderFlag.MASS_QUOTE | OrderFlag.POST_ONLY) && isLimit() && linked == null && list == null;
     }
 
     /** Whether this order is linked to another open order, as an OCO leg, an entry or an exit. */
     boolean isTied() {
-        return linked != null || list != null && (list.entry != null || list.exit != null);
+        return linked != null || special && list != null && (list.entry != null || list.exit != null);
     }
 
     /** Whether the order has the reject-if-triggered flag and the last price has already reached this trigger. */
     boolean wouldTriggerAt(final long ticks) {
-        return wouldTriggerAt(ticks, instrument.lastPrice / instrument.tickSize);
+        return wouldTriggerAt(ticks, instrument.ticks(instrument.lastPrice));
     }
 
     /**
@@ -141,7 +155,7 @@ final class EngineOrder extends TradingOrder implements Timed {
         return has(OrderFlag.REJECT_IF_TRIGGERED)
                 && isConditional()
                 && last != 0
-                && (OrderTypes.waitsForRise(type, isBuy()) ? ticks <= last : ticks >= last);
+                && (OrderTypes.waitsForRise(type(), isBuy()) ? ticks <= last : ticks >= last);
     }
 
     /** Changes the price and open quantity of an order that is not resting, keeping its other book attributes. */
@@ -206,7 +220,7 @@ final class EngineOrder extends TradingOrder implements Timed {
     }
 
     long filledNotional() {
-        return Money.addSaturating(makerNotional, takerNotional);
+        return hasFills ? Money.addSaturating(makerNotional, takerNotional) : 0;
     }
 
     OrderStatus openStatus() {
@@ -220,21 +234,31 @@ final class EngineOrder extends TradingOrder implements Timed {
             return Money.OVERFLOW;
         }
         final long worstFee = feeWith(open, Math.max(makerRate, takerRate));
+        final long worstCost = Money.add(open, worstFee);
         if (!isBuy()) {
-            return Money.add(open, worstFee) == Money.OVERFLOW ? Money.OVERFLOW : instrument.quantity(lots);
+            return worstCost == Money.OVERFLOW ? Money.OVERFLOW : instrument.quantity(lots);
         }
-        final long lifetime = Money.add(Money.add(Money.add(makerNotional, takerNotional), open), worstFee);
-        return lifetime == Money.OVERFLOW ? Money.OVERFLOW : open + worstFee - fee;
+
+        if (!hasFills) {
+            return worstCost;
+        }
+        final long lifetime = Money.add(Money.add(makerNotional, takerNotional), worstCost);
+        return lifetime == Money.OVERFLOW ? Money.OVERFLOW : worstCost - fee;
     }
 
     /** Returns a new order's initial hold, ignoring linked orders, or OVERFLOW if it exceeds 63 bits. */
     long firstHold() {
-        return quoteAmount == 0 ? holdFor(price(), leaves()) : quoteAmount;
+        return isByAmount() ? quoteAmount : holdFor(price(), leaves());
+    }
+
+    /** Whether the order is sized by a quote amount instead of a quantity. */
+    boolean isByAmount() {
+        return special && quoteAmount != 0;
     }
 
     /** Returns the hold currently required: the larger of this order's worst case and that of its other leg. */
     long worstHold() {
-        if (quoteAmount != 0) {
+        if (isByAmount()) {
             return leaves() == 0 ? 0 : quoteAmount - makerNotional - takerNotional - fee;
         }
         return holdWith(list == null ? 0 : list.promisedLots);
@@ -273,7 +297,7 @@ final class EngineOrder extends TradingOrder implements Timed {
      * base quantity, and bypasses {@link #holdFor} because price improvement could make its overflow check fail.
      */
     long holdAfterFill() {
-        if (quoteAmount != 0) {
+        if (isByAmount()) {
             return worstHold();
         }
         return isBuy() ? holdFor(price(), leaves()) : leavesQuantity();
@@ -281,6 +305,7 @@ final class EngineOrder extends TradingOrder implements Timed {
 
     /** Adds a fill's notional and returns the fee that the fill costs. */
     long addFill(final long notional, final boolean asMaker) {
+        hasFills = true;
         if (asMaker) {
             makerNotional = Money.addSaturating(makerNotional, notional);
         } else {
@@ -312,11 +337,22 @@ final class EngineOrder extends TradingOrder implements Timed {
 
     /** Returns the fee on the fills so far plus an additional notional, excluding rebates. */
     long feeWith(final long more, final int rate) {
-        return Money.fee(makerNotional, Math.max(makerRate, 0), takerNotional, takerRate, more, rate);
+        return hasFills
+                ? Money.fee(makerNotional, Math.max(makerRate, 0), takerNotional, takerRate, more, rate)
+                : Money.fee(more, rate);
     }
 
     /** The fees paid so far, net of rebates. */
     long netFee() {
-        return fee - feeCredit;
+        return hasFills ? fee - feeCredit : 0;
+    }
+
+    /** Sets the notionals and the net fee of all fills so far. The rates must already be set. */
+    void fills(final long made, final long taken, final long paid) {
+        hasFills = (made | taken | paid) != 0;
+        makerNotional = made;
+        takerNotional = taken;
+        fee = feeWith(0, 0);
+        feeCredit = fee - paid;
     }
 }

@@ -13,14 +13,15 @@ final class ExchangeState {
     final Principals principals = new Principals();
     final AccountRegistry accounts = new AccountRegistry(barrier);
     final ApiKeys apiKeys = new ApiKeys(barrier);
-    final Budgets budgets = new Budgets(barrier);
+    final OrderPool orderPool = new OrderPool();
+    final AccountOrders accountOrders = new AccountOrders(orderPool);
+    final Budgets budgets = new Budgets(barrier, accountOrders);
     final DepositRegistry deposits = new DepositRegistry();
     final Withdrawals withdrawals = new Withdrawals(barrier);
     final AccountPositions positions = new AccountPositions();
-    final OpenQuantities openQuantities = new OpenQuantities(positions);
+    final OpenQuantities openQuantities = new OpenQuantities(positions, accountOrders);
     final Connections connections = new Connections();
     final Senders senders = new Senders(barrier);
-    final OrderPool orderPool = new OrderPool();
     final OpenOrders openOrders;
     final Deadlines deadlines = new Deadlines();
     final JournalRetention retention = new JournalRetention();
@@ -43,7 +44,7 @@ final class ExchangeState {
 
     ExchangeState(final int maxRememberedRequests, final long hashKey) {
         hashing = new KeyedHash(hashKey);
-        openOrders = new OpenOrders(orderPool, hashing, positions, openQuantities, barrier);
+        openOrders = new OpenOrders(orderPool, hashing, accountOrders, positions, openQuantities, barrier);
         requests = new RequestStore(maxRememberedRequests, hashing, barrier);
     }
 

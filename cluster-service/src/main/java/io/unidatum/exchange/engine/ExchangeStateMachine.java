@@ -481,6 +481,11 @@ public final class ExchangeStateMachine {
         return router;
     }
 
+    /** For tests of prefetching. */
+    Lookahead lookahead() {
+        return lookahead;
+    }
+
     /** For tests, which check the state after every command. */
     ExchangeState state() {
         return state;

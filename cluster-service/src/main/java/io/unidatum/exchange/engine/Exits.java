@@ -87,6 +87,12 @@ final class Exits {
 
     /** Applies all queued updates. If they cancel the command's own order, the outcome is updated. */
     void catchUp(final Outcome outcome) {
+        if (!queued.isEmpty()) {
+            applyQueued(outcome);
+        }
+    }
+
+    private void applyQueued(final Outcome outcome) {
         while (!queued.isEmpty()) {
             final EngineOrder order = state.openOrders.get(queued.pollLong());
             if (order == null) {

@@ -17,9 +17,6 @@ final class ExpectedCommands {
     /** The maximum number of commands in a group. */
     static final int SIZE = 64;
 
-    /** The sentinel for a command with no price level to prefetch. */
-    static final long NO_PRICE = 0;
-
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int HEADER_END = BLOCK + CommandHeaderDecoder.ENCODED_LENGTH;
     private static final int TEMPLATE_ID = MessageHeaderDecoder.templateIdEncodingOffset();
@@ -35,38 +32,34 @@ final class ExpectedCommands {
     private static final int NEW_CLIENT_ORDER_ID = BLOCK + NewOrderDecoder.clientOrderIdEncodingOffset();
 
     private static final int CANCEL_END = BLOCK + CancelOrderDecoder.BLOCK_LENGTH;
-    private static final int AMEND_END = BLOCK + AmendOrderDecoder.newStopPriceEncodingOffset();
     /** This offset is the same in CancelOrder and AmendOrder. */
     private static final int ORDER_ID = BLOCK + CancelOrderDecoder.orderIdEncodingOffset();
 
     private static final int CLIENT_ORDER_ID = BLOCK + CancelOrderDecoder.clientOrderIdEncodingOffset();
-    private static final int NEW_PRICE = BLOCK + AmendOrderDecoder.newPriceEncodingOffset();
     private static final long UNSIGNED_INT = 0xffff_ffffL;
 
-    final long[] requestHashes = new long[SIZE];
-    final long[] accounts = new long[SIZE];
-    /** The index and hash with which each command's order id or client order id is looked up. */
-    final HashIndex[] indexes = new HashIndex[SIZE];
+    /** The hashes of the request ids that clients supplied. */
+    final LongList requestHashes = new LongList();
+    /** The ids and the client id hashes of the orders to cancel or amend. */
+    final LongList orderIds = new LongList();
 
-    final long[] orderHashes = new long[SIZE];
-    /** Whether each command refers to an existing order. */
-    final boolean[] namesOrder = new boolean[SIZE];
+    final LongList namedHashes = new LongList();
 
-    /** The instrument id of each new order; {@link Long#MIN_VALUE}, an invalid id, for other commands. */
+    /** The following are collected only on request. They are each command's account and each new order's fields. */
+    final LongList accounts = new LongList();
+
+    final LongList newHashes = new LongList();
+    final long[] newAccounts = new long[SIZE];
     final long[] instruments = new long[SIZE];
-
     final boolean[] buys = new boolean[SIZE];
     final boolean[] takes = new boolean[SIZE];
-    /** The price of each new or amended order. */
     final long[] prices = new long[SIZE];
 
     private final ClientOrderId clientOrderId = new ClientOrderId();
-    private final OpenOrders openOrders;
     private final KeyedHash hashing;
     private int count;
 
-    ExpectedCommands(final OpenOrders openOrders, final KeyedHash hashing) {
-        this.openOrders = openOrders;
+    ExpectedCommands(final KeyedHash hashing) {
         this.hashing = hashing;
     }
 
@@ -76,45 +69,41 @@ final class ExpectedCommands {
 
     void clear() {
         count = 0;
+        requestHashes.size = 0;
+        orderIds.size = 0;
+        namedHashes.size = 0;
+        accounts.size = 0;
+        newHashes.size = 0;
     }
 
     /** Adds a command, which may be malformed, and returns whether there is room for another. */
-    boolean add(final DirectBuffer buffer, final int offset, final int length) {
+    boolean add(final DirectBuffer buffer, final int offset, final int length, final boolean withDetails) {
         if (count == SIZE) {
             return false;
         }
-        final int i = count++;
-        indexes[i] = openOrders.byIdIndex();
-        orderHashes[i] = 0;
-        namesOrder[i] = false;
-        instruments[i] = Long.MIN_VALUE;
-        takes[i] = false;
-        prices[i] = NO_PRICE;
-        if (length < HEADER_END || offset < 0 || length > buffer.capacity() - offset) {
-            requestHashes[i] = 0;
-            accounts[i] = -1;
-            return count < SIZE;
-        }
-        requestHashes[i] = hashing.of(word(buffer, offset + REQUEST_ID_HIGH), word(buffer, offset + REQUEST_ID_LOW));
-        accounts[i] = word(buffer, offset + ACCOUNT);
-        final int templateId = buffer.getShort(offset + TEMPLATE_ID, ByteOrder.LITTLE_ENDIAN);
-        if (templateId == NewOrderDecoder.TEMPLATE_ID) {
-            if (length >= NEW_ORDER_END) {
-                addNewOrder(i, buffer, offset);
+        if (length >= HEADER_END && offset >= 0 && length <= buffer.capacity() - offset) {
+            final long requestIdLow = word(buffer, offset + REQUEST_ID_LOW);
+            if (requestIdLow != 0) {
+                requestHashes.add(hashing.of(word(buffer, offset + REQUEST_ID_HIGH), requestIdLow));
             }
-        } else if (templateId == CancelOrderDecoder.TEMPLATE_ID) {
-            if (length >= CANCEL_END) {
-                addOrder(i, buffer, offset);
+            final int templateId = buffer.getShort(offset + TEMPLATE_ID, ByteOrder.LITTLE_ENDIAN);
+            if (length >= CANCEL_END
+                    && (templateId == CancelOrderDecoder.TEMPLATE_ID | templateId == AmendOrderDecoder.TEMPLATE_ID)) {
+                addNamedOrder(buffer, offset);
+            } else if (withDetails && templateId == NewOrderDecoder.TEMPLATE_ID && length >= NEW_ORDER_END) {
+                addNewOrder(buffer, offset);
             }
-        } else if (templateId == AmendOrderDecoder.TEMPLATE_ID && length >= AMEND_END) {
-            addOrder(i, buffer, offset);
-            prices[i] = word(buffer, offset + NEW_PRICE);
+            if (withDetails) {
+                accounts.add(word(buffer, offset + ACCOUNT));
+            }
         }
-        return count < SIZE;
+        return ++count < SIZE;
     }
 
-    private void addNewOrder(final int i, final DirectBuffer buffer, final int offset) {
-        lookUp(i, buffer, offset + NEW_CLIENT_ORDER_ID);
+    private void addNewOrder(final DirectBuffer buffer, final int offset) {
+        final int i = newHashes.size;
+        newAccounts[i] = word(buffer, offset + ACCOUNT);
+        newHashes.add(clientOrderId.read(buffer, offset + NEW_CLIENT_ORDER_ID).hash(hashing, newAccounts[i]));
         instruments[i] = buffer.getInt(offset + INSTRUMENT_ID, ByteOrder.LITTLE_ENDIAN) & UNSIGNED_INT;
         buys[i] = buffer.getByte(offset + SIDE) == 1;
         final int timeInForce = buffer.getByte(offset + TIME_IN_FORCE);
@@ -122,23 +111,27 @@ final class ExpectedCommands {
         prices[i] = word(buffer, offset + PRICE);
     }
 
-    private void addOrder(final int i, final DirectBuffer buffer, final int offset) {
+    private void addNamedOrder(final DirectBuffer buffer, final int offset) {
         final long orderId = word(buffer, offset + ORDER_ID);
-        if (orderId == 0) {
-            lookUp(i, buffer, offset + CLIENT_ORDER_ID);
+        if (orderId != 0) {
+            orderIds.add(orderId);
         } else {
-            orderHashes[i] = OrderIndex.hash(orderId);
+            namedHashes.add(
+                    clientOrderId.read(buffer, offset + CLIENT_ORDER_ID).hash(hashing, word(buffer, offset + ACCOUNT)));
         }
-        namesOrder[i] = true;
-    }
-
-    private void lookUp(final int i, final DirectBuffer buffer, final int offset) {
-        clientOrderId.read(buffer, offset);
-        indexes[i] = openOrders.byClientIdIndex();
-        orderHashes[i] = (int) clientOrderId.hash(hashing, accounts[i]);
     }
 
     private static long word(final DirectBuffer buffer, final int index) {
         return buffer.getLong(index, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Up to one value for each command. */
+    static final class LongList {
+        final long[] values = new long[SIZE];
+        int size;
+
+        private void add(final long value) {
+            values[size++] = value;
+        }
     }
 }

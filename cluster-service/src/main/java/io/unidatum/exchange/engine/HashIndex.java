@@ -1,122 +1,182 @@
 package io.unidatum.exchange.engine;
 
 /**
- * Maps hashes to record numbers, using open addressing with a load factor of at most one half. Each slot packs the hash
- * and the number into one word, so a miss typically reads one cache line and no record. The caller resolves hash
- * collisions by comparing the records.
+ * Maps hashes to record numbers. The caller resolves hash collisions by comparing the records.
+ *
+ * <p>The layout follows Folly's F14. A bucket has seven slots and one control word, which holds a seven-bit tag for
+ * each occupied slot and the number of entries that overflowed into later buckets. The control words take two to four
+ * bytes per entry, so they stay in the cache. A miss or a removal usually reads one of them and nothing else.
  */
 final class HashIndex {
     static final int NONE = -1;
-    private static final int INITIAL_CAPACITY = 1 << 12;
-    private static final long LOW = 0xffff_ffffL;
 
-    /** A smaller table is kept at most one eighth full, which shortens probe sequences and costs less than 1 MiB. */
-    private static final int SPARSE_CAPACITY = 1 << 17;
+    private static final int INITIAL_BUCKETS = 1 << 9;
+    private static final int LANES = 7;
+    private static final int LANE_BITS = 3;
+    /** The average number of entries per bucket at which the table grows. */
+    private static final int MAX_LOAD = 4;
 
-    /** Each slot holds the hash's low 32 bits in its upper half and the record number + 1 below; 0 if empty. */
-    private long[] words = new long[INITIAL_CAPACITY];
+    private static final long ONE_PER_LANE = 0x0001_0101_0101_0101L;
+    /** The high bit of a tag, which is set if its slot is occupied. */
+    private static final long OCCUPIED = ONE_PER_LANE << 7;
 
-    private int mask = INITIAL_CAPACITY - 1;
+    private static final long TAG_BITS = OCCUPIED - ONE_PER_LANE;
+    private static final int OVERFLOW_SHIFT = LANES * Byte.SIZE;
+    /** An overflow count that reaches this value is no longer exact, and so never changes again. */
+    private static final int MAX_OVERFLOW = 0xff;
+
+    private long[] controls = new long[INITIAL_BUCKETS];
+    /**
+     * Each slot holds the hash's low 32 bits above the record number. All buckets' first slots come first, then their
+     * second slots, and so on. Buckets fill from their first slot, so the slots in use lie close together.
+     */
+    private long[] slots = new long[INITIAL_BUCKETS * LANES];
+
+    private int mask = INITIAL_BUCKETS - 1;
     private int size;
 
     int size() {
         return size;
     }
 
-    /** Returns the first slot that matches the hash, or NONE. */
+    /** Returns the first place that matches the hash, or NONE. */
     int first(final long hash) {
-        return search((int) hash & mask, hash);
+        final int bucket = (int) hash & mask;
+        final long control = controls[bucket];
+        final long candidates = matches(control, (int) hash);
+        return (candidates | overflow(control)) == 0 ? NONE : search(bucket, candidates, (int) hash);
     }
 
-    /** Returns the next matching slot after the given one, or NONE. */
+    /** Returns the next matching place after the given one, or NONE. */
     int next(final int place, final long hash) {
-        return search(place + 1 & mask, hash);
+        final int bucket = place >>> LANE_BITS;
+        final long laterLanes = -1L << (laneOf(place) + 1) * Byte.SIZE;
+        return search(bucket, matches(controls[bucket], (int) hash) & laterLanes, (int) hash);
     }
 
     int number(final int place) {
-        return (int) words[place] - 1;
+        return (int) slots[slot(place >>> LANE_BITS, laneOf(place))];
     }
 
-    /** Prefetches the home slot of a hash; see {@link Lookahead}. */
+    /** Prefetches the control word of a hash; see {@link Lookahead}. */
     long touch(final long hash) {
-        return words[(int) hash & mask];
+        return controls[(int) hash & mask];
     }
 
+    /** Adds a record number, which must not be negative. */
     void add(final long hash, final int number) {
-        if (++size > maxSize()) {
+        if (++size > controls.length * MAX_LOAD) {
             grow();
         }
-        put(word(hash, number));
+        put((int) hash, number);
     }
 
     /** Removes a record number, which must be present under this hash. */
     void remove(final long hash, final int number) {
-        int hole = place(hash, number);
-        int place = hole;
-        while (true) {
-            place = place + 1 & mask;
-            final long word = words[place];
-            if (word == 0) {
-                break;
-            }
-            // Shift the entry back into the hole, unless the hole is before its home slot.
-            final int home = (int) (word >>> Integer.SIZE) & mask;
-            if ((place - home & mask) >= (place - hole & mask)) {
-                words[hole] = word;
-                hole = place;
-            }
+        final int home = (int) hash & mask;
+        final long control = controls[home];
+        final long candidates = matches(control, (int) hash);
+        if ((candidates & candidates - 1 | overflow(control)) == 0) {
+            // The record is present, so the only candidate must be it.
+            vacate(home, firstLane(candidates));
+        } else {
+            searchAndRemove(hash, number);
         }
-        words[hole] = 0;
         size--;
     }
 
-    private int search(final int start, final long hash) {
-        final long[] table = words;
-        int place = start;
-        long word = table[place];
-        while (word != 0) {
-            if ((word >>> Integer.SIZE) == (hash & LOW)) {
-                return place;
+    private void searchAndRemove(final long hash, final int number) {
+        int place = first(hash);
+        while (number(place) != number) {
+            place = next(place, hash);
+        }
+        vacate(place >>> LANE_BITS, laneOf(place));
+        for (int bucket = (int) hash & mask; bucket != place >>> LANE_BITS; bucket = bucket + 1 & mask) {
+            countOverflow(bucket, -1);
+        }
+    }
+
+    private int search(final int firstBucket, final long firstCandidates, final int hash) {
+        int bucket = firstBucket;
+        long candidates = firstCandidates;
+        while (true) {
+            for (; candidates != 0; candidates &= candidates - 1) {
+                final int lane = firstLane(candidates);
+                if (hashOf(slots[slot(bucket, lane)]) == hash) {
+                    return bucket << LANE_BITS | lane;
+                }
             }
-            place = place + 1 & mask;
-            word = table[place];
+            if (overflow(controls[bucket]) == 0 || (bucket + 1 - hash & mask) == 0) {
+                return NONE;
+            }
+            bucket = bucket + 1 & mask;
+            candidates = matches(controls[bucket], hash);
         }
-        return NONE;
     }
 
-    private int place(final long hash, final int number) {
-        final long wanted = word(hash, number);
-        int place = (int) hash & mask;
-        while (words[place] != wanted) {
-            place = place + 1 & mask;
+    private void put(final int hash, final int number) {
+        int bucket = hash & mask;
+        while ((~controls[bucket] & OCCUPIED) == 0) {
+            countOverflow(bucket, 1);
+            bucket = bucket + 1 & mask;
         }
-        return place;
+        final int lane = firstLane(~controls[bucket] & OCCUPIED);
+        controls[bucket] |= tag(hash) << lane * Byte.SIZE;
+        slots[slot(bucket, lane)] = (long) hash << Integer.SIZE | number;
     }
 
-    private void put(final long word) {
-        int place = (int) (word >>> Integer.SIZE) & mask;
-        while (words[place] != 0) {
-            place = place + 1 & mask;
-        }
-        words[place] = word;
+    private void vacate(final int bucket, final int lane) {
+        controls[bucket] &= ~(0xffL << lane * Byte.SIZE);
     }
 
-    private int maxSize() {
-        return words.length < SPARSE_CAPACITY ? words.length / 8 : words.length / 2;
+    private void countOverflow(final int bucket, final long change) {
+        if (overflow(controls[bucket]) != MAX_OVERFLOW) {
+            controls[bucket] += change << OVERFLOW_SHIFT;
+        }
     }
 
     private void grow() {
-        final long[] old = words;
-        words = new long[old.length * 2];
-        mask = words.length - 1;
-        for (final long word : old) {
-            if (word != 0) {
-                put(word);
+        final long[] oldControls = controls;
+        final long[] oldSlots = slots;
+        controls = new long[2 * oldControls.length];
+        slots = new long[2 * oldSlots.length];
+        mask = controls.length - 1;
+        for (int bucket = 0; bucket < oldControls.length; bucket++) {
+            for (long used = oldControls[bucket] & OCCUPIED; used != 0; used &= used - 1) {
+                final long entry = oldSlots[firstLane(used) * oldControls.length + bucket];
+                put(hashOf(entry), (int) entry);
             }
         }
     }
 
-    private static long word(final long hash, final int number) {
-        return hash << Integer.SIZE | number + 1;
+    private int slot(final int bucket, final int lane) {
+        return lane * (mask + 1) + bucket;
+    }
+
+    /** Returns the {@link #OCCUPIED} bit of each lane that has the tag of this hash. */
+    private static long matches(final long control, final int hash) {
+        final long difference = control ^ tag(hash) * ONE_PER_LANE;
+        return ~((difference & TAG_BITS) + TAG_BITS | difference) & OCCUPIED;
+    }
+
+    /** Takes the hash's high bits, because its low bits choose the bucket. */
+    private static long tag(final int hash) {
+        return hash >>> 25 | 0x80;
+    }
+
+    private static long overflow(final long control) {
+        return control >>> OVERFLOW_SHIFT;
+    }
+
+    private static int firstLane(final long lanes) {
+        return Long.numberOfTrailingZeros(lanes) >>> 3;
+    }
+
+    private static int laneOf(final int place) {
+        return place & (1 << LANE_BITS) - 1;
+    }
+
+    private static int hashOf(final long entry) {
+        return (int) (entry >>> Integer.SIZE);
     }
 }

@@ -18,6 +18,8 @@ final class Instrument implements Timed {
     final Asset quote;
     final long tickSize;
     final long lotSize;
+    final Divisor tick;
+    final Divisor lot;
     /** The instrument's symbol, zero padded to 20 characters. */
     final DirectBuffer symbol;
     /**
@@ -77,6 +79,8 @@ final class Instrument implements Timed {
         quote = terms.quote();
         tickSize = terms.tickSize();
         lotSize = terms.lotSize();
+        tick = new Divisor(tickSize);
+        lot = new Divisor(lotSize);
         maxOrderQuantity = terms.maxOrderQuantity();
         protectionBand = terms.protectionBand();
         symbol = terms.symbol();
@@ -147,6 +151,14 @@ final class Instrument implements Timed {
         return ++sequence;
     }
 
+    long ticks(final long price) {
+        return tick.divide(price);
+    }
+
+    long lots(final long quantity) {
+        return lot.divide(quantity);
+    }
+
     long price(final long ticks) {
         return ticks * tickSize;
     }
@@ -173,6 +185,6 @@ final class Instrument implements Timed {
     /** Whether more lots fit on a side without overflowing its total. A decrease always fits. */
     boolean hasRoomFor(final BookSide side, final long moreLots) {
         final long open = Money.add(book.openQuantity(side), triggers.lotsToRest(side));
-        return moreLots <= 0 || Money.multiply(Money.add(open, moreLots), lotSize) != Money.OVERFLOW;
+        return moreLots <= 0 || open != Money.OVERFLOW && moreLots <= lot.maxQuotient - open;
     }
 }

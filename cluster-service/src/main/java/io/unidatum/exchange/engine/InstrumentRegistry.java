@@ -8,19 +8,27 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 final class InstrumentRegistry {
+    /** Ids below this, which operators normally choose, index directly into an array. */
+    private static final int DIRECT_IDS = 1 << 12;
+
+    private final Instrument[] direct = new Instrument[DIRECT_IDS];
     private final BookPools bookPools = new BookPools();
     private final Long2ObjectHashMap<Instrument> byId = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<Instrument> byAssets = new Long2ObjectHashMap<>();
     private final TreeMap<Long, Instrument> sorted = new TreeMap<>();
 
     Instrument get(final long id) {
-        return byId.get(id);
+        return id >= 0 && id < DIRECT_IDS ? direct[(int) id] : byId.get(id);
     }
 
     /** The last price of one asset in another; 0 if there is no such instrument, or it has never traded. */
     long lastPrice(final int baseAsset, final int quoteAsset) {
         final Instrument instrument = byAssets.get(key(baseAsset, quoteAsset));
         return instrument == null ? 0 : instrument.lastPrice;
+    }
+
+    int size() {
+        return byId.size();
     }
 
     boolean isFull() {
@@ -39,6 +47,9 @@ final class InstrumentRegistry {
     Instrument create(final InstrumentTerms terms, final MatchListener<EngineOrder> listener) {
         final Instrument instrument = new Instrument(terms, byId.size(), listener, bookPools);
         byId.put(instrument.id, instrument);
+        if (instrument.id < DIRECT_IDS) {
+            direct[(int) instrument.id] = instrument;
+        }
         byAssets.put(key(instrument.base.id, instrument.quote.id), instrument);
         sorted.put(instrument.id, instrument);
         return instrument;

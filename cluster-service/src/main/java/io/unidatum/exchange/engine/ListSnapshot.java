@@ -16,10 +16,10 @@ final class ListSnapshot {
     }
 
     /** The open orders of lists, by account and id. */
-    static List<EngineOrder> orders(final List<Account> accounts) {
+    static List<EngineOrder> orders(final List<Account> accounts, final AccountOrders accountOrders) {
         final List<EngineOrder> listed = new ArrayList<>();
         for (final Account account : accounts) {
-            for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
+            for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
                 if (order.list != null) {
                     listed.add(order);
                 }
@@ -53,7 +53,7 @@ final class ListSnapshot {
         final ListPart part = state.orderPool.enlist(order, decoder.listType(), decoder.listSize());
         part.listId = decoder.listId();
         part.exemptKey = version < ListedOrderStateDecoder.exemptKeySinceVersion() ? 0 : decoder.exemptKey();
-        part.promisedLots = decoder.promisedQuantity() / order.instrument.lotSize;
+        part.promisedLots = order.instrument.lots(decoder.promisedQuantity());
         part.clientListId.read(buffer, block + ListedOrderStateDecoder.clientListIdEncodingOffset());
         // An open entry is always linked to its exit, because the command that unlinks it also cancels it.
         final EngineOrder entry = state.openOrders.get(part.listId);

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.book.BookLookahead;
-import io.unidatum.exchange.book.BookOrder;
 import io.unidatum.exchange.book.BookSide;
 import org.agrona.DirectBuffer;
 
@@ -12,50 +11,60 @@ import org.agrona.DirectBuffer;
  * <p>Prefetching runs in stages. Each stage is a short loop over the whole group that follows the references loaded by
  * the previous stage, so the loads within a stage are independent. It does not change the state, and no result depends
  * on it: the commands are only hints, and the objects they refer to may be gone by the time they execute.
+ *
+ * <p>A stage costs more than it saves if its data is already cached. While the state is small, only stored requests and
+ * the orders that commands name are prefetched.
  */
 final class Lookahead {
     private static final int SIZE = ExpectedCommands.SIZE;
     private static final int MAKERS = 2;
+    /** With up to this many orders and accounts, all but the orders stay in a core's cache of 1 MiB. */
+    private static final int CACHED_ORDERS = 1 << 15;
+
+    private static final int CACHED_ACCOUNTS = 1 << 11;
+    private static final int CACHED_BOOKS = 4;
 
     private final ExchangeState state;
     private final ExpectedCommands commands;
     private final BookLookahead books = new BookLookahead(SIZE, MAKERS);
-    private final Account[] accounts = new Account[SIZE];
+    private final Account[] accounts = new Account[SIZE * MAKERS];
     private final Instrument[] instruments = new Instrument[SIZE];
     private final AccountPosition[] positions = new AccountPosition[SIZE * (MAKERS + 1)];
     private final EngineOrder[] orders = new EngineOrder[SIZE * MAKERS];
     private int orderCount;
+    private boolean isLarge;
+    private boolean assumesLarge;
     /** Accumulates the loaded values, so that the compiler cannot eliminate the loads. */
     private long sum;
 
     Lookahead(final ExchangeState state) {
         this.state = state;
-        commands = new ExpectedCommands(state.openOrders, state.hashing);
+        commands = new ExpectedCommands(state.hashing);
     }
 
     /** Adds a command and returns whether there is room for another. */
     boolean add(final DirectBuffer buffer, final int offset, final int length) {
-        return commands.add(buffer, offset, length);
+        return commands.add(buffer, offset, length, isLarge);
     }
 
     /** Prefetches for the added commands, clears the group and returns its size. */
     int read() {
+        sum += readRequests() + readNamedOrders() + readNeighbours();
+        if (isLarge) {
+            sum += readIndexes() + readOwnAccounts();
+            if (assumesLarge || state.instruments.size() > CACHED_BOOKS) {
+                sum += readBooks() + readMakers() + readPositions();
+            }
+        }
+        isLarge = assumesLarge || state.openOrders.size() > CACHED_ORDERS || state.accounts.size() > CACHED_ACCOUNTS;
         final int count = commands.count();
         commands.clear();
-        long read = readTables(count);
-        read += readAccounts(count);
-        read += readBalances(count);
-        read += readOrders();
-        read += readNeighbours();
-        read += addBooks(count);
-        read += books.read();
-        addMakers();
-        read += readOrders();
-        read += readNeighbours();
-        read += readMakers();
-        read += readPositions(count);
-        sum += read;
         return count;
+    }
+
+    /** Runs all stages from now on. For tests, whose state is small. */
+    void assumeLarge() {
+        assumesLarge = true;
     }
 
     /** Returns a value that depends on every load. */
@@ -63,65 +72,34 @@ final class Lookahead {
         return sum;
     }
 
-    /** Prefetches the table slots that the commands address directly. */
-    private long readTables(final int count) {
+    private long readRequests() {
         long read = 0;
-        for (int i = 0; i < count; i++) {
-            read += state.requests.touch(commands.requestHashes[i]);
-            read += commands.indexes[i].touch(commands.orderHashes[i]);
-            final Account account = state.accounts.get(commands.accounts[i]);
-            accounts[i] = account;
+        for (int i = 0; i < commands.requestHashes.size; i++) {
+            read += state.requests.touch(commands.requestHashes.values[i]);
         }
         return read;
     }
 
-    private long readAccounts(final int count) {
-        long read = 0;
-        for (int i = 0; i < count; i++) {
-            final Account account = accounts[i];
-            if (account != null) {
-                read += account.touch();
-            }
-        }
+    /** Finds and prefetches the orders that will be cancelled or amended. */
+    private long readNamedOrders() {
+        final HashIndex index = state.openOrders.byClientIdIndex();
         orderCount = 0;
-        for (int i = 0; i < count; i++) {
-            if (commands.namesOrder[i]) {
-                final HashIndex index = commands.indexes[i];
-                final int place = index.first(commands.orderHashes[i]);
-                if (place != HashIndex.NONE) {
-                    orders[orderCount++] = state.orderPool.get(index.number(place));
-                }
-                instruments[i] = null;
-            } else {
-                final Instrument instrument = state.instruments.get(commands.instruments[i]);
-                instruments[i] = instrument;
-                if (instrument != null) {
-                    read += instrument.touch();
-                }
+        for (int i = 0; i < commands.orderIds.size; i++) {
+            final EngineOrder order = state.openOrders.likely(commands.orderIds.values[i]);
+            if (order != null) {
+                orders[orderCount++] = order;
             }
         }
-        return read;
-    }
-
-    private long readBalances(final int count) {
-        long read = 0;
-        for (int i = 0; i < count; i++) {
-            final Account account = accounts[i];
-            if (account != null) {
-                read += account.touchBalances();
-                final EngineOrder last = account.lastOrder;
-                if (last != null) {
-                    read += last.id + last.touchLinks();
-                }
+        long read = isLarge ? readSlots(commands.namedHashes) : 0;
+        for (int i = 0; i < commands.namedHashes.size; i++) {
+            final int place = index.first(commands.namedHashes.values[i]);
+            if (place != HashIndex.NONE) {
+                orders[orderCount++] = state.orderPool.get(index.number(place));
             }
         }
-        return read;
-    }
-
-    private long readOrders() {
-        long read = 0;
+        // A new order usually reuses the one that was just cancelled, and writes more of it than the cancel reads.
         for (int i = 0; i < orderCount; i++) {
-            read += orders[i].touchFields();
+            read += orders[i].touchAll();
         }
         return read;
     }
@@ -129,24 +107,68 @@ final class Lookahead {
     private long readNeighbours() {
         long read = 0;
         for (int i = 0; i < orderCount; i++) {
-            final EngineOrder order = orders[i];
-            read += order.touch() + order.clientOrderId.touch() + state.openOrders.touch(order);
-            if (order.instrument != null) {
-                read += order.instrument.touch();
-            }
-        }
-        for (int i = 0; i < orderCount; i++) {
-            read += orders[i].touchBook();
+            read += orders[i].touch();
         }
         return read;
     }
 
-    private long addBooks(final int count) {
+    /** Prefetches what is needed to remove the current orders and to add the new ones. */
+    private long readIndexes() {
+        return readSlots(commands.newHashes)
+                + readEntries()
+                + state.orderPool.touch(commands.newHashes.size - commands.orderIds.size);
+    }
+
+    private long readSlots(final ExpectedCommands.LongList hashes) {
+        final HashIndex index = state.openOrders.byClientIdIndex();
+        long read = 0;
+        for (int i = 0; i < hashes.size; i++) {
+            read += index.touch(hashes.values[i]);
+        }
+        return read;
+    }
+
+    private long readEntries() {
+        long read = 0;
+        for (int i = 0; i < orderCount; i++) {
+            read += state.openOrders.touch(orders[i]) + orders[i].touchBook();
+        }
+        return read;
+    }
+
+    private long readOwnAccounts() {
+        int found = 0;
+        for (int i = 0; i < commands.accounts.size; i++) {
+            final Account account = state.accounts.get(commands.accounts.values[i]);
+            if (account != null) {
+                accounts[found++] = account;
+            }
+        }
+        return readAccounts(found);
+    }
+
+    private long readAccounts(final int count) {
         long read = 0;
         for (int i = 0; i < count; i++) {
-            final Instrument instrument = instruments[i];
+            read += accounts[i].touch();
+        }
+        for (int i = 0; i < count; i++) {
+            read += accounts[i].touchBalances();
+        }
+        return read;
+    }
+
+    private long readBooks() {
+        final int count = commands.newHashes.size;
+        long read = 0;
+        for (int i = 0; i < orderCount; i++) {
+            read += orders[i].instrument.touch();
+        }
+        for (int i = 0; i < count; i++) {
+            final Instrument instrument = state.instruments.get(commands.instruments[i]);
+            instruments[i] = instrument;
             if (instrument != null) {
-                read += instrument.book.touch() + instrument.triggers.touch();
+                read += instrument.touch() + instrument.book.touch() + instrument.triggers.touch();
             }
         }
         books.clear();
@@ -157,60 +179,44 @@ final class Lookahead {
                 if (commands.takes[i]) {
                     books.addTaker(instrument.book, side);
                 } else {
-                    books.add(instrument.book, side, commands.prices[i] / instrument.tickSize);
+                    books.add(instrument.book, side, instrument.ticks(commands.prices[i]));
                 }
             }
         }
-        return read;
+        return read + books.read();
     }
 
-    private void addMakers() {
-        orderCount = 0;
-        for (int i = 0; i < books.makerCount(); i++) {
-            final BookOrder maker = books.maker(i);
-            orders[orderCount++] = (EngineOrder) maker;
+    /** Makes the expected makers the current orders, and prefetches them and their accounts. */
+    private long readMakers() {
+        orderCount = books.makerCount();
+        long read = 0;
+        for (int i = 0; i < orderCount; i++) {
+            orders[i] = (EngineOrder) books.maker(i);
+            read += orders[i].touchAll() + orders[i].makerNotional;
         }
+        for (int i = 0; i < orderCount; i++) {
+            accounts[i] = orders[i].account;
+        }
+        return read + readNeighbours() + readEntries() + readAccounts(orderCount);
     }
 
     /** Prefetches the positions of the expected takers and makers. */
-    private long readPositions(final int count) {
-        if (!state.knowsVersion2()) {
-            return 0;
-        }
+    private long readPositions() {
         int found = 0;
-        for (int i = 0; i < count; i++) {
-            if (commands.takes[i] && accounts[i] != null && instruments[i] != null) {
-                positions[found++] = state.positions.get(accounts[i], instruments[i]);
+        for (int i = 0; i < commands.newHashes.size; i++) {
+            final Account taker = commands.takes[i] ? state.accounts.get(commands.newAccounts[i]) : null;
+            if (taker != null && instruments[i] != null) {
+                positions[found++] = state.positions.get(taker, instruments[i]);
             }
         }
         for (int i = 0; i < orderCount; i++) {
-            final EngineOrder maker = orders[i];
-            if (maker.account != null) {
-                positions[found++] = state.positions.get(maker.account, maker.instrument);
-            }
+            positions[found++] = state.positions.get(orders[i].account, orders[i].instrument);
         }
         long read = 0;
         for (int i = 0; i < found; i++) {
             final AccountPosition position = positions[i];
             if (position != null) {
                 read += position.position.quantity();
-            }
-        }
-        return read;
-    }
-
-    private long readMakers() {
-        long read = 0;
-        for (int i = 0; i < orderCount; i++) {
-            final Account account = orders[i].account;
-            if (account != null) {
-                read += account.touch();
-            }
-        }
-        for (int i = 0; i < orderCount; i++) {
-            final Account account = orders[i].account;
-            if (account != null) {
-                read += account.touchBalances();
             }
         }
         return read;

@@ -11,12 +11,14 @@ final class MassCancellation {
     private static final int INITIAL_CAPACITY = 1024;
 
     private final ExchangeState state;
+    private final AccountOrders accountOrders;
     private final OrderExecution execution;
     private long[] ids = new long[INITIAL_CAPACITY];
     private int count;
 
     MassCancellation(final ExchangeState state, final OrderExecution execution) {
         this.state = state;
+        this.accountOrders = state.accountOrders;
         this.execution = execution;
     }
 
@@ -28,7 +30,7 @@ final class MassCancellation {
     /** Cancels an account's open orders on the given sides. A null instrument means all instruments. */
     void cancel(final Account account, final Instrument instrument, final OrderSides sides, final CancelReason reason) {
         count = 0;
-        for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
+        for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
             gather(order, instrument, sides);
         }
         cancelGathered(reason);
@@ -45,7 +47,9 @@ final class MassCancellation {
     /** Cancels the open orders that were sent under an account's connection. */
     void cancel(final Connection connection) {
         count = 0;
-        for (EngineOrder order = connection.account.firstOrder; order != null; order = order.nextOfAccount) {
+        for (EngineOrder order = accountOrders.first(connection.account);
+                order != null;
+                order = accountOrders.next(order)) {
             if (order.connectionId == connection.id) {
                 gather(order);
             }
@@ -56,7 +60,7 @@ final class MassCancellation {
     /** Cancels an account's quotes in an instrument, because its protection has fired. */
     void cancelQuotes(final Account account, final Instrument instrument) {
         count = 0;
-        for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
+        for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
             if (order.instrument == instrument && order.isQuote()) {
                 gather(order);
             }

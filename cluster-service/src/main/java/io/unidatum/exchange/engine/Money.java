@@ -11,20 +11,14 @@ final class Money {
 
     /** The product of two amounts; OVERFLOW if it exceeds 63 bits, or if either is OVERFLOW. */
     static long multiply(final long a, final long b) {
-        if (a < 0 || b < 0) {
-            return OVERFLOW;
-        }
         final long low = a * b;
-        return Math.multiplyHigh(a, b) != 0 || low < 0 ? OVERFLOW : low;
+        return (a | b | low) < 0 || Math.multiplyHigh(a, b) != 0 ? OVERFLOW : low;
     }
 
     /** The sum of two amounts; OVERFLOW if it exceeds 63 bits, or if either is OVERFLOW. */
     static long add(final long a, final long b) {
-        if (a < 0 || b < 0) {
-            return OVERFLOW;
-        }
         final long sum = a + b;
-        return sum < 0 ? OVERFLOW : sum;
+        return (a | b | sum) < 0 ? OVERFLOW : sum;
     }
 
     /** The sum of two amounts, saturating at {@code Long.MAX_VALUE}. */
@@ -70,7 +64,17 @@ final class Money {
         final long parts = made % PARTS_PER_MILLION * makerRate
                 + taken % PARTS_PER_MILLION * takerRate
                 + rest % PARTS_PER_MILLION * restRate;
-        return whole + (parts + PARTS_PER_MILLION - 1) / PARTS_PER_MILLION;
+        return whole + roundUp(parts);
+    }
+
+    /** The fee on one notional, rounded up as in {@link #fee(long, int, long, int, long, int)}. */
+    static long fee(final long notional, final int rate) {
+        final long whole = notional / PARTS_PER_MILLION;
+        return whole * rate + roundUp((notional - whole * PARTS_PER_MILLION) * rate);
+    }
+
+    private static long roundUp(final long parts) {
+        return (parts + PARTS_PER_MILLION - 1) / PARTS_PER_MILLION;
     }
 
     /** Returns value x partsPerMillion / 10^6, rounded down. The rate must not exceed one million. */

@@ -66,7 +66,7 @@ final class NewOcoHandler implements CommandHandler {
         final OrderType stopType = decoder.stopLimitPrice() == 0 ? OrderType.STOP : OrderType.STOP_LIMIT;
         final int stopFlags = decoder.flags().getRaw() & ~OrderFlag.POST_ONLY;
         final EngineOrder stopLeg = create(account, instrument, stopType, decoder.stopLimitPrice(), stopFlags, command);
-        stopLeg.stopTicks = decoder.stopPrice() / instrument.tickSize;
+        stopLeg.stopTicks = instrument.ticks(decoder.stopPrice());
         RejectReason refusal = check(limitLeg, stopLeg, command.now());
         if (refusal == RejectReason.NONE) {
             refusal = acceptance.checkSpending(limitLeg, command);
@@ -94,8 +94,8 @@ final class NewOcoHandler implements CommandHandler {
                 decoder.side() == Side.BUY ? BookSide.BUY : BookSide.SELL,
                 type,
                 decoder.timeInForce(),
-                price / instrument.tickSize,
-                decoder.quantity() / instrument.lotSize);
+                instrument.ticks(price),
+                instrument.lots(decoder.quantity()));
         order.special = true;
         order.flags = flags;
         order.prevention(

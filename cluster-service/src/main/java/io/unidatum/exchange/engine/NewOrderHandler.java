@@ -97,11 +97,13 @@ final class NewOrderHandler implements CommandHandler {
         if (order.hold == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        if (order.account.available(order.heldAsset()) < order.hold - draft.replaced.released(order.heldAsset())) {
+        final Asset asset = order.heldAsset();
+        final boolean replaces = draft.replaced.count() != 0;
+        if (order.account.available(asset) < order.hold - (replaces ? draft.replaced.released(asset) : 0)) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        return order.mayRest
-                        && !order.instrument.hasRoomFor(order, order.leaves() - draft.replaced.lotsToRest(order.side()))
+        final long moreLots = order.leaves() - (replaces ? draft.replaced.lotsToRest(order.side()) : 0);
+        return order.mayRest && !order.instrument.hasRoomFor(order, moreLots)
                 ? RejectReason.QUANTITY_TOO_LARGE
                 : RejectReason.NONE;
     }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.protocol.OrderTerms;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -8,15 +9,17 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
-import org.agrona.DirectBuffer;
 
 /** Validates the combinations of fields in a NewOrder, independently of balances and the order book. */
 final class NewOrderRules {
 
-    private static final int SIDE = NewOrderDecoder.sideEncodingOffset();
-    private static final int ORDER_TYPE = NewOrderDecoder.orderTypeEncodingOffset();
-    private static final int TIME_IN_FORCE = NewOrderDecoder.timeInForceEncodingOffset();
-    private static final int SELF_TRADE_PREVENTION = NewOrderDecoder.selfTradePreventionEncodingOffset();
+    /** The side, type, time in force and self-trade prevention are consecutive bytes, which are read as one word. */
+    private static final int CODES = NewOrderDecoder.sideEncodingOffset();
+
+    private static final int TYPE_SHIFT = Byte.SIZE * (NewOrderDecoder.orderTypeEncodingOffset() - CODES);
+    private static final int TIME_IN_FORCE_SHIFT = Byte.SIZE * (NewOrderDecoder.timeInForceEncodingOffset() - CODES);
+    private static final int PREVENTION_SHIFT =
+            Byte.SIZE * (NewOrderDecoder.selfTradePreventionEncodingOffset() - CODES);
     private static final int CANCEL_NEWEST = SelfTradePrevention.CANCEL_NEWEST.value();
     private static final int NO_PREVENTION = SelfTradePrevention.NULL_VAL.value();
     private static final int LIMIT = OrderType.LIMIT.value();
@@ -51,17 +54,30 @@ final class NewOrderRules {
      * Detects the common case: a GTC or IOC limit order with no other options. Only its price, quantity and client
      * order id remain to be checked. Raw bytes are compared because decoding the enums is slower.
      */
-    static boolean isPlainLimit(final NewOrderDecoder order) {
-        final DirectBuffer buffer = order.buffer();
-        final int block = order.offset();
-        final int side = buffer.getByte(block + SIDE) & 0xff;
-        final int timeInForce = buffer.getByte(block + TIME_IN_FORCE) & 0xff;
-        final int prevention = buffer.getByte(block + SELF_TRADE_PREVENTION) & 0xff;
+    static boolean isPlainLimit(final NewOrderDecoder order, final int codes) {
+        final int side = codes & 0xff;
+        final int timeInForce = codes >>> TIME_IN_FORCE_SHIFT & 0xff;
+        final int prevention = codes >>> PREVENTION_SHIFT & 0xff;
         return (side == BUY | side == SELL)
-                && (buffer.getByte(block + ORDER_TYPE) & 0xff) == LIMIT
+                && (codes >>> TYPE_SHIFT & 0xff) == LIMIT
                 && (timeInForce == GTC | timeInForce == IOC)
                 && (prevention == CANCEL_NEWEST | prevention == NO_PREVENTION)
                 && others(order) == 0;
+    }
+
+    /** Reads the raw bytes of the order's enums. */
+    static int codes(final NewOrderDecoder order) {
+        return order.buffer().getInt(order.offset() + CODES, NewOrderDecoder.BYTE_ORDER);
+    }
+
+    /** The side in {@link #codes} that are known to be valid. */
+    static BookSide side(final int codes) {
+        return (codes & 0xff) == BUY ? BookSide.BUY : BookSide.SELL;
+    }
+
+    /** The time in force in the {@link #codes} of a plain limit order. */
+    static TimeInForce plainTimeInForce(final int codes) {
+        return (codes >>> TIME_IN_FORCE_SHIFT & 0xff) == GTC ? TimeInForce.GTC : TimeInForce.IOC;
     }
 
     /** Whether the order uses only features of encoding version 1: limit or market, GTC or IOC, and no options. */

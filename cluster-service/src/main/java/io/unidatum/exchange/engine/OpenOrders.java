@@ -7,6 +7,7 @@ final class OpenOrders {
     private final OrderPool orders;
     private final OrderIndex byId;
     private final ClientOrderIndex byClientId;
+    private final AccountOrders byAccount;
     private final AccountPositions positions;
     private final OpenQuantities quantities;
     private final SnapshotBarrier barrier;
@@ -14,12 +15,14 @@ final class OpenOrders {
     OpenOrders(
             final OrderPool orders,
             final KeyedHash hashing,
+            final AccountOrders byAccount,
             final AccountPositions positions,
             final OpenQuantities quantities,
             final SnapshotBarrier barrier) {
         this.barrier = barrier;
         this.orders = orders;
-        byId = new OrderIndex(orders);
+        byId = new OrderIndex(hashing);
+        this.byAccount = byAccount;
         byClientId = new ClientOrderIndex(orders, hashing);
         this.positions = positions;
         this.quantities = quantities;
@@ -44,9 +47,9 @@ final class OpenOrders {
         return clientOrderId.isEmpty() ? null : barrier.preserve(byClientId.find(account, clientOrderId));
     }
 
-    /** The index by order id, exposed for {@link Lookahead}. */
-    HashIndex byIdIndex() {
-        return byId.index();
+    /** Returns the order that most likely has this id, or null; see {@link Lookahead}. */
+    EngineOrder likely(final long orderId) {
+        return byId.likely(orderId);
     }
 
     /** The index by client order id, exposed for {@link Lookahead}. */
@@ -54,17 +57,9 @@ final class OpenOrders {
         return byClientId.index();
     }
 
-    /** Prefetches the index slots and list links needed to remove an order; see {@link Lookahead}. */
+    /** Prefetches the index entries and list links needed to remove an order; see {@link Lookahead}. */
     long touch(final EngineOrder order) {
-        long read = byId.index().touch(OrderIndex.hash(order.id))
-                + byClientId.index().touch(order.clientHash);
-        if (order.previousOfAccount != null) {
-            read += order.previousOfAccount.touchLinks();
-        }
-        if (order.nextOfAccount != null) {
-            read += order.nextOfAccount.touchLinks();
-        }
-        return read;
+        return byClientId.index().touch(order.clientHash) + byAccount.touch(order);
     }
 
     /** Visits all open orders in an unspecified order. */
@@ -78,14 +73,14 @@ final class OpenOrders {
 
     void add(final EngineOrder order) {
         index(order);
-        AccountOrders.add(order);
+        byAccount.add(order);
         quantities.recount(order);
     }
 
     /** Adds an order from a snapshot. The caller must call {@link AccountOrders#sort} after loading all orders. */
     void restore(final EngineOrder order) {
         index(order);
-        AccountOrders.append(order);
+        byAccount.append(order);
         quantities.recount(order);
     }
 
@@ -98,7 +93,7 @@ final class OpenOrders {
         }
         byId.remove(order);
         byClientId.remove(order);
-        AccountOrders.remove(order);
+        byAccount.remove(order);
         quantities.recount(order);
     }
 

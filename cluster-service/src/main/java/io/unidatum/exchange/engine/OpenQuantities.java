@@ -6,8 +6,10 @@ package io.unidatum.exchange.engine;
  */
 final class OpenQuantities {
     private final AccountPositions positions;
+    private final AccountOrders accountOrders;
 
-    OpenQuantities(final AccountPositions positions) {
+    OpenQuantities(final AccountPositions positions, final AccountOrders accountOrders) {
+        this.accountOrders = accountOrders;
         this.positions = positions;
     }
 
@@ -20,7 +22,7 @@ final class OpenQuantities {
 
     /** Counts all orders of an account. */
     void recountAll(final Account account) {
-        for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
+        for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
             recount(order);
         }
     }
@@ -31,7 +33,7 @@ final class OpenQuantities {
             return;
         }
         account.limited = limited;
-        for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
+        for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
             count(order, limited ? openLots(order) : 0);
         }
     }

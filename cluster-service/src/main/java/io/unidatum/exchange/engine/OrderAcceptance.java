@@ -39,7 +39,7 @@ final class OrderAcceptance {
         order.connectionId = order.has(OrderFlag.KEEP_ON_DISCONNECT)
                 ? 0
                 : state.connections.known(order.account, command.connectionId());
-        order.clientOrderId.copy(clientOrderId);
+        clientOrderId.copyTo(order, state.hashing);
     }
 
     /** Charges an order to the spending limit of the command's API key. */

@@ -1,13 +1,11 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.OrderType;
-import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
@@ -26,7 +24,12 @@ final class OrderDraft {
     private final ExchangeState state;
     private final RiskRules riskRules;
     private final OrderFactory orders;
-    private boolean plain;
+    /** The fields that every order needs, which {@link #checkForm} decodes once. */
+    private int codes;
+
+    private long price;
+    private long quantity;
+    private boolean plainLimit;
 
     OrderDraft(final ExchangeState state, final OrderFactory orders) {
         this.state = state;
@@ -50,30 +53,24 @@ final class OrderDraft {
      * @param isSized false for an exit that gets its quantity from its entry.
      */
     RejectReason checkForm(final Instrument instrument, final long now, final boolean isSized) {
-        final boolean plainLimit = NewOrderRules.isPlainLimit(decoder);
-        if (!plainLimit && !NewOrderRules.areEnumsKnown(decoder, NewOrderRules.knownFlags(state))) {
-            return RejectReason.UNKNOWN_ENUM_VALUE;
+        codes = NewOrderRules.codes(decoder);
+        price = decoder.price();
+        quantity = decoder.quantity();
+        plainLimit = NewOrderRules.isPlainLimit(decoder, codes);
+        RejectReason reason = plainLimit ? RejectReason.NONE : checkKind();
+        if (reason != RejectReason.NONE) {
+            return reason;
         }
-        plain = plainLimit || NewOrderRules.isPlain(decoder);
-        if (!plain && !(state.knowsVersion2() && NewOrderRules.isSupported(decoder))) {
-            return RejectReason.UNSUPPORTED;
-        }
-        final int idOffset = decoder.offset() + NewOrderDecoder.clientOrderIdEncodingOffset();
-        if (!Ascii.isPrintable(decoder.buffer(), idOffset, ClientOrderId.LENGTH)) {
+        if (!clientOrderId
+                .read(decoder.buffer(), decoder.offset() + NewOrderDecoder.clientOrderIdEncodingOffset())
+                .isPrintable()) {
             return RejectReason.INVALID_CLIENT_ORDER_ID;
         }
-        clientOrderId.read(decoder.buffer(), idOffset);
-        if (!isSized) {
-            return decoder.quantity() == 0
-                    ? NewOrderRules.checkPrices(decoder, instrument, now)
-                    : RejectReason.INVALID_QUANTITY;
+        if (!plainLimit || !isSized) {
+            return checkTerms(instrument, now, isSized);
         }
-        if (plainLimit) {
-            final RejectReason reason = OrderRules.checkQuantity(instrument, decoder.quantity());
-            return reason == RejectReason.NONE ? OrderRules.checkPrice(instrument, decoder.price()) : reason;
-        }
-        final RejectReason reason = NewOrderRules.checkQuantity(decoder, instrument);
-        return reason == RejectReason.NONE ? NewOrderRules.checkPrices(decoder, instrument, now) : reason;
+        reason = OrderRules.checkQuantity(instrument, quantity);
+        return reason == RejectReason.NONE ? OrderRules.checkPrice(instrument, price) : reason;
     }
 
     /** Creates the order from validated fields. The caller must release it to the pool if it is rejected. */
@@ -81,12 +78,12 @@ final class OrderDraft {
         final EngineOrder order = orders.create(
                 account,
                 instrument,
-                decoder.side() == Side.BUY ? BookSide.BUY : BookSide.SELL,
-                decoder.orderType(),
-                decoder.timeInForce(),
-                decoder.price() / instrument.tickSize,
-                decoder.quantity() / instrument.lotSize);
-        if (!plain) {
+                NewOrderRules.side(codes),
+                plainLimit ? OrderType.LIMIT : decoder.orderType(),
+                plainLimit ? NewOrderRules.plainTimeInForce(codes) : decoder.timeInForce(),
+                instrument.ticks(price),
+                instrument.lots(quantity));
+        if (!plainLimit && !NewOrderRules.isPlain(decoder)) {
             addTerms(order, now);
         }
         return order;
@@ -109,14 +106,16 @@ final class OrderDraft {
         if (reason == RejectReason.NONE) {
             reason = checkRoom(order);
         }
-        if (reason == RejectReason.NONE && order.type != OrderType.LIMIT) {
+        if (reason == RejectReason.NONE && !order.isLimit()) {
             reason = findPrice(order, command.isTest());
         }
         if (reason == RejectReason.NONE && order.flags != 0) {
             reason = checkFlags(order);
         }
 
-        return reason == RejectReason.NONE ? riskRules.check(order, replaced.countedLots(order.side())) : reason;
+        return reason == RejectReason.NONE && account.limited
+                ? riskRules.check(order, replaced.countedLots(order.side()))
+                : reason;
     }
 
     /** Checks an exit that will wait for its entry, using the entry's price in place of the market price. */
@@ -130,7 +129,7 @@ final class OrderDraft {
         if (state.knowsVersion9() && order.wouldTriggerAt(order.stopTicks, immediateTicks(entry))) {
             return RejectReason.WOULD_TRIGGER;
         }
-        if (state.knowsVersion9() && OrderTypes.stopsLoss(order.type)) {
+        if (state.knowsVersion9() && OrderTypes.stopsLoss(order.type())) {
             order.prevention(SelfTrades.ofStopLoss(decoder.selfTradePrevention()));
         }
         if (order.isMarket()) {
@@ -152,6 +151,23 @@ final class OrderDraft {
                 : 0;
     }
 
+    private RejectReason checkKind() {
+        if (!NewOrderRules.areEnumsKnown(decoder, NewOrderRules.knownFlags(state))) {
+            return RejectReason.UNKNOWN_ENUM_VALUE;
+        }
+        return NewOrderRules.isPlain(decoder) || state.knowsVersion2() && NewOrderRules.isSupported(decoder)
+                ? RejectReason.NONE
+                : RejectReason.UNSUPPORTED;
+    }
+
+    private RejectReason checkTerms(final Instrument instrument, final long now, final boolean isSized) {
+        if (!isSized && quantity != 0) {
+            return RejectReason.INVALID_QUANTITY;
+        }
+        final RejectReason reason = isSized ? NewOrderRules.checkQuantity(decoder, instrument) : RejectReason.NONE;
+        return reason == RejectReason.NONE ? NewOrderRules.checkPrices(decoder, instrument, now) : reason;
+    }
+
     private void addTerms(final EngineOrder order, final long now) {
         order.special = true;
         order.flags = decoder.flags().getRaw();
@@ -160,12 +176,12 @@ final class OrderDraft {
                         ? SelfTrades.ofStopLoss(decoder.selfTradePrevention())
                         : SelfTrades.prevention(decoder.selfTradePrevention()));
         order.guarded(order.has(OrderFlag.REDUCE_ONLY));
-        order.iceberg(decoder.displayQuantity() / order.instrument.lotSize);
-        order.stopTicks = decoder.stopPrice() / order.instrument.tickSize;
+        order.iceberg(order.instrument.lots(decoder.displayQuantity()));
+        order.stopTicks = order.instrument.ticks(decoder.stopPrice());
         order.quoteAmount = decoder.quoteAmount();
         order.trailingOffset = NewOrderRules.trailingOffset(decoder);
         order.trailingRate = NewOrderRules.trailingRate(decoder);
-        order.expireTime = expireTime(order.timeInForce, decoder.expireTime(), now);
+        order.expireTime = expireTime(order.timeInForce(), decoder.expireTime(), now);
     }
 
     /** The cluster time, in ns, at which an order expires by its time in force; 0 if it does not. */
@@ -175,7 +191,7 @@ final class OrderDraft {
 
     /** Whether the order is below the minimum notional at a price. A price of 0 means unknown, and passes. */
     private static boolean isTooSmall(final EngineOrder order, final long ticks) {
-        return order.quoteAmount != 0
+        return order.isByAmount()
                 ? order.quoteAmount < ProtocolLimits.MIN_NOTIONAL
                 : ticks != 0 && order.instrument.isTooSmall(ticks, order.quantityLots);
     }
@@ -194,7 +210,8 @@ final class OrderDraft {
         if (room != RejectReason.NONE) {
             return room;
         }
-        final boolean isOneTooMany = order.type == OrderType.TRAILING_STOP
+        final boolean isOneTooMany = order.special
+                && order.type() == OrderType.TRAILING_STOP
                 && !order.instrument.triggers.mayTrailAnother(order.account)
                 && !replaced.hasTrailingStop();
         return isOneTooMany ? RejectReason.TOO_MANY_TRAILING_STOPS : RejectReason.NONE;
@@ -204,7 +221,7 @@ final class OrderDraft {
     private RejectReason findPrice(final EngineOrder order, final boolean isTest) {
         final Instrument instrument = order.instrument;
         long from = order.stopTicks;
-        if (order.type == OrderType.MARKET) {
+        if (order.type() == OrderType.MARKET) {
             final PriceLevel best = replaced.bestFor(order);
             if (best == null) {
                 return RejectReason.NO_LIQUIDITY;
@@ -213,11 +230,11 @@ final class OrderDraft {
             if (state.knowsVersion6() && isTooSmall(order, from)) {
                 return RejectReason.ORDER_TOO_SMALL;
             }
-        } else if (order.type == OrderType.TRAILING_STOP) {
+        } else if (order.type() == OrderType.TRAILING_STOP) {
             if (instrument.lastPrice == 0) {
                 return RejectReason.NO_LAST_PRICE;
             }
-            order.trailingPeak = instrument.lastPrice / instrument.tickSize;
+            order.trailingPeak = instrument.ticks(instrument.lastPrice);
             order.stopTicks = TrailingStops.trigger(order, order.trailingPeak);
             from = order.stopTicks;
             if (from == Money.OVERFLOW) {
@@ -235,7 +252,7 @@ final class OrderDraft {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
         if (order.quoteAmount != 0) {
-            final long max = instrument.maxOrderQuantity / instrument.lotSize;
+            final long max = instrument.lots(instrument.maxOrderQuantity);
             order.quantityLots = QuoteAmount.lots(order, ticks, max, replaced, isTest);
             if (order.quantityLots == 0) {
                 return RejectReason.INVALID_QUOTE_AMOUNT;

@@ -25,6 +25,7 @@ final class OrderEvents {
     /** Length of the block in schema version 0. */
     private static final int CANCELLED_LENGTH_0 = OrderCancelledEncoder.displayedQuantityEncodingOffset();
 
+    private final ClientOrderId clientOrderId = new ClientOrderId();
     private final JournalFramer framer;
     private final OriginWriter origin;
 
@@ -52,13 +53,13 @@ final class OrderEvents {
         putInt(to, at + OrderAcceptedEncoder.takerRateEncodingOffset(), order.takerRate);
         putShort(to, at + OrderAcceptedEncoder.flagsEncodingOffset(), order.flags);
         putByte(to, at + OrderAcceptedEncoder.sideEncodingOffset(), order.sideCode());
-        putByte(to, at + OrderAcceptedEncoder.orderTypeEncodingOffset(), order.type.value());
-        putByte(to, at + OrderAcceptedEncoder.timeInForceEncodingOffset(), order.timeInForce.value());
+        putByte(to, at + OrderAcceptedEncoder.orderTypeEncodingOffset(), order.typeCode);
+        putByte(to, at + OrderAcceptedEncoder.timeInForceEncodingOffset(), order.timeInForceCode);
         putByte(
                 to,
                 at + OrderAcceptedEncoder.selfTradePreventionEncodingOffset(),
                 SelfTrades.protocol(order.prevention()).value());
-        order.clientOrderId.write(to, at + OrderAcceptedEncoder.clientOrderIdEncodingOffset());
+        clientOrderId.copyFrom(order).write(to, at + OrderAcceptedEncoder.clientOrderIdEncodingOffset());
     }
 
     void rested(final EngineOrder order) {

@@ -269,7 +269,7 @@ final class OrderExecution implements MarketResumption {
             cancel(order, CancelReason.POST_ONLY, outcome);
             return false;
         }
-        if (order.timeInForce == TimeInForce.FOK && !isFillable(order)) {
+        if (order.timeInForce() == TimeInForce.FOK && !isFillable(order)) {
             cancel(order, CancelReason.FILL_OR_KILL, outcome);
             return false;
         }

@@ -29,14 +29,8 @@ final class OrderFactory {
         order.instrument = instrument;
         order.makerRate = state.fees.makerRate(instrument.id, master.feeTier, master.earnedTier);
         order.takerRate = state.fees.takerRate(instrument.id, master.feeTier, master.earnedTier);
-        order.makerNotional = 0;
-        order.takerNotional = 0;
-        order.fee = 0;
-        order.feeCredit = 0;
         order.quantityLots = lots;
-        order.type = type;
-        order.timeInForce = timeInForce;
-        order.mayRest = timeInForce != TimeInForce.IOC && timeInForce != TimeInForce.FOK && !order.isMarket();
+        order.kind(type, timeInForce);
         return order;
     }
 }

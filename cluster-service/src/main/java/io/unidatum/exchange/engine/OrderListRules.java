@@ -11,7 +11,7 @@ final class OrderListRules {
 
     /** Whether an order can wait for an entry, which requires its full hold to be known in advance. */
     static boolean mayBePending(final EngineOrder order) {
-        return order.type != OrderType.TRAILING_STOP
+        return order.type() != OrderType.TRAILING_STOP
                 && order.quoteAmount == 0
                 && order.display() == 0
                 && !order.has(OrderFlag.REDUCE_ONLY);
@@ -22,13 +22,12 @@ final class OrderListRules {
      * order.
      */
     static boolean takesProfit(final EngineOrder order) {
-        return OrderTypes.takesProfit(order.type)
-                || order.type == OrderType.LIMIT && order.mayRest && order.display() == 0;
+        return OrderTypes.takesProfit(order.type()) || order.isLimit() && order.mayRest && order.display() == 0;
     }
 
     static boolean isPair(final EngineOrder first, final EngineOrder stop) {
         return takesProfit(first)
-                && OrderTypes.stopsLoss(stop.type)
+                && OrderTypes.stopsLoss(stop.type())
                 && first.side() == stop.side()
                 && first.quantityLots == stop.quantityLots;
     }
@@ -87,11 +86,11 @@ final class OrderListRules {
     }
 
     private static boolean isExitOf(final EngineOrder exit, final long level, final EngineOrder entry) {
-        final long opened = entry.type == OrderType.MARKET
+        final long opened = entry.type() == OrderType.MARKET
                 ? entry.instrument.book.best(entry.side().opposite()).price()
                 : level(entry);
         return exit.side() != entry.side()
-                && (OrderTypes.stopsLoss(exit.type)
+                && (OrderTypes.stopsLoss(exit.type())
                         ? isBetter(exit, opened, level)
                         : takesProfit(exit)
                                 && isBetter(exit, level, opened)

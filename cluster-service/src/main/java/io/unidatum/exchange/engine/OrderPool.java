@@ -9,7 +9,10 @@ final class OrderPool {
 
     private EngineOrder[] orders = new EngineOrder[INITIAL_CAPACITY];
     private int count;
-    private EngineOrder head;
+    /** The numbers of the free orders, as a stack. The order that was released last is the likeliest to be cached. */
+    private int[] free = new int[INITIAL_CAPACITY];
+
+    private int freeCount;
     private ListPart freeParts;
 
     /** Returns the order with the given {@link EngineOrder#number}. */
@@ -22,14 +25,22 @@ final class OrderPool {
         return count;
     }
 
+    /** A bound on the order numbers that changes only by doubling. Tables indexed by order number grow to this. */
+    int capacity() {
+        return orders.length;
+    }
+
     EngineOrder acquire() {
-        final EngineOrder order = head;
-        if (order == null) {
-            return create();
+        return freeCount == 0 ? create() : orders[free[--freeCount]];
+    }
+
+    /** Prefetches the orders that will be acquired next; see {@link Lookahead}. */
+    long touch(final int wanted) {
+        long read = 0;
+        for (int i = Math.max(0, freeCount - wanted); i < freeCount; i++) {
+            read += orders[free[i]].touchAll();
         }
-        head = order.nextInPool;
-        order.nextInPool = null;
-        return order;
+        return read;
     }
 
     /** Attaches list state to an order. The list id is assigned when the list is accepted. */
@@ -49,6 +60,13 @@ final class OrderPool {
     }
 
     void release(final EngineOrder order) {
+        if (order.special | order.hasFills | order.budget != null | order.position != null) {
+            clear(order);
+        }
+        free[freeCount++] = order.number;
+    }
+
+    private void clear(final EngineOrder order) {
         if (order.special) {
             if (order.list != null) {
                 order.list.nextInPool = freeParts;
@@ -56,17 +74,15 @@ final class OrderPool {
             }
             order.clearSpecial();
         }
-        order.account = null;
+        order.fills(0, 0, 0);
         order.budget = null;
         order.position = null;
-        order.instrument = null;
-        order.nextInPool = head;
-        head = order;
     }
 
     private EngineOrder create() {
         if (count == orders.length) {
             orders = Arrays.copyOf(orders, count * 2);
+            free = Arrays.copyOf(free, count * 2);
         }
         final EngineOrder order = new EngineOrder(count);
         orders[count++] = order;

@@ -11,7 +11,7 @@ final class OrderRules {
         if (quantity <= 0) {
             return RejectReason.INVALID_QUANTITY;
         }
-        if (quantity % instrument.lotSize != 0) {
+        if (!instrument.lot.divides(quantity)) {
             return RejectReason.QUANTITY_NOT_ON_LOT;
         }
         return quantity > instrument.maxOrderQuantity ? RejectReason.QUANTITY_TOO_LARGE : RejectReason.NONE;
@@ -21,7 +21,7 @@ final class OrderRules {
         if (price <= 0) {
             return RejectReason.INVALID_PRICE;
         }
-        return price % instrument.tickSize != 0 ? RejectReason.PRICE_NOT_ON_TICK : RejectReason.NONE;
+        return instrument.tick.divides(price) ? RejectReason.NONE : RejectReason.PRICE_NOT_ON_TICK;
     }
 
     /** Whether the instrument's status allows triggered orders to execute. */

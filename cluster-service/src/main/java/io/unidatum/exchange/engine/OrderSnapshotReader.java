@@ -6,13 +6,13 @@ import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
-import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
 import org.agrona.DirectBuffer;
 
 /** Restores open orders to their places in the order book or the trigger book. */
 final class OrderSnapshotReader {
     private final OrderStateDecoder decoder = new OrderStateDecoder();
+    private final ClientOrderId clientOrderId = new ClientOrderId();
     private final long[] held = new long[EngineLimits.MAX_ASSETS];
     private final ExchangeState state;
     private long openLegs;
@@ -39,27 +39,23 @@ final class OrderSnapshotReader {
         final EngineOrder order = state.orderPool.acquire();
         order.open(
                 decoder.side() == Side.BUY ? BookSide.BUY : BookSide.SELL,
-                decoder.price() / instrument.tickSize,
-                decoder.leaves() / instrument.lotSize,
+                instrument.ticks(decoder.price()),
+                instrument.lots(decoder.leaves()),
                 owner.master.id);
         check(order.price() > 0 && order.leaves() > 0, "an order has no price or quantity");
         order.id = decoder.orderId();
         order.account = owner;
         order.instrument = instrument;
-        order.type = decoder.orderType();
-        order.timeInForce = decoder.timeInForce();
-        order.mayRest =
-                !order.isMarket() && order.timeInForce != TimeInForce.IOC && order.timeInForce != TimeInForce.FOK;
-        order.quantityLots = decoder.quantity() / instrument.lotSize;
+        order.kind(decoder.orderType(), decoder.timeInForce());
+        order.quantityLots = instrument.lots(decoder.quantity());
         order.makerRate = decoder.makerRate();
         order.takerRate = decoder.takerRate();
-        order.makerNotional = decoder.makerNotional();
-        order.takerNotional = decoder.takerNotional();
-        order.fee = order.feeWith(0, 0);
-        order.feeCredit = order.fee - decoder.fee();
+        order.fills(decoder.makerNotional(), decoder.takerNotional(), decoder.fee());
         order.hold = decoder.hold();
         order.acceptedTime = decoder.acceptedTime();
-        order.clientOrderId.read(buffer, block + OrderStateDecoder.clientOrderIdEncodingOffset());
+        clientOrderId
+                .read(buffer, block + OrderStateDecoder.clientOrderIdEncodingOffset())
+                .copyTo(order, state.hashing);
         OrderPlace place = OrderPlace.BOOK;
         if (version > 0) {
             readTerms(order);
@@ -75,17 +71,17 @@ final class OrderSnapshotReader {
 
     private void readTerms(final EngineOrder order) {
         final Instrument instrument = order.instrument;
-        final long display = decoder.displayQuantity() / instrument.lotSize;
+        final long display = instrument.lots(decoder.displayQuantity());
         order.flags = decoder.flags().getRaw();
         order.prevention(SelfTrades.prevention(decoder.selfTradePrevention()));
         order.guarded(order.has(OrderFlag.REDUCE_ONLY));
         if (display != 0) {
-            order.iceberg(display, decoder.visible() / instrument.lotSize);
+            order.iceberg(display, instrument.lots(decoder.visible()));
         }
-        order.stopTicks = decoder.stopPrice() / instrument.tickSize;
+        order.stopTicks = instrument.ticks(decoder.stopPrice());
         order.trailingOffset = decoder.trailingOffset();
         order.trailingRate = decoder.trailingRate();
-        order.trailingPeak = decoder.trailingPeak() / instrument.tickSize;
+        order.trailingPeak = instrument.ticks(decoder.trailingPeak());
         order.expireTime = decoder.expireTime();
         order.connectionId = decoder.connectionId();
         order.special = order.isConditional()
@@ -113,7 +109,7 @@ final class OrderSnapshotReader {
 
     private static void put(final EngineOrder order, final OrderPlace place) {
         final Instrument instrument = order.instrument;
-        final boolean trails = order.type == OrderType.TRAILING_STOP;
+        final boolean trails = order.type() == OrderType.TRAILING_STOP;
         switch (place) {
             case BOOK -> {
                 instrument.rest(order);

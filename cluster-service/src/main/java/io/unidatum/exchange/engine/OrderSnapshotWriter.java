@@ -12,6 +12,7 @@ import java.util.List;
  */
 final class OrderSnapshotWriter {
     private final OrderStateEncoder encoder = new OrderStateEncoder();
+    private final ClientOrderId clientOrderId = new ClientOrderId();
     private final SnapshotOutput output;
 
     OrderSnapshotWriter(final SnapshotOutput output) {
@@ -48,8 +49,8 @@ final class OrderSnapshotWriter {
                 .account(order.account.id)
                 .instrumentId(order.instrument.id)
                 .side(order.protocolSide())
-                .orderType(order.type)
-                .timeInForce(order.timeInForce)
+                .orderType(order.type())
+                .timeInForce(order.timeInForce())
                 .selfTradePrevention(SelfTrades.protocol(order.prevention()))
                 .price(order.protocolPrice())
                 .quantity(order.quantity())
@@ -76,7 +77,9 @@ final class OrderSnapshotWriter {
                         encoder.offset() + OrderStateEncoder.flagsEncodingOffset(),
                         (short) order.flags,
                         OrderStateEncoder.BYTE_ORDER);
-        order.clientOrderId.write(output.buffer(), encoder.offset() + OrderStateEncoder.clientOrderIdEncodingOffset());
+        clientOrderId
+                .copyFrom(order)
+                .write(output.buffer(), encoder.offset() + OrderStateEncoder.clientOrderIdEncodingOffset());
         output.emit(OrderStateEncoder.placeEncodingOffset(), OrderStateEncoder.BLOCK_LENGTH);
     }
 }

@@ -115,8 +115,8 @@ final class QuoteLevels {
         }
         if (reason == RejectReason.NONE && size < Quotes.MAX) {
             sides[size] = side == Side.BUY ? BookSide.BUY : BookSide.SELL;
-            ticks[size] = level.price() / instrument.tickSize;
-            lots[size] = level.quantity() / instrument.lotSize;
+            ticks[size] = instrument.ticks(level.price());
+            lots[size] = instrument.lots(level.quantity());
             size++;
         }
         return reason;

@@ -73,7 +73,8 @@ final class SnapshotWriter {
         state.apiKeys.sorted().forEach(new RegistrySnapshotWriter(output)::apiKey);
         allAccounts.forEach(account -> accounts.balances(account, state.assets));
         final OrderSnapshotWriter orders = new OrderSnapshotWriter(output);
-        final List<EngineOrder> listed = state.knowsVersion7() ? ListSnapshot.orders(allAccounts) : List.of();
+        final List<EngineOrder> listed =
+                state.knowsVersion7() ? ListSnapshot.orders(allAccounts, state.accountOrders) : List.of();
         final Map<Instrument, List<EngineOrder>> pending = listed.stream()
                 .filter(order -> order.has(OrderFlag.PENDING))
                 .sorted(Comparator.comparingLong(order -> order.id))

@@ -39,7 +39,9 @@ final class SpendingSnapshot {
     }
 
     private void writeOrders(final SnapshotOutput output, final Account account) {
-        for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
+        for (EngineOrder order = state.accountOrders.first(account);
+                order != null;
+                order = state.accountOrders.next(order)) {
             if (order.budget != null) {
                 writeOrder(output, order);
             }

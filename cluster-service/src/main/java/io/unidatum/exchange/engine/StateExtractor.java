@@ -141,11 +141,11 @@ final class StateExtractor {
             }
             return null;
         }
-        EngineOrder order = account.id == query.from().account() ? resume(account) : account.firstOrder;
+        EngineOrder order = account.id == query.from().account() ? resume(account) : state.accountOrders.first(account);
         while (order != null && orderCount < query.limit()) {
             orders.order(order);
             orderCount++;
-            order = order.nextOfAccount;
+            order = state.accountOrders.next(order);
         }
         return order;
     }
@@ -154,9 +154,9 @@ final class StateExtractor {
     private EngineOrder resume(final Account account) {
         final long id = query.from().orderId();
         final EngineOrder exact = state.openOrders.get(id);
-        EngineOrder order = exact != null && exact.account == account ? exact : account.firstOrder;
+        EngineOrder order = exact != null && exact.account == account ? exact : state.accountOrders.first(account);
         while (order != null && order.id < id) {
-            order = order.nextOfAccount;
+            order = state.accountOrders.next(order);
         }
         return order;
     }

@@ -35,7 +35,7 @@ final class TriggerBook {
 
     /** Whether an order waits for rising prices. */
     static boolean isRising(final EngineOrder order) {
-        return OrderTypes.waitsForRise(order.type, order.isBuy());
+        return OrderTypes.waitsForRise(order.type(), order.isBuy());
     }
 
     /** Whether a last price, in ticks, triggers an order. */
@@ -79,7 +79,7 @@ final class TriggerBook {
     void add(final EngineOrder order) {
         order.waitingPlace = OrderPlace.WAITING;
         heap(order).add(order);
-        if (order.type == OrderType.TRAILING_STOP) {
+        if (order.type() == OrderType.TRAILING_STOP) {
             trailing(order).add(order);
         }
         count(order, order.leaves());
@@ -263,7 +263,7 @@ final class TriggerBook {
     }
 
     private void stopTrailing(final EngineOrder order) {
-        if (order.type == OrderType.TRAILING_STOP) {
+        if (order.type() == OrderType.TRAILING_STOP) {
             trailing(order).remove(order);
         }
     }

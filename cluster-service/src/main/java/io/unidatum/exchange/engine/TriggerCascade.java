@@ -39,7 +39,7 @@ final class TriggerCascade {
     /** Elects a waiting order if the last price has already reached its trigger. */
     void electIfReached(final EngineOrder order) {
         final Instrument instrument = order.instrument;
-        final long lastTicks = instrument.lastPrice / instrument.tickSize;
+        final long lastTicks = instrument.ticks(instrument.lastPrice);
         if (lastTicks != 0 && TriggerBook.isReached(order, lastTicks)) {
             instrument.triggers.elect(order);
             resume(instrument);
@@ -78,6 +78,12 @@ final class TriggerCascade {
     /** Runs the cascade, and updates the outcome if the cascade affects the command's own order. */
     void run(final Outcome outcome) {
         exits.catchUp(outcome);
+        if (first != null) {
+            drain(outcome);
+        }
+    }
+
+    private void drain(final Outcome outcome) {
         while (first != null) {
             final Instrument instrument = first;
             EngineOrder order = instrument.triggers.next(instrument.book);

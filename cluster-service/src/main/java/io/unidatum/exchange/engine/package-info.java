@@ -5,7 +5,8 @@
  *
  * <ul>
  *   <li>Dispatch: {@code Command}, {@code AccessPolicy}, {@code CommandRouter} and the {@code *Handler} classes.
- *   <li>State: {@code ExchangeState} with its registries, accounts, instruments and orders.
+ *   <li>State: {@code ExchangeState} with its registries, accounts, instruments and orders. {@code TradingOrder} and
+ *       {@code TradingAccount} explain their layout in memory.
  *   <li>Order validation: {@code OrderDraft}, {@code NewOrderRules}, {@code RiskRules} and {@code MarketAccess}.
  *   <li>Matching: {@code OrderExecution}, {@code TradeSettlement} and {@code CallAuction}.
  *   <li>Conditional orders and lists: {@code TriggerBook}, {@code TriggerCascade}, {@code Exits} and

@@ -5,9 +5,14 @@ package io.unidatum.exchange.book;
  * {@link MatchingBook} extend this class with their own fields, and may reuse an instance once it has left the book.
  */
 public class BookOrder extends QueueNode {
+
+    private static final Prevention[] PREVENTIONS = Prevention.values();
+
     PriceLevel level;
-    BookSide side;
-    Prevention prevention;
+    /** Ordinals take less room than references, and storing them needs no barrier of the garbage collector. */
+    byte sideOrdinal;
+
+    private byte preventionOrdinal;
     long price;
     long leaves;
     long owner;
@@ -47,11 +52,11 @@ public class BookOrder extends QueueNode {
      * @param owner orders with the same tag do not trade with each other; 0 disables self-trade prevention.
      */
     public final void open(final BookSide side, final long price, final long leaves, final long owner) {
-        this.side = side;
+        this.sideOrdinal = (byte) side.ordinal();
         this.price = price;
         this.leaves = leaves;
         this.owner = owner;
-        this.prevention = Prevention.CANCEL_NEWEST;
+        prevention(Prevention.CANCEL_NEWEST);
         this.display = 0;
         this.guarded = false;
     }
@@ -83,7 +88,7 @@ public class BookOrder extends QueueNode {
      * @param selfTradePrevention for this order.
      */
     public final void prevention(final Prevention selfTradePrevention) {
-        prevention = selfTradePrevention;
+        preventionOrdinal = (byte) selfTradePrevention.ordinal();
     }
 
     /**
@@ -98,7 +103,7 @@ public class BookOrder extends QueueNode {
 
     /** Side of the book. */
     public final BookSide side() {
-        return side;
+        return sideOrdinal == 0 ? BookSide.BUY : BookSide.SELL;
     }
 
     /** Limit price. */
@@ -128,7 +133,7 @@ public class BookOrder extends QueueNode {
 
     /** The self-trade prevention mode that applies when this order is the taker. */
     public final Prevention prevention() {
-        return prevention;
+        return PREVENTIONS[preventionOrdinal];
     }
 
     /** Whether the book calls {@link MatchListener#allowed} before this order trades as the maker. */

@@ -43,7 +43,7 @@ final class FillEstimate<T extends BookOrder> {
                         if (beforeOwn >= left) {
                             return wanted;
                         }
-                    } else if (taker.prevention == Prevention.CANCEL_OLDEST) {
+                    } else if (taker.prevention() == Prevention.CANCEL_OLDEST) {
                         own += maker.leaves;
                     } else {
                         // Icebergs are refilled behind the resting order of the taker's owner, where matching stops.
@@ -73,7 +73,7 @@ final class FillEstimate<T extends BookOrder> {
             int count = 0;
             for (T maker = makers.levelFirst(); maker != null; maker = makers.behind(maker)) {
                 if (maker.owner == taker.owner && taker.owner != 0) {
-                    if (taker.prevention != Prevention.CANCEL_OLDEST) {
+                    if (taker.prevention() != Prevention.CANCEL_OLDEST) {
                         return wanted - left;
                     }
                     continue;

@@ -60,7 +60,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @return the reason that matching stopped.
      */
     public Placement match(final T taker, final long worstPrice) {
-        final PriceLadder<T> makers = opposite(taker.side);
+        final PriceLadder<T> makers = ladders[1 - taker.sideOrdinal];
         while (makers.reaches(worstPrice)) {
             final T maker = makers.first();
             listener.beforeMatch(maker);
@@ -89,7 +89,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @return a quantity from 0 to {@code wanted}.
      */
     public long fillable(final T taker, final long worstPrice, final long wanted) {
-        return estimate.fillable(taker, ladder(taker.side.opposite()), worstPrice, wanted);
+        return estimate.fillable(taker, ladder(taker.side().opposite()), worstPrice, wanted);
     }
 
     /**
@@ -151,7 +151,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @param order the order, which must not cross the opposite side except during an auction's call phase.
      */
     public void rest(final T order) {
-        ladder(order.side).append(order);
+        ladders[order.sideOrdinal].append(order);
     }
 
     /**
@@ -276,7 +276,7 @@ public final class MatchingBook<T extends BookOrder> {
 
     /** Applies the taker's self-trade prevention mode. Returns true if the taker must stop matching. */
     private boolean preventSelfTrade(final PriceLadder<T> makers, final T maker, final T taker) {
-        switch (taker.prevention) {
+        switch (taker.prevention()) {
             case CANCEL_NEWEST -> {
                 return true;
             }
@@ -292,7 +292,7 @@ public final class MatchingBook<T extends BookOrder> {
             }
             default -> {
                 makers.remove(maker);
-                final boolean stops = taker.prevention == Prevention.CANCEL_BOTH;
+                final boolean stops = taker.prevention() == Prevention.CANCEL_BOTH;
                 listener.onSelfTrade(maker, taker, maker.leaves, 0);
                 return stops;
             }

@@ -104,7 +104,7 @@ public final class PooledOrderBook implements OrderBook {
         order.price = newPrice;
         order.leaves = newLeaves;
         order.iceberg(order.display);
-        if (wouldTake(order.side, newPrice)) {
+        if (wouldTake(order.side(), newPrice)) {
             ids.take(order.id);
             listener.replaced(orderId, newPrice, newLeaves);
             place(order, TimeInForce.GTC, false);
@@ -229,10 +229,10 @@ public final class PooledOrderBook implements OrderBook {
             return RejectCause.INVALID_QUANTITY;
         }
         final long grown = newLeaves - order.leaves;
-        if (grown > 0 && !book.hasRoomFor(order.side, grown)) {
+        if (grown > 0 && !book.hasRoomFor(order.side(), grown)) {
             return RejectCause.QUANTITY_OVERFLOW;
         }
-        return order.postOnly && wouldTake(order.side, newPrice) ? RejectCause.WOULD_TAKE : null;
+        return order.postOnly && wouldTake(order.side(), newPrice) ? RejectCause.WOULD_TAKE : null;
     }
 
     private boolean wouldTake(final BookSide side, final long price) {
@@ -294,7 +294,7 @@ public final class PooledOrderBook implements OrderBook {
     }
 
     private void cancelled(final PooledOrder order, final CancelCause cause) {
-        listener.cancelled(order.id, order.side, order.price, order.leaves, cause);
+        listener.cancelled(order.id, order.side(), order.price, order.leaves, cause);
     }
 
     private void onAuctionMatch(final PooledOrder bid, final PooledOrder ask, final long price, final long quantity) {

@@ -66,7 +66,7 @@ class GuardedOrdersTest {
 
             final Positions listener = new Positions(positions);
             final MatchingBook<BookOrder> book = new MatchingBook<>(listener);
-            orders.forEach(order -> book.rest(order(order, order.side)));
+            orders.forEach(order -> book.rest(order(order, order.side())));
             final Auction auction = new Auction();
             auction.find(book, 0);
 

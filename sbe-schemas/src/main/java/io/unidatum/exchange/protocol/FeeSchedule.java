@@ -45,7 +45,10 @@ public final class FeeSchedule {
 
     /** Returns the market's override for this tier or the nearest lower one, or else the tier's default rates. */
     public Rates rates(final long instrumentId, final int tier) {
-        final Rates[] own = markets.isEmpty() ? null : markets.get(instrumentId);
+        return markets.isEmpty() ? general[tier] : ratesInMarket(markets.get(instrumentId), tier);
+    }
+
+    private Rates ratesInMarket(final Rates[] own, final int tier) {
         for (int below = tier; own != null && below >= 0; below--) {
             if (own[below] != null) {
                 return own[below];

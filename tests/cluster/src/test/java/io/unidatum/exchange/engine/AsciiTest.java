@@ -33,7 +33,10 @@ class AsciiTest {
     }
 
     private static boolean isPrintable(final byte[] field) {
-        return Ascii.isPrintable(new UnsafeBuffer(field), 3, LENGTH);
+        final UnsafeBuffer buffer = new UnsafeBuffer(field);
+        final boolean isPrintable = Ascii.isPrintable(buffer, 3, LENGTH);
+        assertThat(new ClientOrderId().read(buffer, 3).isPrintable()).isEqualTo(isPrintable);
+        return isPrintable;
     }
 
     private static boolean isPrintableByteByByte(final byte[] field) {

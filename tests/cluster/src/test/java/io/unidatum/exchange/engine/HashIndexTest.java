@@ -55,6 +55,19 @@ class HashIndexTest {
         });
     }
 
+    @Test
+    void shouldFindEveryRecordAfterMoreOverflowsThanABucketCanCount() {
+        final HashIndex index = new HashIndex();
+        for (int number = 0; number < 600; number++) {
+            index.add(-1, number);
+        }
+        for (int number = 0; number < 599; number++) {
+            index.remove(-1, number);
+        }
+
+        assertThat(found(index, -1)).containsExactly(599);
+    }
+
     private static List<Integer> found(final HashIndex index, final long hash) {
         final List<Integer> numbers = new ArrayList<>();
         for (int place = index.first(hash); place != HashIndex.NONE; place = index.next(place, hash)) {

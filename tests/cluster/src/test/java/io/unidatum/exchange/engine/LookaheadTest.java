@@ -24,7 +24,7 @@ class LookaheadTest {
             final ModelledExchange original = new ModelledExchange();
             history.forEach(original::step);
             final Random random = new Random(seed);
-            final EngineUnderTest engine = new EngineUnderTest();
+            final EngineUnderTest engine = engine(random);
             int expected = 0;
             for (int i = 0; i < original.log.size(); i++) {
                 if (i >= expected) {
@@ -49,7 +49,7 @@ class LookaheadTest {
             final ModelledExchange original = new ModelledExchange();
             history.forEach(original::step);
             final Random random = new Random(seed);
-            final EngineUnderTest engine = new EngineUnderTest();
+            final EngineUnderTest engine = engine(random);
             for (int i = 0; i < original.log.size(); i++) {
                 for (int hints = random.nextInt(4); hints > 0; hints--) {
                     expectNonsense(engine.machine, original, random);
@@ -67,7 +67,7 @@ class LookaheadTest {
     void shouldTakeNoMoreThanAGroup() {
         Property.tries(50).check(seeds(), seed -> {
             final Random random = new Random(seed);
-            final EngineUnderTest engine = new EngineUnderTest();
+            final EngineUnderTest engine = engine(random);
             final byte[] bytes = new byte[200];
             for (int i = 1; i <= 2 * ExpectedCommands.SIZE; i++) {
                 random.nextBytes(bytes);
@@ -78,6 +78,14 @@ class LookaheadTest {
             assertThat(engine.machine.expect(new UnsafeBuffer(bytes), 0, bytes.length))
                     .isTrue();
         });
+    }
+
+    private static EngineUnderTest engine(final Random random) {
+        final EngineUnderTest engine = new EngineUnderTest();
+        if (random.nextInt(4) != 0) {
+            engine.machine.lookahead().assumeLarge();
+        }
+        return engine;
     }
 
     private static void expect(final ExchangeStateMachine machine, final byte[] message) {

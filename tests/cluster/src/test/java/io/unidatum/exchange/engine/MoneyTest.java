@@ -58,6 +58,16 @@ class MoneyTest {
     }
 
     @Test
+    void shouldChargeTheSameForOneNotionalAsForAWholeOrder() {
+        Property.tries(1_000).check(inputs -> {
+            final long notional = inputs.draw("notional", longs(0, Long.MAX_VALUE));
+            final int rate = inputs.draw("rate", integers(0, 100_000));
+
+            assertThat(Money.fee(notional, rate)).isEqualTo(Money.fee(0, 0, 0, 0, notional, rate));
+        });
+    }
+
+    @Test
     void shouldRoundTheWholeFeeUp() {
         Property.tries(1_000).check(inputs -> {
             final long made = inputs.draw("made", longs(0, Long.MAX_VALUE));

@@ -166,9 +166,11 @@ final class Invariants {
         final Map<AccountPosition, long[]> openLots = new HashMap<>();
         EngineOrder before = null;
         int count = 0;
-        for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
+        for (EngineOrder order = state.accountOrders.first(account);
+                order != null;
+                order = state.accountOrders.next(order)) {
             assertThat(order.account).as(context).isSameAs(account);
-            assertThat(order.previousOfAccount).as(context).isSameAs(before);
+            assertThat(state.accountOrders.previous(order)).as(context).isSameAs(before);
             assertThat(before == null || before.id < order.id).as(context).isTrue();
             final boolean isStopLeg = order.isSecondLeg();
             if (account.limited && !isStopLeg) {
@@ -177,7 +179,7 @@ final class Invariants {
             before = order;
             count++;
         }
-        assertThat(account.lastOrder).as(context).isSameAs(before);
+        assertThat(account.lastOrder).as(context).isEqualTo(before == null ? AccountOrders.END : before.number);
         assertThat(count).as(context).isEqualTo(account.openOrders);
         for (final Instrument instrument : state.instruments.sorted()) {
             final AccountPosition position = state.positions.get(account, instrument);
