@@ -86,6 +86,14 @@ class HeapModelsTest {
     }
 
     @Test
+    void shouldStartASmallNodeWithItsWholeOldGenerationUnlessTheOperatorSizesTheHeap() {
+        assertThat(launch("node", "NODE_HEAP_MB", "600")).contains("-Xms400m -XX:NewSize=8m");
+        assertThat(launch("node", "EXCHANGE_JAVA_OPTS", "-Xmx128m"))
+                .containsOnlyOnce("-Xms")
+                .contains("-Xms64m");
+    }
+
+    @Test
     void shouldCollectASmallGatewayWithG1UnlessTheOperatorChoosesACollector() {
         assertThat(launch("gateway", "GATEWAY_HEAP_MB", "640")).contains("-XX:-UseSerialGC -XX:+UseG1GC");
         assertThat(launch("gateway", "EXCHANGE_JAVA_OPTS", "-XX:-UseSerialGC -XX:+UseZGC"))
