@@ -73,7 +73,7 @@ public final class Benchmarks implements TaskCatalogue {
                         ROUNDS       JVMs per build, one after the other; default: 1
                         FROM         a commit from 14404fd9 on, or a distribution's folder: that build and this one
                                      alternate; none: this build alone. The defaults are then ROUNDS=3, TURNS=3,
-                                     COMMANDS=600000 and PART=small,promise,state,peer
+                                     COMMANDS=400000 and PART=small,promise,state,peer
                         ENCODING     the highest encoding version to switch on; default: each build's newest
                         IDS          number: the gateway numbers the commands; client: the request store remembers each
                                      as well, as it always does before encoding version 11; default: number

@@ -29,7 +29,7 @@ public final class EngineProgram {
 
     private static final Map<String, String> DEFAULTS = Map.of("JVM_PROFILE", "server");
     private static final Map<String, String> COMPARISON_DEFAULTS =
-            Map.of("PART", "small,promise,state,peer", "ROUNDS", "3", "TURNS", "3", "COMMANDS", "600000");
+            Map.of("PART", "small,promise,state,peer", "ROUNDS", "3", "TURNS", "3", "COMMANDS", "400000");
     private static final Pattern HEADLINES = Pattern.compile(
             ".*(commands_per_second|(log|journal)_bytes_per_command|_to_peer|\\.(sustained|memory|snapshot).*)");
     private static final List<String> COLLECTORS = List.of("Serial", "Parallel", "G1", "Z");
