@@ -91,7 +91,7 @@ public final class DriverLoop implements AutoCloseable {
 
     /** Wakes this thread, and no other, for example after a command was submitted to one of its agents. */
     public void wake() {
-        idle.wake();
+        idle.wake(null);
     }
 
     /** Ends the next wait after a delay, rounded up to milliseconds. Must be called on the loop's thread. */
@@ -249,6 +249,7 @@ public final class DriverLoop implements AutoCloseable {
      * every few milliseconds even when idle, and would keep all of the process's threads awake.
      */
     private int drain(final AgentInvoker driver) {
+        idle.selectIfDue();
         int work = 0;
         for (int cycle = 0; cycle < MAX_DRIVER_CYCLES; cycle++) {
             final int bytes = driver.invoke();
@@ -319,7 +320,7 @@ public final class DriverLoop implements AutoCloseable {
         @Override
         public void idle(final int workCount) {
             if (workCount > 0) {
-                idle.idle(workCount);
+                idle.onWorkInDutyCycle();
             } else {
                 idle();
             }
@@ -333,7 +334,7 @@ public final class DriverLoop implements AutoCloseable {
             final int work = stepAll();
             idle.deregisterClosed();
             if (work > 0) {
-                idle.idle(work);
+                idle.onWorkInDutyCycle();
             } else {
                 idle.idle();
             }

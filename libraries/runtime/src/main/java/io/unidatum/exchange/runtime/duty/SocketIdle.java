@@ -8,16 +8,21 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Waits for a packet on any of the watched sockets, or a signal. */
 final class SocketIdle extends WakingIdle implements AutoCloseable {
-    private static final Consumer<SelectionKey> IGNORE_KEY = key -> {};
+    private static final Consumer<SelectionKey> ON_SELECTED = key -> ((WatchedSocket) key.attachment()).onSelected();
+
+    /** How long a thread that is too busy to wait may overlook a packet. */
+    private static final long SELECT_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final Selector selector;
     private final List<DatagramChannel> watched = new ArrayList<>();
     private int keepAliveWork;
+    private long selectedNs = System.nanoTime();
 
     SocketIdle(final WakeGroup group, final LongSupplier restNs) {
         super(group, restNs);
@@ -29,10 +34,12 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
     }
 
     /** Registers a channel so that an incoming packet ends the wait. Call on the owning thread only. */
-    void watch(final DatagramChannel channel) {
+    WatchedSocket watch(final DatagramChannel channel) {
         try {
-            channel.register(selector, SelectionKey.OP_READ);
+            final WatchedSocket socket = new WatchedSocket();
+            channel.register(selector, SelectionKey.OP_READ, socket);
             watched.add(channel);
+            return socket;
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
@@ -63,18 +70,22 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
             }
         }
         if (isAnyClosed) {
-            try {
-                selector.selectNow(IGNORE_KEY);
-            } catch (final IOException ex) {
-                throw new UncheckedIOException(ex);
-            }
+            selectNow();
+        }
+    }
+
+    /** Finds the sockets that hold packets, unless a wait has just done so. Call before the driver's duty cycle. */
+    void selectIfDue() {
+        if (System.nanoTime() - selectedNs >= SELECT_INTERVAL_NS) {
+            selectNow();
         }
     }
 
     @Override
     void await(final long timeoutMs) {
         try {
-            selector.select(IGNORE_KEY, timeoutMs);
+            selector.select(ON_SELECTED, timeoutMs);
+            selectedNs = System.nanoTime();
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
@@ -94,6 +105,16 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
     public void close() {
         try {
             selector.close();
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** This may consume a signal, which is harmless: a signalled thread runs another cycle before it blocks. */
+    private void selectNow() {
+        try {
+            selector.selectNow(ON_SELECTED);
+            selectedNs = System.nanoTime();
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.runtime.duty;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -43,6 +44,17 @@ public final class WakeGroup {
         return add(new ParkingIdle(this, restNs).following(position));
     }
 
+    /**
+     * Adds a member that only some of the others wake. During a {@link #hurry} all of them do, and so does one that
+     * waits inside its duty cycle, because it may be waiting for this member.
+     *
+     * @param wakers tests the idle strategy of a member that has done work, on that member's thread.
+     * @return an idle strategy that only one thread may use.
+     */
+    public IdleStrategy newMember(final Predicate<IdleStrategy> wakers) {
+        return add(new ParkingIdle(this, () -> 0).wokenBy(wakers));
+    }
+
     /** Wakes all threads and briefly shortens their waits. Use this before work that sends no wake-up signal. */
     public void hurry() {
         hurriedUntilNs = System.nanoTime() + HURRY_NS;
@@ -69,7 +81,7 @@ public final class WakeGroup {
     void wakeOthers(final WakingIdle self) {
         for (final WakingIdle member : members) {
             if (member != self) {
-                member.wake();
+                member.wake(self);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.runtime.duty;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -24,6 +25,7 @@ abstract class WakingIdle implements IdleStrategy {
     private volatile boolean isInDutyCycle;
     private LongSupplier progress;
     private volatile long wokenAt;
+    private Predicate<IdleStrategy> wakers;
 
     /**
      * Constructs a strategy.
@@ -40,6 +42,12 @@ abstract class WakingIdle implements IdleStrategy {
     /** See {@link WakeGroup#newMember(LongSupplier, LongSupplier)}; to be called before it joins the group. */
     final WakingIdle following(final LongSupplier position) {
         progress = position;
+        return this;
+    }
+
+    /** See {@link WakeGroup#newMember(Predicate)}; to be called before it joins the group. */
+    final WakingIdle wokenBy(final Predicate<IdleStrategy> members) {
+        wakers = members;
         return this;
     }
 
@@ -81,6 +89,13 @@ abstract class WakingIdle implements IdleStrategy {
         mayOthersWait = true;
     }
 
+    /** Reports work that was done during a wait inside a duty cycle. */
+    final void onWorkInDutyCycle() {
+        isInDutyCycle = true;
+        reset();
+        wakeOthers();
+    }
+
     /** Makes this thread poll once more before it blocks, without waking the others. */
     final void pollAgain() {
         isWaiting = false;
@@ -90,17 +105,28 @@ abstract class WakingIdle implements IdleStrategy {
         nextWaitLimitMs = Math.min(nextWaitLimitMs, timeoutMs);
     }
 
-    final void wake() {
+    /**
+     * Ends this thread's wait, unless the work cannot concern it.
+     *
+     * @param waker the member that has done the work; null if it comes from outside the group.
+     */
+    final void wake(final WakingIdle waker) {
         // The work must be visible before the flag is read. The waiter sets the flag before it checks for work.
         VarHandle.fullFence();
-        if (isWaiting && shouldWake()) {
+        if (isWaiting && shouldWake(waker)) {
             isWaiting = false;
             signal();
         }
     }
 
-    private boolean shouldWake() {
-        if (progress == null || isInDutyCycle) {
+    private boolean shouldWake(final WakingIdle waker) {
+        if (isInDutyCycle) {
+            return true;
+        }
+        if (wakers != null) {
+            return waker == null || waker.isInDutyCycle || wakers.test(waker) || group.isHurried(System.nanoTime());
+        }
+        if (progress == null) {
             return true;
         }
         final long position = progress.getAsLong();

@@ -8,6 +8,7 @@ import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -15,6 +16,8 @@ import org.agrona.concurrent.status.AtomicCounter;
 public class WatchedReceiveEndpoint extends ReceiveChannelEndpoint {
     /** Null if the driver polls continuously. */
     private SocketIdle sockets;
+
+    private WatchedSocket socket;
 
     /** Matches the signature of Aeron's endpoint supplier, for use as a constructor reference. */
     public WatchedReceiveEndpoint(
@@ -28,6 +31,18 @@ public class WatchedReceiveEndpoint extends ReceiveChannelEndpoint {
     final WatchedReceiveEndpoint watchedBy(final SocketIdle idle) {
         sockets = idle;
         return this;
+    }
+
+    @Override
+    public InetSocketAddress receive(final ByteBuffer buffer) {
+        if (socket == null) {
+            return super.receive(buffer);
+        }
+        final InetSocketAddress source = socket.isReadable() ? super.receive(buffer) : null;
+        if (source == null) {
+            socket.onEmpty();
+        }
+        return source;
     }
 
     @Override
@@ -68,7 +83,7 @@ public class WatchedReceiveEndpoint extends ReceiveChannelEndpoint {
         }
         sockets.deregisterClosed();
         super.openDatagramChannel(statusIndicator);
-        sockets.watch(receiveDatagramChannel());
+        socket = sockets.watch(receiveDatagramChannel());
     }
 
     @Override

@@ -17,6 +17,8 @@ public class WatchedSendEndpoint extends SendChannelEndpoint {
     /** Null if the driver polls continuously. */
     private SocketIdle sockets;
 
+    private WatchedSocket socket;
+
     private BooleanSupplier isMuted = () -> false;
 
     /** Matches the signature of Aeron's endpoint supplier, for use as a constructor reference. */
@@ -57,6 +59,18 @@ public class WatchedSendEndpoint extends SendChannelEndpoint {
     }
 
     @Override
+    public InetSocketAddress receive(final ByteBuffer buffer) {
+        if (socket == null) {
+            return super.receive(buffer);
+        }
+        final InetSocketAddress source = socket.isReadable() ? super.receive(buffer) : null;
+        if (source == null) {
+            socket.onEmpty();
+        }
+        return source;
+    }
+
+    @Override
     public void onStatusMessage(
             final StatusMessageFlyweight msg,
             final UnsafeBuffer buffer,
@@ -83,6 +97,6 @@ public class WatchedSendEndpoint extends SendChannelEndpoint {
         }
         sockets.deregisterClosed();
         super.openDatagramChannel(statusIndicator);
-        sockets.watch(receiveDatagramChannel());
+        socket = sockets.watch(receiveDatagramChannel());
     }
 }

@@ -24,6 +24,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class DriverLoopTest {
@@ -71,6 +72,25 @@ class DriverLoopTest {
 
             assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo(42);
             reader.join();
+        }
+    }
+
+    @Test
+    @Timeout(30)
+    void shouldReadItsSocketsWhileItIsTooBusyToWait() {
+        loop.call(() -> {
+            loop.add(() -> 1);
+            return null;
+        });
+        try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+                Subscription subscription = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", STREAM);
+                Publication publication = aeron.addPublication(subscription.tryResolveChannelEndpointPort(), STREAM)) {
+            // The handshake needs a packet in each direction.
+            while (!publication.isConnected() && !Thread.currentThread().isInterrupted()) {
+                Thread.yield();
+            }
+
+            assertThat(publication.isConnected()).isTrue();
         }
     }
 

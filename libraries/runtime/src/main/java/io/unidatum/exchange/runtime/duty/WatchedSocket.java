@@ -1,0 +1,22 @@
+package io.unidatum.exchange.runtime.duty;
+
+/**
+ * Remembers whether a socket may hold packets. The media driver tries to read every socket in every duty cycle, and
+ * nearly all of these system calls find nothing. An endpoint therefore stops reading an empty socket until the selector
+ * of {@link SocketIdle} reports it. Confined to the driver's thread.
+ */
+final class WatchedSocket {
+    private boolean isReadable = true;
+
+    boolean isReadable() {
+        return isReadable;
+    }
+
+    void onSelected() {
+        isReadable = true;
+    }
+
+    void onEmpty() {
+        isReadable = false;
+    }
+}
