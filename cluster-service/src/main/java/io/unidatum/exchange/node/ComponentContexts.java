@@ -50,7 +50,7 @@ final class ComponentContexts {
         isMuted = true;
     }
 
-    MediaDriver.Context mediaDriver() {
+    MediaDriver.Context mediaDriver(final Runnable onLogData) {
         return new MediaDriver.Context()
                 .epochClock(ProcessClock.INSTANCE)
                 .aeronDirectoryName(ctx.aeronDirectoryName)
@@ -63,7 +63,8 @@ final class ComponentContexts {
                 .ipcTermBufferLength(ctx.streamTermLength)
                 .sendChannelEndpointSupplier((channel, status, context) ->
                         LogInvitation.endpoint(channel, status, context).mutedWhile(() -> isMuted))
-                .receiveChannelEndpointSupplier(LogReceiver::new)
+                .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->
+                        new LogReceiver(channel, dispatcher, status, context).onLogData(onLogData))
                 .multicastFlowControlSupplier((channel, streamId, registrationId) -> new LogFlowControl())
                 .errorHandler(errors.of("media-driver"));
     }

@@ -271,7 +271,7 @@ public final class ExchangeNode implements AutoCloseable {
             LeaseGrantor.serveRevocation(statusServer, ctx.dataDir);
         }
         threads = NodeThreads.of(ctx.idleStrategy, ctx.fileSyncLevel > 0, errors, electionTrace);
-        mediaDriver = threads.launch(contexts.mediaDriver());
+        mediaDriver = threads.launch(contexts.mediaDriver(threads::onLogReceived));
         admission.admit(() -> archive = threads.launchArchive(contexts.archive()), this::startMember, this::onFailure);
     }
 

@@ -6,17 +6,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The checksum that the archive keeps with every recorded frame: {@link ChainHash} folded to 32 bits. Aeron's built-in
- * checksum would require opening another JDK package in every process. Not thread safe: one instance for recording, one
- * for replay.
+ * checksum would require opening another JDK package in every process. Thread safe.
  */
 public final class FrameChecksum implements Checksum {
-    private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
+    private static final ThreadLocal<UnsafeBuffer> BUFFER = ThreadLocal.withInitial(() -> new UnsafeBuffer(0, 0));
 
     /** Public because Aeron's archive tool instantiates the checksum by class name. */
     public FrameChecksum() {}
 
     @Override
     public int compute(final long address, final int offset, final int length) {
+        final UnsafeBuffer buffer = BUFFER.get();
         buffer.wrap(address + offset, length);
         return Long.hashCode(ChainHash.extend(ChainHash.INITIAL, buffer, 0, length));
     }

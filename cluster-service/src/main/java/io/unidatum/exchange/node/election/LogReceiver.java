@@ -1,10 +1,14 @@
 package io.unidatum.exchange.node.election;
 
+import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.unidatum.exchange.runtime.duty.WatchedReceiveEndpoint;
+import java.net.InetSocketAddress;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
@@ -19,6 +23,9 @@ public final class LogReceiver extends WatchedReceiveEndpoint {
     /** The maximum length requested by one NAK. More would overflow the socket buffer. */
     private static final int MAX_NAK_LENGTH = 64 * 1024;
 
+    private static final int LOG_STREAM_ID = ConsensusModule.Configuration.logStreamId();
+
+    private Runnable onLogData = () -> {};
     private int missedTermId;
     private int missedTermOffset = -1;
 
@@ -29,6 +36,26 @@ public final class LogReceiver extends WatchedReceiveEndpoint {
             final AtomicCounter statusIndicator,
             final MediaDriver.Context context) {
         super(udpChannel, dispatcher, statusIndicator, context);
+    }
+
+    /** Sets a listener that runs on the driver's thread once a packet with entries of the log can be read. */
+    public LogReceiver onLogData(final Runnable listener) {
+        onLogData = listener;
+        return this;
+    }
+
+    @Override
+    public int onDataPacket(
+            final DataHeaderFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress srcAddress,
+            final int transportIndex) {
+        final int bytes = super.onDataPacket(header, buffer, length, srcAddress, transportIndex);
+        if (header.streamId() == LOG_STREAM_ID && !DataHeaderFlyweight.isHeartbeat(buffer, length)) {
+            onLogData.run();
+        }
+        return bytes;
     }
 
     @Override

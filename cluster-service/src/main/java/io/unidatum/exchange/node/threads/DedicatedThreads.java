@@ -2,6 +2,7 @@ package io.unidatum.exchange.node.threads;
 
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.archive.LogThreadContext;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
@@ -17,12 +18,18 @@ final class DedicatedThreads implements NodeThreads {
     private final Supplier<IdleStrategy> idle;
     private final NodeErrors errors;
     private final ElectionTrace electionTrace;
+    private final boolean hasLogThread;
     private AutoCloseable archiveProxy;
 
-    DedicatedThreads(final Supplier<IdleStrategy> idle, final NodeErrors errors, final ElectionTrace electionTrace) {
+    DedicatedThreads(
+            final Supplier<IdleStrategy> idle,
+            final NodeErrors errors,
+            final ElectionTrace electionTrace,
+            final boolean hasLogThread) {
         this.idle = idle;
         this.errors = errors;
         this.electionTrace = electionTrace;
+        this.hasLogThread = hasLogThread;
     }
 
     @Override
@@ -34,6 +41,10 @@ final class DedicatedThreads implements NodeThreads {
 
     @Override
     public Archive launchArchive(final Archive.Context context) {
+        if (hasLogThread) {
+            context.logThread(new LogThreadContext(
+                    ConsensusModule.Configuration.logStreamId(), idle.get(), errors.threads("archive")));
+        }
         final Archive archive = Archive.launch(context.threadingMode(ArchiveThreadingMode.SHARED)
                 .idleStrategySupplier(idle)
                 .threadFactory(errors.threads("archive")));

@@ -23,9 +23,12 @@ public interface NodeThreads extends AutoCloseable {
             final boolean isDiskAwaited,
             final NodeErrors errors,
             final ElectionTrace electionTrace) {
-        return idleStrategy == IdleStrategies.ADAPTIVE
-                ? new SharedThreads(errors, electionTrace, !isDiskAwaited)
-                : new DedicatedThreads(idleStrategy::create, errors, electionTrace);
+        if (idleStrategy == IdleStrategies.ADAPTIVE) {
+            return new SharedThreads(errors, electionTrace, !isDiskAwaited);
+        }
+        // With a strategy that never sleeps, one more thread would need one more core.
+        final boolean hasLogThread = isDiskAwaited && idleStrategy == IdleStrategies.BACKOFF;
+        return new DedicatedThreads(idleStrategy::create, errors, electionTrace, hasLogThread);
     }
 
     /** Starts the media driver. */
@@ -43,6 +46,9 @@ public interface NodeThreads extends AutoCloseable {
 
     /** The service's idle strategy. It always has a dedicated thread, because large commands and snapshots are slow. */
     IdleStrategy service();
+
+    /** Reports that entries of the Raft log have arrived from another member. Called on the media driver's thread. */
+    default void onLogReceived() {}
 
     /** Wakes sleeping threads and briefly shortens their sleeps. Thread safe. */
     default void hurry() {}

@@ -7,8 +7,10 @@ import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveCounters;
 import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.archive.LogThreadContext;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.FailoverControl;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.driver.MediaDriver;
@@ -28,7 +30,8 @@ import org.agrona.concurrent.NoOpLock;
 /**
  * Runs the media driver, archive and consensus module on one thread, and the service on another. An order passes
  * through a node with two thread switches, and both threads sleep when idle. An archive that syncs to disk gets its own
- * thread, so that a slow disk does not delay the node's heartbeats and votes.
+ * thread, so that a slow disk does not delay the node's heartbeats and votes. It records the Raft log on a further
+ * thread, so that the log's flush does not wait for the journal, a snapshot or a replay.
  */
 final class SharedThreads implements NodeThreads {
     private static final long FOLLOWER_REST_NS = TimeUnit.MICROSECONDS.toNanos(500);
@@ -37,8 +40,10 @@ final class SharedThreads implements NodeThreads {
     private final ElectionTrace electionTrace;
     private final boolean isArchiveInLoop;
     private final DriverLoop loop;
+    private final LogTraffic log = new LogTraffic();
     private String aeronDirectoryName;
     private AgentInvoker archiveProxy;
+    private volatile IdleStrategy serviceIdle;
     private volatile boolean isLeader;
 
     /** A cached copy, because the counter's memory is released when the consensus module closes. */
@@ -78,7 +83,11 @@ final class SharedThreads implements NodeThreads {
 
     private Archive launchArchiveAlone(final Archive.Context context) {
         if (!isArchiveInLoop) {
-            final IdleStrategy idle = loop.group().newMember();
+            // While commands flow, the service wakes the archive after each batch, and once is enough.
+            final IdleStrategy idle = loop.group().newMember(waker -> waker == serviceIdle || !log.isInFlight());
+            final IdleStrategy logIdle = loop.group().newMember(() -> 0, log::appends);
+            context.logThread(new LogThreadContext(
+                    ConsensusModule.Configuration.logStreamId(), logIdle, errors.threads("archive")));
             return Archive.launch(context.threadingMode(ArchiveThreadingMode.SHARED)
                     .idleStrategySupplier(() -> idle)
                     .threadFactory(errors.threads("archive")));
@@ -111,7 +120,13 @@ final class SharedThreads implements NodeThreads {
     @Override
     public IdleStrategy service() {
         // A follower's service may sleep longer, because no response depends on it.
-        return loop.group().newMember(() -> isLeader ? 0 : FOLLOWER_REST_NS, () -> commitPosition);
+        serviceIdle = loop.group().newMember(() -> isLeader ? 0 : FOLLOWER_REST_NS, () -> commitPosition);
+        return serviceIdle;
+    }
+
+    @Override
+    public void onLogReceived() {
+        log.onAppend();
     }
 
     @Override
@@ -158,12 +173,14 @@ final class SharedThreads implements NodeThreads {
                         AeronCounters.CLUSTER_CONSENSUS_MODULE_ERROR_COUNT_TYPE_ID,
                         context.clusterId()))
                 .useAgentInvoker(true));
+        final FailoverControl control = module.failoverControl();
         loop.add(() -> {
             electionTrace.sample(context.electionStateCounter());
             updateRole(context.clusterNodeRoleCounter());
             final int work = module.conductorAgentInvoker().invoke();
             if (work > 0 && !context.commitPositionCounter().isClosed()) {
                 commitPosition = context.commitPositionCounter().get();
+                log.onPublished(control.publishedPosition());
             }
             return work;
         });

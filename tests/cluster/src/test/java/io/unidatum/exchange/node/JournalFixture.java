@@ -86,7 +86,7 @@ final class JournalFixture implements AutoCloseable {
         final ComponentContexts contexts = new ComponentContexts(ctx, errors);
         threads = NodeThreads.of(ctx.idleStrategy, ctx.fileSyncLevel > 0, errors, new ElectionTrace());
         DataFolder.lock(ctx).close();
-        driver = threads.launch(contexts.mediaDriver());
+        driver = threads.launch(contexts.mediaDriver(threads::onLogReceived));
         assertThat(ArchiveCheck.run(ctx.archiveDir(), SnapshotList.read(ctx.clusterDir())))
                 .isEmpty();
         archive = threads.launchArchive(contexts.archive());
