@@ -28,6 +28,13 @@ abstract class AcceptedOrder extends TradingOrder {
 
     /** Prefetches all fields that placing an order writes; see {@link Lookahead}. */
     final long touchAll() {
-        return (isResting() ? 1 : 0) + owner() + flags + acceptedTime + clientId4;
+        // With references of either size, these fields are less than a cache line apart.
+        return (isResting() ? 1 : 0)
+                + owner()
+                + id
+                + flags
+                + (account == null | linked == null ? 1 : 0)
+                + acceptedTime
+                + clientId4;
     }
 }

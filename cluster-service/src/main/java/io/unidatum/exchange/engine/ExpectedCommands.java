@@ -40,15 +40,16 @@ final class ExpectedCommands {
 
     /** The hashes of the request ids that clients supplied. */
     final LongList requestHashes = new LongList();
-    /** The ids and the client id hashes of the orders to cancel or amend. */
+    /** The ids of the orders to cancel or amend. */
     final LongList orderIds = new LongList();
-
+    /** The hashes of the client ids by which the other such orders are named. */
     final LongList namedHashes = new LongList();
 
-    /** The following are collected only on request. They are each command's account and each new order's fields. */
     final LongList accounts = new LongList();
 
+    /** The hashes of the new orders' client ids. These and their other fields are collected only on request. */
     final LongList newHashes = new LongList();
+
     final long[] newAccounts = new long[SIZE];
     final long[] instruments = new long[SIZE];
     final boolean[] buys = new boolean[SIZE];
@@ -93,9 +94,7 @@ final class ExpectedCommands {
             } else if (withDetails && templateId == NewOrderDecoder.TEMPLATE_ID && length >= NEW_ORDER_END) {
                 addNewOrder(buffer, offset);
             }
-            if (withDetails) {
-                accounts.add(word(buffer, offset + ACCOUNT));
-            }
+            accounts.add(word(buffer, offset + ACCOUNT));
         }
         return ++count < SIZE;
     }

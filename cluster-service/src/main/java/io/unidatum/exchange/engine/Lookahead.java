@@ -12,16 +12,15 @@ import org.agrona.DirectBuffer;
  * the previous stage, so the loads within a stage are independent. It does not change the state, and no result depends
  * on it: the commands are only hints, and the objects they refer to may be gone by the time they execute.
  *
- * <p>A stage costs more than it saves if its data is already cached. While the state is small, only stored requests and
- * the orders that commands name are prefetched.
+ * <p>A stage costs more than it saves if its data is already cached. While the state is small, indexes, books and
+ * makers are therefore not prefetched.
  */
 final class Lookahead {
     private static final int SIZE = ExpectedCommands.SIZE;
     private static final int MAKERS = 2;
-    /** With up to this many orders and accounts, all but the orders stay in a core's cache of 1 MiB. */
+    /** With up to this many orders, their indexes stay in a core's cache of 1 MiB. */
     private static final int CACHED_ORDERS = 1 << 15;
 
-    private static final int CACHED_ACCOUNTS = 1 << 11;
     private static final int CACHED_BOOKS = 4;
 
     private final ExchangeState state;
@@ -49,14 +48,16 @@ final class Lookahead {
 
     /** Prefetches for the added commands, clears the group and returns its size. */
     int read() {
-        sum += readRequests() + readNamedOrders() + readNeighbours();
+        sum += readRequests() + readNamedOrders() + readNeighbours() + readOwnAccounts();
+        // Orders that are cancelled go back to the pool, so only the excess of new orders comes from deeper in it.
+        sum += state.orderPool.touch(commands.count() - 2 * orderCount);
         if (isLarge) {
-            sum += readIndexes() + readOwnAccounts();
+            sum += readSlots(commands.newHashes) + readEntries();
             if (assumesLarge || state.instruments.size() > CACHED_BOOKS) {
                 sum += readBooks() + readMakers() + readPositions();
             }
         }
-        isLarge = assumesLarge || state.openOrders.size() > CACHED_ORDERS || state.accounts.size() > CACHED_ACCOUNTS;
+        isLarge = assumesLarge || state.openOrders.size() > CACHED_ORDERS;
         final int count = commands.count();
         commands.clear();
         return count;
@@ -112,13 +113,6 @@ final class Lookahead {
         return read;
     }
 
-    /** Prefetches what is needed to remove the current orders and to add the new ones. */
-    private long readIndexes() {
-        return readSlots(commands.newHashes)
-                + readEntries()
-                + state.orderPool.touch(commands.newHashes.size - commands.orderIds.size);
-    }
-
     private long readSlots(final ExpectedCommands.LongList hashes) {
         final HashIndex index = state.openOrders.byClientIdIndex();
         long read = 0;
@@ -128,6 +122,7 @@ final class Lookahead {
         return read;
     }
 
+    /** Prefetches what is needed to remove the current orders. */
     private long readEntries() {
         long read = 0;
         for (int i = 0; i < orderCount; i++) {

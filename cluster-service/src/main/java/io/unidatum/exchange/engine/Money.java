@@ -6,6 +6,8 @@ final class Money {
 
     static final long PARTS_PER_MILLION = 1_000_000;
     private static final long UNITS_PER_ONE = 100_000_000;
+    /** Three notionals of this size, each times a rate of up to 17 bits, add up to less than 63 bits. */
+    private static final int SMALL_NOTIONAL_BITS = 44;
 
     private Money() {}
 
@@ -58,6 +60,9 @@ final class Money {
             final int takerRate,
             final long rest,
             final int restRate) {
+        if ((made | taken | rest) >>> SMALL_NOTIONAL_BITS == 0) {
+            return roundUp(made * makerRate + taken * takerRate + rest * restRate);
+        }
         final long whole = made / PARTS_PER_MILLION * makerRate
                 + taken / PARTS_PER_MILLION * takerRate
                 + rest / PARTS_PER_MILLION * restRate;

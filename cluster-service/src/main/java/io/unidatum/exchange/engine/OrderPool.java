@@ -9,8 +9,8 @@ final class OrderPool {
 
     private EngineOrder[] orders = new EngineOrder[INITIAL_CAPACITY];
     private int count;
-    /** The numbers of the free orders, as a stack. The order that was released last is the likeliest to be cached. */
-    private int[] free = new int[INITIAL_CAPACITY];
+    /** The free orders, as a stack. The order that was released last is the likeliest to be cached. */
+    private EngineOrder[] free = new EngineOrder[INITIAL_CAPACITY];
 
     private int freeCount;
     private ListPart freeParts;
@@ -31,14 +31,14 @@ final class OrderPool {
     }
 
     EngineOrder acquire() {
-        return freeCount == 0 ? create() : orders[free[--freeCount]];
+        return freeCount == 0 ? create() : free[--freeCount];
     }
 
     /** Prefetches the orders that will be acquired next; see {@link Lookahead}. */
     long touch(final int wanted) {
         long read = 0;
         for (int i = Math.max(0, freeCount - wanted); i < freeCount; i++) {
-            read += orders[free[i]].touchAll();
+            read += free[i].touchAll();
         }
         return read;
     }
@@ -63,7 +63,7 @@ final class OrderPool {
         if (order.special | order.hasFills | order.budget != null | order.position != null) {
             clear(order);
         }
-        free[freeCount++] = order.number;
+        free[freeCount++] = order;
     }
 
     private void clear(final EngineOrder order) {

@@ -3,6 +3,7 @@ package io.unidatum.exchange.engine;
 import static io.unidatum.exchange.engine.SnapshotReader.check;
 
 import io.unidatum.exchange.book.BookSide;
+import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
@@ -73,7 +74,9 @@ final class OrderSnapshotReader {
         final Instrument instrument = order.instrument;
         final long display = instrument.lots(decoder.displayQuantity());
         order.flags = decoder.flags().getRaw();
-        order.prevention(SelfTrades.prevention(decoder.selfTradePrevention()));
+        final Prevention prevention = SelfTrades.prevention(decoder.selfTradePrevention());
+        check(prevention != null, "an order has an unknown self-trade prevention mode");
+        order.prevention(prevention);
         order.guarded(order.has(OrderFlag.REDUCE_ONLY));
         if (display != 0) {
             order.iceberg(display, instrument.lots(decoder.visible()));

@@ -68,6 +68,18 @@ class MoneyTest {
     }
 
     @Test
+    void shouldChargeTheHighestRateExactlyAtEveryMagnitude() {
+        for (int bits = 1; bits < Long.SIZE; bits++) {
+            final long notional = (1L << bits) - 1;
+            final BigInteger expected =
+                    big(notional).multiply(big(3)).add(big(9)).divide(BigInteger.TEN);
+
+            assertThat(Money.fee(notional, 100_000, notional, 100_000, notional, 100_000))
+                    .isEqualTo(expected.longValueExact());
+        }
+    }
+
+    @Test
     void shouldRoundTheWholeFeeUp() {
         Property.tries(1_000).check(inputs -> {
             final long made = inputs.draw("made", longs(0, Long.MAX_VALUE));
