@@ -8,6 +8,7 @@ import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.order.CommandGroupDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -160,7 +161,10 @@ public final class Reference {
     }
 
     private boolean needsProof(final byte[] message) {
+        final int templateId =
+                new MessageHeaderDecoder().wrap(new UnsafeBuffer(message), 0).templateId();
         return engine.machine.encodingVersion() >= PROOFS_VERSION
+                && templateId != CommandGroupDecoder.TEMPLATE_ID
                 && CommandProof.isNeeded(new UnsafeBuffer(message), 0);
     }
 

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.simulation;
 
+import io.unidatum.exchange.engine.PrincipalKey;
+
 /** A simulated machine, whose clock and disk outlive its processes. */
 public final class Machine {
     /** The default free disk space. */
@@ -7,6 +9,9 @@ public final class Machine {
 
     public final String name;
     public final PageCache pageCache = new PageCache();
+
+    /** The public key of every key pair on this machine. */
+    public PrincipalKey principal = Surroundings.NODE_KEY;
 
     /** The offset of this machine's clock from true time. */
     public long clockOffsetNs;

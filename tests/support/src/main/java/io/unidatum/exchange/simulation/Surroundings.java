@@ -123,7 +123,7 @@ public final class Surroundings {
 
     @Replaces(Ed25519Key.class)
     public static byte[] publicKey(final Ed25519Key key) {
-        return NODE_KEY.toBytes();
+        return World.host().machine.principal.toBytes();
     }
 
     @Replaces(Ed25519Key.class)

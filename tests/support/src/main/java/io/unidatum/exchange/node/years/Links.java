@@ -35,6 +35,14 @@ final class Links {
         }
     }
 
+    /** Drops all packets from the nodes to the clients for a time, while commands still arrive. */
+    void silence(final long durationMs) {
+        cluster.onFault("the clients receive nothing for " + durationMs + " ms");
+        for (final SimulatedNode node : cluster.nodes) {
+            world.network.cut(node.machine, cluster.clientMachine, TimeUnit.MILLISECONDS.toNanos(durationMs));
+        }
+    }
+
     /** Stops the log from reaching some nodes, while consensus messages still flow. */
     Obstacle stallLog(final List<SimulatedNode> receivers) {
         return impair(receivers, LOG_PORTS, 1, 0);

@@ -62,6 +62,9 @@ final class Search {
                 this::delayMinority,
                 this::cutPower);
         for (int i = 0; i < EPISODES; i++) {
+            if (cluster.hasGateway() && i % 2 == 0) {
+                live(this::loseResponses);
+            }
             live(any(episodes));
         }
         cluster.compareWithModel();
@@ -196,6 +199,19 @@ final class Search {
             cluster.within(1_000, () -> machine.flushes > flushes);
             victims.forEach(this::cutPower);
         }
+    }
+
+    /** Lets the cluster execute commands whose responses are late or lost, so that the gateway resends them. */
+    private void loseResponses() {
+        cluster.isTrading = true;
+        final long silenceMs = 1_000 + random.nextInt(2_000);
+        links.silence(silenceMs);
+        cluster.send(20);
+        cluster.sleep(random.nextLong(silenceMs));
+        if (random.nextBoolean()) {
+            unseat(cluster.leader());
+        }
+        cluster.sleep(random.nextLong(ELECTION_MS));
     }
 
     /** Damages a file on each node of a minority, and gives those nodes the chance to outvote the healthy ones. */

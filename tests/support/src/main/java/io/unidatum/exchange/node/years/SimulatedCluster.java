@@ -68,6 +68,7 @@ final class SimulatedCluster {
     private final Path folder;
     private final PrintWriter log;
     private Client client;
+    private OrderedFlow flow;
     private int logTermLength;
     private int linesSinceHealthy;
 
@@ -135,10 +136,29 @@ final class SimulatedCluster {
         for (int i = 0; i < commands; i++) {
             client.send(checker.reference.draw(random, world.wallNs()));
         }
+        if (flow != null) {
+            flow.send(commands);
+        }
+    }
+
+    /** Starts a gateway, which from now on sends as many commands as the client does. */
+    void start(final Gateway gateway) {
+        final OrderedFlow started = new OrderedFlow(this, gateway);
+        sendOneByOne(started.opening(Reference.opening(0).get(0).key()));
+        clientMachine.principal = OrderedFlow.KEY;
+        world.start(clientMachine, () -> started.run(members, folder.resolve("aeron-gateway")));
+        flow = started;
+        // A random command may later halt all markets, so let the first orders reach the rate limit undisturbed.
+        flow.send(2 * OrderedFlow.ORDERS_PER_SECOND + 1);
+        awaitHealthy();
+    }
+
+    boolean hasGateway() {
+        return flow != null;
     }
 
     boolean isAllAnswered() {
-        return client.unanswered() == 0;
+        return client.unanswered() == 0 && (flow == null || flow.isAllAnswered());
     }
 
     /** Counts and logs a fault. */
@@ -199,6 +219,9 @@ final class SimulatedCluster {
     /** Compares the state and the journals of a healthy cluster with the model. */
     void compareWithModel() {
         checker.reference.compareStates();
+        if (flow != null) {
+            flow.check();
+        }
         for (final SimulatedNode node : nodes) {
             if (!damaged.contains(node)) {
                 checker.compareJournal(node, (long) node.health().get("journalStart"), checker.reference.journalEnd());
@@ -229,11 +252,15 @@ final class SimulatedCluster {
         nodes.forEach(node -> node.start(0));
         world.start(clientMachine, () -> client = new Client(members, folder.resolve("aeron-client"), checker));
         await("a cluster", () -> client != null && isHealthy());
-        for (final Reference.Request request : Reference.opening(world.wallNs() + TimeUnit.SECONDS.toNanos(25))) {
+        sendOneByOne(Reference.opening(world.wallNs() + TimeUnit.SECONDS.toNanos(25)));
+        world.start(clientMachine, this::trade);
+    }
+
+    private void sendOneByOne(final List<Reference.Request> requests) {
+        for (final Reference.Request request : requests) {
             client.send(request);
             world.scheduler.await(() -> client.unanswered() == 0, RECOVERY_NS);
         }
-        world.start(clientMachine, this::trade);
     }
 
     /** Sends commands in bursts, because simulating one command after a pause costs as much as simulating many. */
@@ -247,8 +274,7 @@ final class SimulatedCluster {
 
     /** Whether no command is pending, all nodes are up and have recorded the whole journal, and no timer is overdue. */
     private boolean isHealthy() {
-        if (client.unanswered() > 0
-                || nodes.stream().filter(SimulatedNode::isLeader).count() != 1) {
+        if (!isAllAnswered() || nodes.stream().filter(SimulatedNode::isLeader).count() != 1) {
             return false;
         }
         for (final SimulatedNode node : nodes) {

@@ -21,7 +21,8 @@ public record Trial(String name, int members, long seed, String without) {
             final String name,
             final int members,
             final long seed,
-            final String without)
+            final String without,
+            final String gatewayClass)
             throws ReflectiveOperationException {
         final boolean isSearch = name.equals(SEARCH);
         final SimulatedCluster cluster = new SimulatedCluster(
@@ -29,8 +30,14 @@ public record Trial(String name, int members, long seed, String without) {
         for (final Rule rule : Rule.parse(without)) {
             rule.removeFrom(cluster.world);
         }
+        final Gateway gateway = gatewayClass.isEmpty()
+                ? null
+                : (Gateway) Class.forName(gatewayClass).getConstructor().newInstance();
         return cluster.run(() -> {
             cluster.awaitHealthy();
+            if (gateway != null) {
+                cluster.start(gateway);
+            }
             if (isSearch) {
                 new Search(cluster).run();
             } else {
@@ -42,7 +49,18 @@ public record Trial(String name, int members, long seed, String without) {
 
     /** Returns the outcome of {@link SimulatedCluster#run}. */
     Map<String, Object> simulate(final Path logFile) throws IOException, ReflectiveOperationException {
-        return Simulator.run(Trial.class, logFile, name, members, seed, without);
+        return Simulator.run(Trial.class, logFile, name, members, seed, without, "");
+    }
+
+    /**
+     * Runs the search on three members with a gateway as well, whose commands must take effect in the order sent.
+     *
+     * @return the counters by name, and the first violation, if any, under the key {@code violation}.
+     */
+    public static Map<String, Object> searchWith(
+            final Class<? extends Gateway> gateway, final long seed, final Path logFile)
+            throws IOException, ReflectiveOperationException {
+        return Simulator.run(Trial.class, logFile, SEARCH, 3, seed, "", gateway.getName());
     }
 
     /** Returns the drill settings that reproduce this trial. */

@@ -1,0 +1,27 @@
+package io.unidatum.exchange.node.years;
+
+import io.unidatum.exchange.protocol.CommandIdentity;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+
+/**
+ * A gateway's cluster client inside the simulation. The client's tests supply it, because they use this module, which
+ * therefore cannot depend on the client. An implementation needs a public constructor without parameters.
+ */
+public interface Gateway {
+    /** What the sender of a command is told. */
+    enum Fate {
+        ACCEPTED,
+        NO_EFFECT,
+        IN_DOUBT
+    }
+
+    /** Starts the client, with its media driver's files in a folder. */
+    void start(List<MemberEndpoints> members, Path folder);
+
+    /** Submits a copy of a command from offset 0. The listener is called exactly once. */
+    void submit(DirectBuffer command, int length, CommandIdentity identity, Consumer<Fate> listener);
+}
