@@ -125,7 +125,7 @@
         <field name="kind" id="2" type="StreamKind"/>
     </sbe:message>
     <sbe:message name="EventsThrough" id="11" description="All of the account's events up to this sequence have been sent: what to
-        log on with as eventsAfter. Ends a snapshot, a replay, and the events of each journal frame.">
+        log on with as eventsAfter. Ends a snapshot, a replay, and the events of each command or part of a large one.">
         <field name="sequence" id="1" type="int64"/>
         <field name="time" id="2" type="int64" description="Cluster time of the last event, ns"/>
     </sbe:message>
