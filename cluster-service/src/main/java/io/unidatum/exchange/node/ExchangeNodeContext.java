@@ -39,7 +39,7 @@ public final class ExchangeNodeContext {
      * Aeron limits a message to an eighth of the term length. The response to the largest batch exceeds 8 KiB, so a 64
      * KiB term would be too short.
      */
-    private static final int MIN_STREAM_TERM_LENGTH = 128 * 1024;
+    private static final int MIN_STREAM_TERM_LENGTH = 256 * 1024;
 
     private static final int MAX_TERM_LENGTH = 1024 * 1024 * 1024;
 
@@ -143,7 +143,7 @@ public final class ExchangeNodeContext {
         requireTermLength("streamTermLength", streamTermLength);
         Checks.check(
                 streamTermLength >= MIN_STREAM_TERM_LENGTH,
-                "streamTermLength: " + streamTermLength + " is below 128 KiB, a batch response would not fit");
+                "streamTermLength: " + streamTermLength + " is below 256 KiB, the response to a group would not fit");
         requireTermLength("archiveSegmentLength", archiveSegmentLength);
         Checks.check(
                 archiveSegmentLength >= Math.max(logTermLength, JournalLayout.TERM_LENGTH),
