@@ -4,7 +4,8 @@
  * package-private. They fall into these groups:
  *
  * <ul>
- *   <li>Dispatch: {@code Command}, {@code AccessPolicy}, {@code CommandRouter} and the {@code *Handler} classes.
+ *   <li>Dispatch: {@code GroupExecutor}, {@code CommandExecutor}, {@code AccessPolicy}, {@code CommandRouter} and the
+ *       {@code *Handler} classes.
  *   <li>State: {@code ExchangeState} with its registries, accounts, instruments and orders. {@code TradingOrder} and
  *       {@code TradingAccount} explain their layout in memory.
  *   <li>Order validation: {@code OrderDraft}, {@code NewOrderRules}, {@code RiskRules} and {@code MarketAccess}.
@@ -12,7 +13,7 @@
  *   <li>Conditional orders and lists: {@code TriggerBook}, {@code TriggerCascade}, {@code Exits} and
  *       {@code StopLosses}.
  *   <li>Scheduled actions: {@code Deadlines} and {@code DueWork}.
- *   <li>Deduplication of retries: {@code RequestStore}.
+ *   <li>Deduplication of retries: {@code Senders} by number, and {@code RequestStore} by request id.
  *   <li>Output: {@code JournalFramer}, the {@code *Events} classes and {@code ResponseWriter}.
  *   <li>Snapshots: {@code SnapshotWriter} and {@code SnapshotReader}.
  *   <li>Prefetching: {@code Lookahead}.
