@@ -36,8 +36,8 @@ public final class ExchangeNodeContext {
     private static final int MIN_TERM_LENGTH = 64 * 1024;
 
     /**
-     * Aeron limits a message to an eighth of the term length. The response to the largest batch exceeds 8 KiB, so a 64
-     * KiB term would be too short.
+     * Aeron limits a message to an eighth of the term length. The response to the largest group exceeds 16 KiB, so a
+     * 128 KiB term would be too short.
      */
     private static final int MIN_STREAM_TERM_LENGTH = 256 * 1024;
 
