@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.decoin.CustodyMode;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,8 +19,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Restores records that are older than the chain, and checks that settlement resumes after an operator's adopt command.
+ *
+ * <p>Each test has a thread of its own. Adoption derives addresses in a parallel stream, which on one of JUnit's
+ * workers would share its pool, and wait there behind other tests.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AdoptionTest {
     private static final long FEE = 1_000;
 
