@@ -18,6 +18,7 @@ import com.tngtech.archunit.lang.ArchRule;
 @AnalyzeClasses(packages = "io.unidatum.exchange.benchmarks", importOptions = ImportOption.DoNotIncludeTests.class)
 class BenchmarkDependencyTest {
     private static final String ROOT = "io.unidatum.exchange.";
+    private static final String DISTRIBUTION = ROOT + "benchmarks.Distribution";
 
     @ArchTest
     static final ArchRule BENCHMARKS_KNOW_NO_LAUNCHER = noClasses()
@@ -43,14 +44,18 @@ class BenchmarkDependencyTest {
     static final ArchRule ONLY_PATH_AND_CAPACITY_KNOW_A_RUNNING_EXCHANGE = noClasses()
             .that()
             .resideOutsideOfPackages(ROOT + "benchmarks.path", ROOT + "benchmarks.capacity", ROOT + "benchmarks.page")
+            .and()
+            .doNotHaveFullyQualifiedName(DISTRIBUTION)
             .should()
             .dependOnClassesThat()
             .resideInAPackage(ROOT + "drills..");
 
     @ArchTest
-    static final ArchRule PAGE_KNOWS_ONLY_HOW_TO_GET_AN_EARLIER_BUILD = noClasses()
+    static final ArchRule COMPARISONS_KNOW_ONLY_HOW_TO_GET_AN_EARLIER_BUILD = noClasses()
             .that()
             .resideInAPackage(ROOT + "benchmarks.page")
+            .or()
+            .haveFullyQualifiedName(DISTRIBUTION)
             .should()
             .dependOnClassesThat(resideInAnyPackage(ROOT + "drills..").and(not(simpleName("OlderBuild"))));
 }
