@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
  * therefore cannot depend on the client. An implementation needs a public constructor without parameters.
  */
 public interface Gateway {
-    /** What the sender of a command is told. */
+    /** The result of a command, as reported to its sender. */
     enum Fate {
         ACCEPTED,
         NO_EFFECT,

@@ -95,6 +95,6 @@ final class Turn {
         Load.start(MessageLine.of(commands, 100, 20), 2 * sixthNs).await();
     }
 
-    /** What one part measured. */
+    /** The measurements of one part. */
     record Result(Sample sample, WrittenBytes bytes) {}
 }

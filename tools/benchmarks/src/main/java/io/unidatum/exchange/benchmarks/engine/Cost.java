@@ -3,7 +3,7 @@ package io.unidatum.exchange.benchmarks.engine;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** What a series of commands has cost and achieved. Times are in ns. */
+/** The resources and results of a series of commands. Times are in ns. */
 final class Cost {
     /** The wall time of each log entry. */
     final Histogram entries = new Histogram(TimeUnit.MINUTES.toNanos(1), 3);

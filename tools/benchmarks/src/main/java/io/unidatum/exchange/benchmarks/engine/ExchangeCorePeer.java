@@ -26,7 +26,7 @@ import io.unidatum.exchange.benchmarks.Spread;
  * Plays a cycle of one market on exchange-core's risk engine and direct order book: it holds funds, matches, settles
  * and charges fees. Its pipeline's three stages run in turn on one thread, as our state machine does.
  *
- * <p>It has much less to do. Commands reach it decoded, and its events are objects that nobody reads. It has no
+ * <p>It has much less to do. Commands reach it decoded, and its events are objects that are not read. It has no
  * protection against retries, no authorisation, client order ids, self-trade prevention or limits, and no encoded and
  * hashed journal or responses. It cannot raise an order's quantity, so such an amendment is a cancel and a new order.
  */
