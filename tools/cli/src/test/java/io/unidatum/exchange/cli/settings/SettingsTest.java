@@ -13,9 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -283,6 +286,25 @@ class SettingsTest {
         assertThat(table.markdown()).contains("### Administration\nUsed by: admin.", "| desk, status, monitor |");
         assertThat(table.entries())
                 .allSatisfy(entry -> assertThat(entry.commands()).isNotEmpty());
+    }
+
+    @Test
+    void shouldLinkEachCommonSettingToTheSectionThatDescribesIt() {
+        final String page = SettingTable.of(ExchangeCommand.commandLine(SettingSource.load(Map.of())))
+                .markdown();
+        final Map<String, String> sections = new HashMap<>();
+        for (final String section : page.split("\n#+ ")) {
+            final String heading = section.substring(0, section.indexOf('\n'));
+            sections.put(heading.toLowerCase(Locale.ROOT).replace("'", "").replace(' ', '-'), section);
+        }
+
+        final List<MatchResult> links = Pattern.compile("\\[(`\\w+`)]\\(#([\\w-]+)\\)")
+                .matcher(sections.get("common-settings"))
+                .results()
+                .toList();
+
+        assertThat(links).isNotEmpty().allSatisfy(link -> assertThat(sections.get(link.group(2)))
+                .contains("\n| " + link.group(1) + " |"));
     }
 
     @Test
