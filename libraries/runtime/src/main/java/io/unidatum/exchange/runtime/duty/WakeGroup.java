@@ -34,7 +34,8 @@ public final class WakeGroup {
 
     /**
      * Adds a member whose work is signalled by an advancing position. Between duty cycles it is woken only if the
-     * position has changed or during a {@link #hurry}. It finds other work when its wait times out.
+     * position has changed, during a {@link #hurry}, or by a member that waits inside its duty cycle. It finds other
+     * work when its wait times out.
      *
      * @param restNs supplies the pause after work, in ns, during which input accumulates into batches.
      * @param position may be read by any thread in the group.

@@ -120,11 +120,12 @@ abstract class WakingIdle implements IdleStrategy {
     }
 
     private boolean shouldWake(final WakingIdle waker) {
-        if (isInDutyCycle) {
+        // A member that waits inside its duty cycle may be waiting for this one.
+        if (isInDutyCycle || waker != null && waker.isInDutyCycle) {
             return true;
         }
         if (wakers != null) {
-            return waker == null || waker.isInDutyCycle || wakers.test(waker) || group.isHurried(System.nanoTime());
+            return waker == null || wakers.test(waker) || group.isHurried(System.nanoTime());
         }
         if (progress == null) {
             return true;

@@ -47,6 +47,15 @@ class WakingIdleTest {
         assertThat(signals).isOne();
     }
 
+    @Test
+    void shouldBeWokenWithoutAMoveByAMemberThatMayBeWaitingForIt() {
+        idle.idle(0);
+
+        group.add(countingSignals()).onWorkInDutyCycle();
+
+        assertThat(signals).isOne();
+    }
+
     private WakingIdle countingSignals() {
         return new WakingIdle(group, () -> 0) {
             @Override
