@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 
 /** Waits for a packet on any of the watched sockets, or a signal. */
 final class SocketIdle extends WakingIdle implements AutoCloseable {
-    private static final Consumer<SelectionKey> ON_SELECTED = key -> ((WatchedSocket) key.attachment()).onSelected();
+    private static final Consumer<SelectionKey> ON_SELECTED = key -> ((SocketReadiness) key.attachment()).onSelected();
 
     /** How long a thread that is too busy to wait may overlook a packet. */
     private static final long SELECT_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(100);
@@ -34,12 +34,12 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
     }
 
     /** Registers a channel so that an incoming packet ends the wait. Call on the owning thread only. */
-    WatchedSocket watch(final DatagramChannel channel) {
+    SocketReadiness watch(final DatagramChannel channel) {
         try {
-            final WatchedSocket socket = new WatchedSocket();
-            channel.register(selector, SelectionKey.OP_READ, socket);
+            final SocketReadiness readiness = new SocketReadiness();
+            channel.register(selector, SelectionKey.OP_READ, readiness);
             watched.add(channel);
-            return socket;
+            return readiness;
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }

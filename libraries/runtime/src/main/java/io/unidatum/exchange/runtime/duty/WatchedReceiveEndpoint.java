@@ -17,7 +17,7 @@ public class WatchedReceiveEndpoint extends ReceiveChannelEndpoint {
     /** Null if the driver polls continuously. */
     private SocketIdle sockets;
 
-    private WatchedSocket socket;
+    private SocketReadiness readiness;
 
     /** Matches the signature of Aeron's endpoint supplier, for use as a constructor reference. */
     public WatchedReceiveEndpoint(
@@ -35,12 +35,12 @@ public class WatchedReceiveEndpoint extends ReceiveChannelEndpoint {
 
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
-        if (socket == null) {
+        if (readiness == null) {
             return super.receive(buffer);
         }
-        final InetSocketAddress source = socket.isReadable() ? super.receive(buffer) : null;
+        final InetSocketAddress source = readiness.isReadable() ? super.receive(buffer) : null;
         if (source == null) {
-            socket.onEmpty();
+            readiness.onEmpty();
         }
         return source;
     }
@@ -83,7 +83,7 @@ public class WatchedReceiveEndpoint extends ReceiveChannelEndpoint {
         }
         sockets.deregisterClosed();
         super.openDatagramChannel(statusIndicator);
-        socket = sockets.watch(receiveDatagramChannel());
+        readiness = sockets.watch(receiveDatagramChannel());
     }
 
     @Override

@@ -17,7 +17,7 @@ public class WatchedSendEndpoint extends SendChannelEndpoint {
     /** Null if the driver polls continuously. */
     private SocketIdle sockets;
 
-    private WatchedSocket socket;
+    private SocketReadiness readiness;
 
     private BooleanSupplier isMuted = () -> false;
 
@@ -60,12 +60,12 @@ public class WatchedSendEndpoint extends SendChannelEndpoint {
 
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
-        if (socket == null) {
+        if (readiness == null) {
             return super.receive(buffer);
         }
-        final InetSocketAddress source = socket.isReadable() ? super.receive(buffer) : null;
+        final InetSocketAddress source = readiness.isReadable() ? super.receive(buffer) : null;
         if (source == null) {
-            socket.onEmpty();
+            readiness.onEmpty();
         }
         return source;
     }
@@ -97,6 +97,6 @@ public class WatchedSendEndpoint extends SendChannelEndpoint {
         }
         sockets.deregisterClosed();
         super.openDatagramChannel(statusIndicator);
-        socket = sockets.watch(receiveDatagramChannel());
+        readiness = sockets.watch(receiveDatagramChannel());
     }
 }

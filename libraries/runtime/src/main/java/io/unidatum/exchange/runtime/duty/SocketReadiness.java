@@ -5,7 +5,7 @@ package io.unidatum.exchange.runtime.duty;
  * nearly all of these system calls find nothing. An endpoint therefore stops reading an empty socket until the selector
  * of {@link SocketIdle} reports it. Confined to the driver's thread.
  */
-final class WatchedSocket {
+final class SocketReadiness {
     private boolean isReadable = true;
 
     boolean isReadable() {
