@@ -43,7 +43,7 @@ class BenchmarkDependencyTest {
     @ArchTest
     static final ArchRule ONLY_PATH_AND_CAPACITY_KNOW_A_RUNNING_EXCHANGE = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + "benchmarks.path", ROOT + "benchmarks.capacity", ROOT + "benchmarks.page")
+            .resideOutsideOfPackages(ROOT + "benchmarks.path", ROOT + "benchmarks.capacity")
             .and()
             .doNotHaveFullyQualifiedName(DISTRIBUTION)
             .should()
@@ -51,10 +51,8 @@ class BenchmarkDependencyTest {
             .resideInAPackage(ROOT + "drills..");
 
     @ArchTest
-    static final ArchRule COMPARISONS_KNOW_ONLY_HOW_TO_GET_AN_EARLIER_BUILD = noClasses()
+    static final ArchRule DISTRIBUTION_KNOWS_ONLY_HOW_TO_GET_AN_EARLIER_BUILD = noClasses()
             .that()
-            .resideInAPackage(ROOT + "benchmarks.page")
-            .or()
             .haveFullyQualifiedName(DISTRIBUTION)
             .should()
             .dependOnClassesThat(resideInAnyPackage(ROOT + "drills..").and(not(simpleName("OlderBuild"))));

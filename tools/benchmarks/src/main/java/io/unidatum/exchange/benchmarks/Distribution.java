@@ -27,9 +27,13 @@ public record Distribution(Path launcher) {
     public static Distribution earlier(final Settings settings, final Cleanup cleanup)
             throws IOException, InterruptedException {
         final String from = settings.word("FROM", "none");
-        return from.equals("none")
-                ? null
-                : new Distribution(cleanup.add(OlderBuild.of(from)).launcher());
+        return from.equals("none") ? null : earlier(from, cleanup);
+    }
+
+    /** Locates the build in a distribution's folder, or compiles that of a commit. */
+    public static Distribution earlier(final String from, final Cleanup cleanup)
+            throws IOException, InterruptedException {
+        return new Distribution(cleanup.add(OlderBuild.of(from)).launcher());
     }
 
     /** Brings the class caches up to date, unless {@code PREPARE} is "no". Builds that are null are skipped. */

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.benchmarks.page;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.Distribution;
 import io.unidatum.exchange.benchmarks.Settings;
-import io.unidatum.exchange.drills.OlderBuild;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +44,6 @@ public final class PageProgram {
     private static Build earlierBuild(final String from, final Cleanup cleanup)
             throws IOException, InterruptedException {
         System.out.println("Preparing the earlier build " + from);
-        final Path launcher = cleanup.add(OlderBuild.of(from)).launcher();
-        return new Build(launcher.getParent().getParent());
+        return new Build(Distribution.earlier(from, cleanup).home());
     }
 }
