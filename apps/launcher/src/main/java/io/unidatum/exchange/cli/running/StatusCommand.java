@@ -93,6 +93,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
         final HealthSummary summary = health.summary();
         final String reported = summary.status();
         final String overall = reported.equals("healthy") && !problems.isEmpty() ? "degraded" : reported;
+        health.components().map(GatewayFindings::of).ifPresent(problems::addAll);
         out.println();
         final String reason = summary.reason().isEmpty() ? String.join(", ", problems) : summary.reason();
         out.println("The exchange is " + (overall.isEmpty() ? "not answering" : overall)
