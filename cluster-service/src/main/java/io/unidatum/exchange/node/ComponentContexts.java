@@ -61,6 +61,7 @@ final class ComponentContexts {
                 .mtuLength(MemberEndpoints.mtuLength(ctx.members))
                 .publicationTermBufferLength(ctx.streamTermLength)
                 .ipcTermBufferLength(ctx.streamTermLength)
+                .ipcPublicationTermWindowLength(ctx.ipcWindowLength)
                 .sendChannelEndpointSupplier((channel, status, context) ->
                         LogInvitation.endpoint(channel, status, context).mutedWhile(() -> isMuted))
                 .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->

@@ -2,6 +2,7 @@ package io.unidatum.exchange.node;
 
 import io.aeron.archive.checksum.Checksum;
 import io.aeron.cluster.service.ClusteredService;
+import io.aeron.driver.Configuration;
 import io.unidatum.exchange.node.archive.FrameChecksum;
 import io.unidatum.exchange.node.disk.HousekeepingContext;
 import io.unidatum.exchange.node.membership.LocalMember;
@@ -36,10 +37,10 @@ public final class ExchangeNodeContext {
     private static final int MIN_TERM_LENGTH = 64 * 1024;
 
     /**
-     * Aeron limits a message to an eighth of the term length. The response to the largest group exceeds 16 KiB, so a
-     * 128 KiB term would be too short.
+     * Aeron limits a message to an eighth of the term length. With their session headers, the largest group and its
+     * response each exceed 16 KiB, so a 128 KiB term would be too short.
      */
-    private static final int MIN_STREAM_TERM_LENGTH = 256 * 1024;
+    private static final int MIN_GROUP_TERM_LENGTH = 256 * 1024;
 
     private static final int MAX_TERM_LENGTH = 1024 * 1024 * 1024;
 
@@ -95,6 +96,9 @@ public final class ExchangeNodeContext {
     /** The term length of ingress, egress, consensus and internal streams. */
     public int streamTermLength = 1024 * 1024;
 
+    /** How far the journal and other internal streams may run ahead of their readers; 0 = half a term. */
+    public int ipcWindowLength = Configuration.ipcPublicationTermWindowLength();
+
     public ElectionOptions election = new ElectionOptions();
 
     /** The maximum time to wait for the archive to record the journal before a snapshot or a start fails. */
@@ -140,9 +144,12 @@ public final class ExchangeNodeContext {
         Checks.check(dataDir != null, "dataDir: not given");
         dataDir = dataDir.toAbsolutePath().normalize();
         requireTermLength("logTermLength", logTermLength);
+        Checks.check(
+                logTermLength >= MIN_GROUP_TERM_LENGTH,
+                "logTermLength: " + logTermLength + " is below 256 KiB, a full group of commands would not fit");
         requireTermLength("streamTermLength", streamTermLength);
         Checks.check(
-                streamTermLength >= MIN_STREAM_TERM_LENGTH,
+                streamTermLength >= MIN_GROUP_TERM_LENGTH,
                 "streamTermLength: " + streamTermLength + " is below 256 KiB, the response to a group would not fit");
         requireTermLength("archiveSegmentLength", archiveSegmentLength);
         Checks.check(

@@ -13,13 +13,13 @@ import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.protocol.CommandEncoder;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -36,17 +36,21 @@ class LargeCommandTest implements JournalHandler {
     private static final int ORDERS = 150_000;
     private static final int ACCOUNTS = 20;
     private static final int WINDOW = 1_000;
-    private static final Duration FRAME_DELAY = Duration.ofMillis(5);
+    private static final long SESSION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long SLOW_PERIOD_NS = SESSION_TIMEOUT_NS * 13 / 10;
+
+    /** Limits the journal to 330 KB/s, so the command outlasts the slow period even at 15 bytes per event. */
+    private static final Duration FRAME_DELAY = Duration.ofMillis(25);
+
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(90);
-    private static final long ONE = 100_000_000L;
+    private static final long CENT = 1_000_000L;
 
     private long readSequence;
 
     @Test
     void shouldKeepSessionsAndReadersDuringAMassCancel() {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1, this::configure)) {
-            // Packed, these events would be too few bytes to make the state machine wait for the slowed journal.
-            cluster.bootstrap(ACCOUNTS, EncodingVersions.CAPACITY);
+            cluster.bootstrap(ACCOUNTS);
             final JournalAccess journal =
                     new JournalAccess(cluster.members(), cluster.clientAeronDirectoryName(), "127.0.0.1");
             try (ClusterClient gateway = connect(cluster, cluster.gatewayKey());
@@ -59,11 +63,17 @@ class LargeCommandTest implements JournalHandler {
 
                 cluster.delayWrites(FRAME_DELAY);
                 final CompletableFuture<CommandResult> response = cancelAll(operator);
+                final long startNs = System.nanoTime();
+                await("the session timeout to pass", () -> {
+                    reader.doWork();
+                    return System.nanoTime() - startNs > SLOW_PERIOD_NS;
+                });
+                assertThat(response).isNotDone();
+                cluster.delayWrites(Duration.ZERO);
                 await("the response", () -> {
                     reader.doWork();
                     return response.isDone();
                 });
-                cluster.delayWrites(Duration.ZERO);
 
                 final CommandResult result = response.join();
                 assertThat(result.lastSequence() - result.firstSequence() + 1).isEqualTo(ORDERS);
@@ -92,7 +102,9 @@ class LargeCommandTest implements JournalHandler {
     private void configure(final ExchangeNodeContext ctx) {
         // This gives the archive its own thread, so that the delay does not hold up the consensus module.
         ctx.fileSyncLevel = 1;
-        ctx.election.sessionTimeoutNs = TimeUnit.SECONDS.toNanos(5);
+        // The default window would take all of the command's events without making the state machine wait.
+        ctx.ipcWindowLength = 64 * 1024;
+        ctx.election.sessionTimeoutNs = SESSION_TIMEOUT_NS;
     }
 
     private void readTo(final JournalReader reader, final long sequence) {
@@ -107,9 +119,13 @@ class LargeCommandTest implements JournalHandler {
 
     private static void placeOrders(final ClusterClient gateway) {
         final List<CompletableFuture<CommandResult>> responses = new ArrayList<>();
+        // Random prices and quantities make the events pack badly.
+        final SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < ORDERS; i++) {
+            final long price = random.nextLong(100, 1_000) * CENT;
+            final long quantity = random.nextLong(100, 2_000) * CENT;
             final DirectBuffer order = TestCommands.limitOrder(
-                            FIRST_ACCOUNT + i % ACCOUNTS, DEC_USD, Side.BUY, 10 * ONE, ONE)
+                            FIRST_ACCOUNT + i % ACCOUNTS, DEC_USD, Side.BUY, price, quantity)
                     .buffer();
             responses.add(gateway.send(order, 0, order.capacity(), TIMEOUT_NS));
             if (responses.size() == WINDOW) {

@@ -56,7 +56,7 @@ class BackupTest {
         // Use small segments, because each backup copies and hashes them whole.
         cluster = ExchangeTestCluster.launch(3, ctx -> {
             ctx.archiveSegmentLength = SEGMENT;
-            ctx.logTermLength = 128 * 1024;
+            ctx.logTermLength = 256 * 1024;
         });
         cluster.bootstrap(2);
     }

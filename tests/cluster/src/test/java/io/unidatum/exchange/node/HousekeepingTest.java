@@ -31,6 +31,7 @@ class HousekeepingTest {
     private static final long MIB = 1024 * 1024;
     private static final int SEGMENT = (int) (16 * MIB);
     private static final long LIMIT = 128 * MIB;
+    private static final long SNAPSHOT_LOG_BYTES = 2 * MIB;
 
     @RegisterExtension
     final LoggedErrors errors = new LoggedErrors();
@@ -41,13 +42,13 @@ class HousekeepingTest {
     void launch() {
         cluster = ExchangeTestCluster.launch(3, ctx -> {
             ctx.archiveSegmentLength = SEGMENT;
-            ctx.logTermLength = 128 * 1024;
+            ctx.logTermLength = 256 * 1024;
             ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100);
-            ctx.housekeeping.snapshotLogBytes = MIB;
+            ctx.housekeeping.snapshotLogBytes = SNAPSHOT_LOG_BYTES;
             ctx.housekeeping.diskLimitBytes = LIMIT;
             ctx.housekeeping.inactiveTimeoutNs = TimeUnit.SECONDS.toNanos(3);
         });
-        cluster.bootstrap(2, JournalLoad.ENCODING_VERSION);
+        cluster.bootstrap(2);
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {
             accept(operator, TestCommands.setRetention(0, 2));
             accept(operator, TestCommands.setConsumer("ledger", true));
@@ -155,7 +156,7 @@ class HousekeepingTest {
                             cluster.dataDir(leader).resolve("cluster"))
                     .newest();
             final long snapshotPosition = newest == null ? 0 : newest.logPosition();
-            return cluster.node(leader).facts().servicePosition() - snapshotPosition < 2 * MIB;
+            return cluster.node(leader).facts().servicePosition() - snapshotPosition < 2 * SNAPSHOT_LOG_BYTES;
         });
     }
 

@@ -130,10 +130,10 @@ class IncrementalBackupTest {
     private void launch(final int members) {
         cluster = ExchangeTestCluster.launch(members, ctx -> {
             ctx.archiveSegmentLength = SEGMENT;
-            ctx.logTermLength = 128 * 1024;
+            ctx.logTermLength = 256 * 1024;
             ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100);
         });
-        cluster.bootstrap(2, JournalLoad.ENCODING_VERSION);
+        cluster.bootstrap(2);
     }
 
     private void fillJournalTo(final long position) {

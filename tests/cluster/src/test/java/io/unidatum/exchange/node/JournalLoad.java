@@ -5,21 +5,25 @@ import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
 import static io.unidatum.exchange.node.ExchangeTestCluster.accept;
 
 import io.unidatum.exchange.node.service.ServiceFacts;
-import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
+import java.util.SplittableRandom;
 
-/** Fills the journal quickly with mass quotes, each of which replaces a whole ladder of orders. */
+/**
+ * Fills the journal quickly with mass quotes, each of which replaces a whole ladder of orders. Prices and quantities
+ * are random, so that the events pack badly and the journal grows several times as fast as the Raft log.
+ */
 final class JournalLoad implements AutoCloseable {
-    /** Plain frames, unlike packed ones, fill the journal many times as fast as the Raft log. */
-    static final int ENCODING_VERSION = EncodingVersions.CAPACITY;
-
     private static final long ONE = 100_000_000L;
-    private static final int LEVELS = 20;
+    private static final long CENT = ONE / 100;
+    private static final int LEVELS = CommandRules.MAX_QUOTES;
     private static final int REJECTED_LEVELS = 60;
     private static final long NO_INSTRUMENT = 99;
     private static final int WINDOW = 100;
     private static final long MAX_LAG = 2 * 1024 * 1024;
 
+    private final SplittableRandom random = new SplittableRandom(1);
     private final ExchangeTestCluster cluster;
     private final TestSession gateway;
     private final TestSession adapter;
@@ -36,14 +40,14 @@ final class JournalLoad implements AutoCloseable {
      */
     void quote() {
         for (int i = 0; i < WINDOW; i++) {
-            final long price = (90 + sent++ % 2) * ONE;
-            while (!gateway.offer(
-                    TestCommands.massQuote(FIRST_ACCOUNT, DEC_USD, Side.BUY, ONE, price, ONE / 100, LEVELS))) {
+            final TestCommands.Command ladder =
+                    TestCommands.massQuote(FIRST_ACCOUNT, DEC_USD, LEVELS, this::randomLevel);
+            while (!gateway.offer(ladder)) {
                 gateway.poll();
             }
             gateway.poll();
         }
-        accept(gateway, TestCommands.massQuote(FIRST_ACCOUNT, DEC_USD, Side.BUY, ONE, 90 * ONE, ONE / 100, 0));
+        accept(gateway, TestCommands.massQuote(FIRST_ACCOUNT, DEC_USD, Side.BUY, ONE, 90 * ONE, CENT, 0));
         adapter.poll();
         awaitFollowers();
     }
@@ -53,12 +57,24 @@ final class JournalLoad implements AutoCloseable {
         for (int i = 0; i < WINDOW; i++) {
             final long price = (90 + sent++ % 2) * ONE;
             while (!gateway.offer(TestCommands.massQuote(
-                    FIRST_ACCOUNT, NO_INSTRUMENT, Side.BUY, ONE, price, ONE / 100, REJECTED_LEVELS))) {
+                    FIRST_ACCOUNT, NO_INSTRUMENT, Side.BUY, ONE, price, CENT, REJECTED_LEVELS))) {
                 gateway.poll();
             }
             gateway.poll();
         }
         awaitFollowers();
+    }
+
+    /**
+     * Bids stay below 90 USD and asks above 1,000 USD, clear of the tests' own orders. The account can afford any such
+     * ladder, and adding the level keeps its prices distinct.
+     */
+    private void randomLevel(final MassQuoteEncoder.QuotesEncoder quote, final int level) {
+        final boolean isBid = level % 2 == 0;
+        final long step = isBid ? random.nextLong(1, 128) : random.nextLong(2_000, 1_000_000);
+        quote.price((step * LEVELS + level) * CENT)
+                .quantity(random.nextLong(1, 30_000) * CENT)
+                .side(isBid ? Side.BUY : Side.SELL);
     }
 
     /** Waits for the followers, which can fall behind on a small machine. */

@@ -51,12 +51,12 @@ class MemberJoiningTest {
     static void launch() {
         cluster = ExchangeTestCluster.launch(3, ctx -> {
             ctx.archiveSegmentLength = SEGMENT;
-            ctx.logTermLength = 128 * 1024;
+            ctx.logTermLength = 256 * 1024;
             ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100);
             ctx.housekeeping.snapshotIntervalNs = 0;
             ctx.housekeeping.snapshotLogBytes = 0;
         });
-        cluster.bootstrap(2, JournalLoad.ENCODING_VERSION);
+        cluster.bootstrap(2);
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {
             accept(operator, TestCommands.setRetention(0, 2));
             accept(operator, TestCommands.setConsumer("ledger", true));

@@ -24,6 +24,7 @@ import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes commands for tests. Each has a fresh random request id and is valid for 25 s. Thread safe. */
@@ -213,12 +214,23 @@ public final class TestCommands {
             final long firstPrice,
             final long tick,
             final int levels) {
+        return massQuote(account, instrumentId, levels, (quote, level) -> quote.price(firstPrice + level * tick)
+                .quantity(quantity)
+                .side(side));
+    }
+
+    /** Replaces an account's quotes with {@code levels} quotes, each of which the callback fills in. */
+    public static Command massQuote(
+            final long account,
+            final long instrumentId,
+            final int levels,
+            final ObjIntConsumer<MassQuoteEncoder.QuotesEncoder> level) {
         return encode(account, command -> {
             final MassQuoteEncoder encoder = command.massQuote();
             encoder.instrumentId(instrumentId).selfTradePrevention(SelfTradePrevention.CANCEL_NEWEST);
             final MassQuoteEncoder.QuotesEncoder quotes = encoder.quotesCount(levels);
             for (int i = 0; i < levels; i++) {
-                quotes.next().price(firstPrice + i * tick).quantity(quantity).side(side);
+                level.accept(quotes.next(), i);
             }
         });
     }
