@@ -112,7 +112,7 @@ public final class AccountCommands {
     public CompletableFuture<Receipt> limits(
             final CommandOrigin origin, final long subAccount, final FirmRequests.Limits limits) {
         final CommandOrigin forSubAccount =
-                new CommandOrigin(origin.caller().actingFor(subAccount), origin.requestId(), 0);
+                new CommandOrigin(origin.caller().actingFor(subAccount), origin.requestId(), 0).inTurn(origin.turn());
         return send(Command.limits(change(origin.account(), forSubAccount), limits), RejectTable::ofManagement);
     }
 

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.core.orders;
 
 import io.unidatum.exchange.client.view.ProtectionView;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandRules;
@@ -16,7 +17,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** An encoded command that occupies the first {@code length} bytes of the buffer. */
-record Command(DirectBuffer buffer, int length, CommandIdentity identity) {
+record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn turn) {
     private static final int CAPACITY = CommandRules.MAX_FIXED_LENGTH;
     private static final int GROUP_CAPACITY = CommandRules.MAX_LENGTH;
 
@@ -25,7 +26,8 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity) {
         /** Returns the header of a batch entry, with a deterministically derived request id. */
         Header part(final int index) {
             return new Header(
-                    new CommandOrigin(origin.caller(), origin.requestId().part(index), origin.connectionId()),
+                    new CommandOrigin(origin.caller(), origin.requestId().part(index), origin.connectionId())
+                            .inTurn(origin.turn()),
                     validUntilNs,
                     identity);
         }
@@ -78,7 +80,7 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity) {
         final CommandEncoder envelope = header.encoder(CAPACITY + tested.length());
         envelope.testOrder();
         envelope.buffer().putBytes(envelope.length(), tested.buffer(), 0, tested.length());
-        return new Command(envelope.buffer(), envelope.length() + tested.length(), header.identity());
+        return new Command(envelope.buffer(), envelope.length() + tested.length(), header.identity(), Turn.NONE);
     }
 
     private static void put(final NewOrderEncoder encoder, final NewOrderRequest order) {
@@ -244,6 +246,10 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity) {
     }
 
     private static Command of(final Header header, final CommandEncoder command) {
-        return new Command(command.buffer(), command.length(), header.identity());
+        return new Command(
+                command.buffer(),
+                command.length(),
+                header.identity(),
+                header.origin().turn());
     }
 }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.core.orders;
 
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 
 /**
  * The caller, request id and connection of a command.
@@ -11,6 +12,7 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
  *     the cluster remembers no outcome, it is rejected as EXPIRED_COMMAND.
  * @param isFromSession whether it comes from a WebSocket or FIX session, which the {@link OrderBacklog} of HTTP clients
  *     does not hold up.
+ * @param turn orders the command among those of the socket or HTTP/2 connection that it came from.
  */
 public record CommandOrigin(
         Caller caller,
@@ -18,10 +20,11 @@ public record CommandOrigin(
         long connectionId,
         boolean isCounted,
         boolean isReplayOnly,
-        boolean isFromSession) {
+        boolean isFromSession,
+        Turn turn) {
     public CommandOrigin(
             final Caller caller, final RequestId requestId, final long connectionId, final boolean isCounted) {
-        this(caller, requestId, connectionId, isCounted, false, false);
+        this(caller, requestId, connectionId, isCounted, false, false, Turn.NONE);
     }
 
     /** Creates an origin that has not been charged to the rate limit yet. */
@@ -30,11 +33,17 @@ public record CommandOrigin(
     }
 
     public static CommandOrigin ofSession(final Caller caller, final RequestId requestId, final long connectionId) {
-        return new CommandOrigin(caller, requestId, connectionId, false, false, true);
+        return new CommandOrigin(caller, requestId, connectionId, false, false, true, Turn.NONE);
+    }
+
+    public CommandOrigin inTurn(final Turn own) {
+        return own == turn
+                ? this
+                : new CommandOrigin(caller, requestId, connectionId, isCounted, isReplayOnly, isFromSession, own);
     }
 
     CommandOrigin replayOnly() {
-        return new CommandOrigin(caller, requestId, connectionId, isCounted, true, isFromSession);
+        return new CommandOrigin(caller, requestId, connectionId, isCounted, true, isFromSession, turn);
     }
 
     public long account() {

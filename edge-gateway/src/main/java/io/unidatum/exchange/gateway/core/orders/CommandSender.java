@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -93,12 +94,16 @@ public final class CommandSender {
     }
 
     /**
-     * Sends a command.
+     * Sends a command in its turn.
      *
      * @param clientOrderId included in an IN_DOUBT error; may be null or empty.
      * @return the outcome, which may be a reject; fails with an {@link ApiException} if there is none.
      */
     CompletableFuture<CommandResult> send(final Command command, final String clientOrderId) {
+        return command.turn().send(() -> submit(command, clientOrderId));
+    }
+
+    private CompletableFuture<CommandResult> submit(final Command command, final String clientOrderId) {
         if (minNotional.refuses(command.buffer(), 0)) {
             return CompletableFuture.failedFuture(
                     RejectTable.of(RejectReason.ORDER_TOO_SMALL).exception());
@@ -136,8 +141,16 @@ public final class CommandSender {
      * Sends up to one batch of commands in a single message. Returns their outcomes in order, as {@link #send} does.
      */
     List<CompletableFuture<CommandResult>> sendAll(final List<Command> commands) {
+        final CompletableFuture<List<CompletableFuture<CommandResult>>> sent =
+                commands.get(0).turn().send(() -> CompletableFuture.completedFuture(submitAll(commands)));
+        return IntStream.range(0, commands.size())
+                .mapToObj(i -> sent.thenCompose(outcomes -> outcomes.get(i)))
+                .toList();
+    }
+
+    private List<CompletableFuture<CommandResult>> submitAll(final List<Command> commands) {
         if (commands.stream().anyMatch(command -> minNotional.refuses(command.buffer(), 0))) {
-            return commands.stream().map(command -> send(command, null)).toList();
+            return commands.stream().map(command -> submit(command, null)).toList();
         }
         final Outcome[] outcomes = new Outcome[commands.size()];
         final List<CompletableFuture<CommandResult>> futures = new ArrayList<>(outcomes.length);

@@ -223,11 +223,18 @@ public final class OrderEntry {
     /** Cancels an open order. Fails without effect if the order belongs to another instrument. */
     public CompletableFuture<PlacedOrder> cancel(
             final CommandOrigin origin, final OrderRef target, final Instrument instrument) {
-        return checkMarket(origin.account(), target, instrument).thenCompose(checked -> cancel(origin, target));
+        final Supplier<CompletableFuture<Void>> check = () -> checkMarket(origin.account(), target, instrument);
+        return check.get()
+                // Earlier requests that are still in flight may have given the client order id to another order.
+                .exceptionallyCompose(failure -> target.orderId() == 0
+                        ? origin.turn().afterEarlier(check)
+                        : CompletableFuture.failedFuture(failure))
+                .thenCompose(checked -> cancel(origin, target));
     }
 
     /** Looks up an order that is to be cancelled, and fails if it belongs to another instrument. */
-    CompletableFuture<Void> checkMarket(final long account, final OrderRef target, final Instrument instrument) {
+    private CompletableFuture<Void> checkMarket(
+            final long account, final OrderRef target, final Instrument instrument) {
         return readModel
                 .orderNow(account, target.orderId(), target.clientOrderId())
                 .exceptionally(failure -> null)

@@ -146,12 +146,6 @@ public final class OrderService {
         return cancelled.thenApply(placed -> response(200, placed));
     }
 
-    /** Checks that an order belongs to a market, for a caller that then cancels it without the symbol. */
-    public CompletableFuture<Void> checkMarket(final CommandOrigin origin, final OrderRef target, final String symbol) {
-        admission.permit(origin.caller(), Access.CANCEL);
-        return entry.checkMarket(origin.account(), target, parser.instrument(symbol));
-    }
-
     /** Cancels all matching open orders and reports their number. A null symbol or side matches any. */
     public CompletableFuture<Response> cancelMany(
             final CommandOrigin origin, final String symbol, final String side, final boolean withSubAccounts) {

@@ -11,6 +11,7 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.auth.Credentials;
 import io.unidatum.exchange.gateway.core.auth.SessionTokens;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
@@ -43,15 +44,22 @@ final class ApiRequest {
     private final RoutingContext ctx;
     private final Authenticator authenticator;
     private final byte[] body;
+    private final Turn turn;
     private final QueryParameters query;
     private final String idempotencyKey;
     private Caller forSubAccount;
 
     /** Validates the query parameters, the idempotency key and the presence of a body before the endpoint runs. */
-    ApiRequest(final RoutingContext ctx, final Authenticator authenticator, final Route route, final byte[] body) {
+    ApiRequest(
+            final RoutingContext ctx,
+            final Authenticator authenticator,
+            final Route route,
+            final byte[] body,
+            final Turn turn) {
         this.ctx = ctx;
         this.authenticator = authenticator;
         this.body = body;
+        this.turn = turn;
         this.query =
                 new QueryParameters(ctx.request().query() == null ? NO_QUERY : ctx.queryParams(), route.parameters());
         this.idempotencyKey = RequestId.checkKey(header("Idempotency-Key"));
@@ -74,7 +82,7 @@ final class ApiRequest {
         final Caller caller = access.require(caller());
         final RequestId id = RequestId.of(caller, idempotencyKey);
         RequestTrace.onCommand(ctx, id);
-        return new CommandOrigin(caller, id, connectionId());
+        return new CommandOrigin(caller, id, connectionId()).inTurn(turn);
     }
 
     /** Returns the id of the request's logical connection, or 0 if the request does not specify one. */

@@ -82,7 +82,9 @@ public final class Endpoints {
         final String all = "/api/v1/orders";
         final String one = "/api/v1/orders/:id";
         post(all, orders::place, BodyFields.ORDER);
-        post("/api/v1/orders/test", orders::test, BodyFields.ORDER);
+        routes.add(new Route(HttpMethod.POST, "/api/v1/orders/test", orders::test)
+                .withBody(BodyFields.ORDER)
+                .withoutCommand());
         post("/api/v1/orders/oco", orders::placeOco, BodyFields.OCO);
         post("/api/v1/orders/batch", orders::batch, BodyFields.BATCH);
         getOfFirm(all, orders::list, SpanParameters.and("status", "symbol", "client_order_id", MIN_SEQUENCE));

@@ -57,7 +57,12 @@ record FirmEndpoints(Core core) {
                     .thenComposeAsync(found -> route.endpoint().serve(request.actingFor(caller, id)), request.loop());
         };
         return new Route(
-                route.method(), route.path(), endpoint, route.parameters().and(SUB_ACCOUNT), route.fields());
+                route.method(),
+                route.path(),
+                endpoint,
+                route.parameters().and(SUB_ACCOUNT),
+                route.fields(),
+                route.sendsCommand());
     }
 
     CompletableFuture<Reply> list(final ApiRequest request) {

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
@@ -15,8 +16,11 @@ public interface MountedApi {
     /** Returns the router patterns of this API's paths. */
     List<String> paths();
 
+    /** Whether a request takes a turn among the commands of its connection. Its body has not been read yet. */
+    boolean sendsCommand(HttpServerRequest http);
+
     /** Handles a request on an event loop, and must not block. The future may complete on any thread. */
-    CompletableFuture<Reply> serve(HttpServerRequest http, byte[] body, Consumer<RequestId> onCommand);
+    CompletableFuture<Reply> serve(HttpServerRequest http, byte[] body, Turn turn, Consumer<RequestId> onCommand);
 
     Reply refusal(ApiError error);
 }

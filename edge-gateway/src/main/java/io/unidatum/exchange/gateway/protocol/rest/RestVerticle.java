@@ -6,7 +6,9 @@ import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Origins;
 import io.unidatum.exchange.gateway.core.auth.Authenticator;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
+import io.unidatum.exchange.gateway.core.people.ClientAddress;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.settings.HttpSettings;
 import io.unidatum.exchange.runtime.Metrics;
@@ -134,18 +136,11 @@ public final class RestVerticle extends VerticleBase {
         final Router router = Router.router(vertx);
         router.route().handler(this::prepare);
         for (final Route route : endpoints.routes()) {
-            add(
-                    router,
-                    route.method(),
-                    route.path(),
-                    ctx -> serve(ctx, body -> route.endpoint().serve(new ApiRequest(ctx, authenticator, route, body))));
+            add(router, route.method(), route.path(), ctx -> serve(ctx, route));
         }
         final MountedApi mounted = endpoints.mounted();
         if (mounted != null) {
-            mounted.paths().forEach(path -> router.route(path)
-                    .handler(ctx -> serve(
-                            ctx.put(MOUNTED_API, mounted),
-                            body -> mounted.serve(ctx.request(), body, id -> RequestTrace.onCommand(ctx, id)))));
+            mounted.paths().forEach(path -> router.route(path).handler(ctx -> serve(ctx, mounted)));
         }
         if (!settings.tls().isPresent()) {
             add(router, HttpMethod.GET, "/metrics", this::metrics);
@@ -239,18 +234,46 @@ public final class RestVerticle extends VerticleBase {
         fail(ctx, refusal);
     }
 
-    private void serve(final RoutingContext ctx, final Function<byte[], CompletableFuture<Reply>> endpoint) {
+    private void serve(final RoutingContext ctx, final Route route) {
+        final Turn turn = route.sendsCommand() && needsTurns(ctx) ? nextTurn(ctx) : Turn.NONE;
+        serve(ctx, turn, body -> route.endpoint().serve(new ApiRequest(ctx, authenticator, route, body, turn)));
+    }
+
+    private void serve(final RoutingContext ctx, final MountedApi mounted) {
+        final Turn turn = needsTurns(ctx) && mounted.sendsCommand(ctx.request()) ? nextTurn(ctx) : Turn.NONE;
+        ctx.put(MOUNTED_API, mounted);
+        serve(ctx, turn, body -> mounted.serve(ctx.request(), body, turn, id -> RequestTrace.onCommand(ctx, id)));
+    }
+
+    /**
+     * HTTP/1.1 serves one request at a time anyway. A proxy may share a connection between clients, who must not hold
+     * each other up.
+     */
+    private boolean needsTurns(final RoutingContext ctx) {
+        return ctx.request().version() == HttpVersion.HTTP_2
+                && !(authenticator.isBehindProxy() && ctx.request().getHeader(ClientAddress.FORWARDED) != null);
+    }
+
+    /** The turn is taken with the headers, because those of a later request may arrive before the body. */
+    private Turn nextTurn(final RoutingContext ctx) {
+        return channelOf(ctx).commands().nextTurn(settings.limits().readWait);
+    }
+
+    private void serve(
+            final RoutingContext ctx, final Turn turn, final Function<byte[], CompletableFuture<Reply>> endpoint) {
         final BodyCollector collector = new BodyCollector(
                 bodyTimeouts,
                 settings.limits().maxBodyBytes,
                 body -> {
                     if (!load.tryBegin(ctx.request(), settings.limits().maxRequestsInFlight)) {
+                        turn.close();
                         fail(ctx, new ApiError(503, "OVERLOADED", "too many requests at once: send it again", 1, null));
                         return;
                     }
-                    respond(ctx, endpoint, body);
+                    respond(ctx, turn, endpoint, body);
                 },
                 error -> {
+                    turn.close();
                     if (ctx.request().version() != HttpVersion.HTTP_2) {
                         ctx.response().putHeader("Connection", "close");
                     }
@@ -260,9 +283,13 @@ public final class RestVerticle extends VerticleBase {
     }
 
     private void respond(
-            final RoutingContext ctx, final Function<byte[], CompletableFuture<Reply>> endpoint, final byte[] body) {
+            final RoutingContext ctx,
+            final Turn turn,
+            final Function<byte[], CompletableFuture<Reply>> endpoint,
+            final byte[] body) {
         final CompletableFuture<Reply> future = Failures.attempt(() -> endpoint.apply(body));
         if (future.isDone()) {
+            turn.close();
             finish(ctx, future);
             return;
         }
@@ -275,6 +302,7 @@ public final class RestVerticle extends VerticleBase {
                 responseTimeouts.begin(() -> future.completeExceptionally(new TimeoutException()));
         future.whenComplete((reply, failure) -> context.runOnContext(done -> {
             timeout.cancel();
+            turn.close();
             if (isOrder) {
                 load.backlog.onResponse(hasOutcome(failure));
             }

@@ -66,12 +66,13 @@ public final class WebhookEndpoints {
     }
 
     private Route route(final HttpMethod method, final String path, final Endpoint endpoint) {
-        return new Route(method, path, request -> {
+        final Endpoint ifEnabled = request -> {
             if (webhooks == null) {
                 throw new ApiException(404, "WEBHOOKS_OFF", "this exchange has not switched on webhooks");
             }
             return endpoint.serve(request);
-        });
+        };
+        return new Route(method, path, ifEnabled).withoutCommand();
     }
 
     private CompletableFuture<Reply> register(final ApiRequest request) {

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AttributeKey;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.ServerWebSocket;
@@ -32,6 +33,7 @@ public final class ClientChannel {
     private final WebSocketQuota.Share webSocket;
     private SocketQuota quota;
     private String address;
+    private CommandSequence commands;
     private boolean isClosed;
     private volatile ApiError refusal;
 
@@ -117,6 +119,14 @@ public final class ClientChannel {
     /** Returns this connection's share of the WebSocket quota for accounts and subscriptions. */
     public WebSocketQuota.Share webSocket() {
         return webSocket;
+    }
+
+    /** Returns the order of this connection's commands. It is created on demand, because most connections need none. */
+    public synchronized CommandSequence commands() {
+        if (commands == null) {
+            commands = new CommandSequence();
+        }
+        return commands;
     }
 
     /** Charges buffered bytes to the gateway's budget, or releases them if the number is negative. */

@@ -39,6 +39,8 @@ record CancelReplace(Trading trading, OrderEntry entry) {
 
     CompletableFuture<JsonNode> execute(final Request request) {
         final Terms terms = read(request);
+        // The cancel or the new order may follow as a command of its own.
+        request.turn().hold();
         return entry.replacesAtomically()
                 ? inOneCommand(request.countedIfPossible(entry), terms)
                 : inTwoCommands(request, terms);

@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Client ids that the cluster does not store: the id of an OCO pair, or a new id for an amended order. They are local
@@ -16,6 +17,7 @@ final class ClientIdAliases {
     private final Map<Name, Long> ids = new HashMap<>();
     private final Map<Long, Name> names = new LinkedHashMap<>();
     private final Map<Name, String> expected = new HashMap<>();
+    private final Map<Name, Integer> pending = new HashMap<>();
 
     /** Registers an alias before placement, because the journal event may arrive before the response with the id. */
     synchronized void expect(final long account, final String ownName, final String text) {
@@ -29,6 +31,21 @@ final class ClientIdAliases {
     /** Returns the alias registered by {@link #expect}, or {@code ownName} if there is none. */
     synchronized String expected(final long account, final String ownName) {
         return expected.getOrDefault(new Name(account, ownName), ownName);
+    }
+
+    /** Marks an alias as pending until the amendment that may assign it has completed. */
+    <T> CompletableFuture<T> whilePending(final long account, final String text, final CompletableFuture<T> amendment) {
+        final Name name = new Name(account, text);
+        countPending(name, 1);
+        return amendment.whenComplete((amended, failure) -> countPending(name, -1));
+    }
+
+    private synchronized void countPending(final Name name, final int change) {
+        pending.merge(name, change, (count, added) -> count + added == 0 ? null : count + added);
+    }
+
+    synchronized boolean isPending(final long account, final String text) {
+        return pending.containsKey(new Name(account, text));
     }
 
     synchronized void assign(final long account, final String text, final long id) {

@@ -8,7 +8,9 @@ import java.util.function.Function;
 /**
  * A spot API operation, available over REST and WebSocket.
  *
+ * @param sendsCommand whether its requests take a turn among the commands of their connection.
  * @param work executes it without blocking; reports errors by throwing or failing with an
  *     {@link io.unidatum.exchange.gateway.api.ApiException}.
  */
-public record Operation(Access access, Function<Request, CompletableFuture<? extends JsonNode>> work) {}
+public record Operation(
+        Access access, boolean sendsCommand, Function<Request, CompletableFuture<? extends JsonNode>> work) {}

@@ -74,7 +74,7 @@ public final class Operations {
 
     private void addOrders(final Trading trading, final OrderEntry entry) {
         add("POST", "order", "order.place", Access.TRADE, trading::place);
-        add("POST", "order/test", "order.test", Access.TRADE, trading::test);
+        add("POST", "order/test", "order.test", new Operation(Access.TRADE, false, trading::test));
         add("DELETE", "order", "order.cancel", Access.CANCEL, trading::cancel);
         add("DELETE", "openOrders", "openOrders.cancelAll", Access.CANCEL, trading::cancelAll);
         add("PUT", "order/amend/keepPriority", "order.amend.keepPriority", Access.TRADE, trading::amend);
@@ -112,7 +112,7 @@ public final class Operations {
         add("GET", "account", "account.status", Access.READ, accounts::account);
         add("GET", "account/commission", "account.commission", Access.READ, accounts::commission);
         add("GET", "rateLimit/order", "account.rateLimits.orders", Access.READ, accounts::orderCount);
-        routes.put("GET /sapi/v1/asset/tradeFee", new Operation(Access.READ, accounts::tradeFees));
+        routes.put("GET /sapi/v1/asset/tradeFee", new Operation(Access.READ, false, accounts::tradeFees));
         add("GET", "order", "order.status", Access.READ, orders::order);
         add("GET", "openOrders", "openOrders.status", Access.READ, orders::open);
         add("GET", "allOrders", "allOrders", Access.READ, orders::all);
@@ -125,7 +125,10 @@ public final class Operations {
             final String method,
             final Access access,
             final Function<Request, CompletableFuture<? extends JsonNode>> work) {
-        final Operation operation = new Operation(access, work);
+        add(verb, path, method, new Operation(access, !verb.equals("GET"), work));
+    }
+
+    private void add(final String verb, final String path, final String method, final Operation operation) {
         routes.put(verb + ' ' + API + path, operation);
         methods.put(method, operation);
     }

@@ -43,7 +43,10 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
                     }
                     return once.place(counted, key, once.placement(list))
                             .exceptionallyCompose(OrderLists::refused)
-                            .thenCompose(IdempotentOrders.Outcome::orders);
+                            .thenCompose(outcome -> {
+                                request.turn().release();
+                                return outcome.orders();
+                            });
                 })
                 .<JsonNode>thenApply(whole -> {
                     if (isNamed) {
@@ -68,8 +71,10 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
         final Target target = Target.of(parameters, "orderListId", "listClientOrderId");
         final String cancelId = parameters.text("newClientOrderId");
         parameters.rejectUnknown();
-        return whole(request.account(), target)
-                .thenCompose(whole -> {
+        final CompletableFuture<List<OrderRecord>> found = target.name().orderId() != 0
+                ? whole(request.account(), target)
+                : request.turn().afterEarlier(() -> whole(request.account(), target));
+        return found.thenCompose(whole -> {
                     if (!whole.get(0)
                             .symbol()
                             .equals(core.instruments().require(symbol).symbol())) {

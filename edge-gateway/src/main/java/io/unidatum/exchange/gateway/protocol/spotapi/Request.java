@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
@@ -17,7 +18,13 @@ import java.util.function.Consumer;
  * @param isCounted whether its order has been charged to the rate limit.
  */
 public record Request(
-        Parameters parameters, Caller caller, long signedMs, int part, boolean isCounted, Consumer<RequestId> onCommand)
+        Parameters parameters,
+        Caller caller,
+        long signedMs,
+        int part,
+        boolean isCounted,
+        Turn turn,
+        Consumer<RequestId> onCommand)
         implements IdempotentOrders.Request {
     /**
      * The tolerance for request timestamps: one second by which a client's clock may be ahead, plus 100 ms for skew
@@ -26,13 +33,18 @@ public record Request(
     private static final long CLOCK_SKEW_MS = 1_100;
 
     /** Creates a request for its first command. {@code signed} is null for public requests. */
-    public Request(final Parameters parameters, final Signatures.Signed signed, final Consumer<RequestId> onCommand) {
+    public Request(
+            final Parameters parameters,
+            final Signatures.Signed signed,
+            final Turn turn,
+            final Consumer<RequestId> onCommand) {
         this(
                 parameters,
                 signed == null ? null : signed.caller(),
                 signed == null ? 0 : signed.timeMs(),
                 0,
                 false,
+                turn,
                 onCommand);
     }
 
@@ -41,7 +53,7 @@ public record Request(
      */
     Request counted(final OrderEntry entry) {
         entry.reserve(caller);
-        return new Request(parameters, caller, signedMs, part, true, onCommand);
+        return new Request(parameters, caller, signedMs, part, true, turn, onCommand);
     }
 
     /**
@@ -49,12 +61,12 @@ public record Request(
      * itself, because the retry of an earlier command may still be allowed.
      */
     Request countedIfPossible(final OrderEntry entry) {
-        return new Request(parameters, caller, signedMs, part, entry.tryReserve(caller), onCommand);
+        return new Request(parameters, caller, signedMs, part, entry.tryReserve(caller), turn, onCommand);
     }
 
     /** Returns a copy for the second command, which has its own request id. */
     Request second() {
-        return new Request(parameters, caller, signedMs, 1, isCounted, onCommand);
+        return new Request(parameters, caller, signedMs, 1, isCounted, turn, onCommand);
     }
 
     /** Returns the command origin. A replay of the same signed request gets the same id. */
@@ -67,7 +79,11 @@ public record Request(
         final RequestId whole = RequestId.of(caller, key);
         final RequestId id = part == 0 ? whole : whole.part(part);
         onCommand.accept(id);
-        return new CommandOrigin(caller, id, 0, isCounted);
+        if (key != null) {
+            // If the cluster remembers the key, the order may need another command under a derived one.
+            turn.hold();
+        }
+        return new CommandOrigin(caller, id, 0, isCounted).inTurn(turn);
     }
 
     @Override

@@ -50,7 +50,10 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
                 .thenCompose(earlier -> earlier != null
                         ? CompletableFuture.completedFuture(earlier)
                         : once.place(request, key, once.placement(wanted.order())))
-                .thenCompose(outcome -> placed(outcome, wanted))
+                .thenCompose(outcome -> {
+                    request.turn().release();
+                    return placed(outcome, wanted);
+                })
                 .thenApply(order -> OrderJson.placed(order, wanted.responseType()));
     }
 
@@ -157,10 +160,16 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
     CompletableFuture<JsonNode> cancelAll(final Request request) {
         final Instrument instrument = request.parameters().market(core.instruments());
         request.parameters().rejectUnknown();
+        return request.turn().awaitEarlier().thenCompose(isCurrent -> cancelAll(request, instrument, isCurrent));
+    }
+
+    /** Unless the read model is known to show all earlier requests, an empty list is no reason to skip the command. */
+    private CompletableFuture<JsonNode> cancelAll(
+            final Request request, final Instrument instrument, final boolean isCurrent) {
         // Subtract one, because the query returns up to one order more than its limit.
         final OrderFilter open = OrderFilter.open(request.account(), instrument.instrumentId(), MAX_CANCELLED - 1);
         return core.readModel().orders(open, 0, core.readWait()).thenCompose(before -> {
-            if (before.orders().isEmpty()) {
+            if (isCurrent && before.orders().isEmpty()) {
                 throw rejected();
             }
             return core.commands()
@@ -192,6 +201,17 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
         }
         parameters.rejectUnknown();
         final Request counted = request.counted(core.entry());
+        final CompletableFuture<JsonNode> amended =
+                request.turn().afterEarlier(() -> amend(counted, instrument, target, quantity, newName));
+        return newName == null ? amended : newNames.whilePending(request.account(), newName, amended);
+    }
+
+    private CompletableFuture<JsonNode> amend(
+            final Request request,
+            final Instrument instrument,
+            final Target target,
+            final long quantity,
+            final String newName) {
         return found(request, target, null)
                 .thenCompose(name -> core.readModel().orderNow(request.account(), name.orderId(), name.clientOrderId()))
                 .thenCompose(known -> {
@@ -203,7 +223,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
                     }
                     final OrderRef name = OrderRef.of(known.orderId());
                     return core.entry()
-                            .amend(counted.origin(), name, new AmendRequest(0, quantity, 0))
+                            .amend(request.origin(), name, new AmendRequest(0, quantity, 0))
                             .thenApply(amended -> {
                                 if (newName != null && !newName.equals(known.clientOrderId())) {
                                     newNames.assign(request.account(), newName, known.orderId());
@@ -215,11 +235,22 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
     }
 
     /**
-     * Resolves the target order and checks the cancel restriction. The check is skipped if the order is not in the read
-     * model yet.
+     * Resolves the target order and checks the cancel restriction. Earlier requests can change which order a client
+     * order id refers to, so a lookup by that id waits for their responses.
      */
     private CompletableFuture<OrderRef> found(final Request request, final Target target, final String restriction) {
         final OrderStatus needed = requiredStatus(restriction);
+        final boolean isById = target.name().orderId() != 0;
+        final String clientId = isById ? target.clientOrderId() : target.name().clientOrderId();
+        final boolean dependsOnEarlier = newNames.isPending(request.account(), clientId)
+                || !isById && (needed != OrderStatus.NULL_VAL || newNames.find(request.account(), clientId) != 0);
+        return dependsOnEarlier
+                ? request.turn().afterEarlier(() -> lookUp(request, target, needed))
+                : lookUp(request, target, needed);
+    }
+
+    /** The checks are skipped if the order is not in the read model yet. */
+    private CompletableFuture<OrderRef> lookUp(final Request request, final Target target, final OrderStatus needed) {
         final OrderRef name = target.name();
         final long renamed = newNames.find(request.account(), name.clientOrderId());
         if (needed == OrderStatus.NULL_VAL && target.clientOrderId() == null && renamed == 0) {
@@ -229,7 +260,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
                 .orderNow(request.account(), name.orderId(), name.clientOrderId())
                 .thenCompose(known -> {
                     if (renamed != 0 && (known == null || !known.isOpen())) {
-                        return found(request, new Target(OrderRef.of(renamed), null), restriction);
+                        return lookUp(request, new Target(OrderRef.of(renamed), null), needed);
                     }
                     if (known != null && !target.fits(known, newNames)) {
                         throw rejected();

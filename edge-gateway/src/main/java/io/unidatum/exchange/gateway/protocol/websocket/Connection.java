@@ -13,7 +13,6 @@ import io.unidatum.exchange.gateway.core.market.Channel;
 import io.unidatum.exchange.gateway.core.market.MarketListener;
 import io.unidatum.exchange.gateway.core.market.MarketMessage;
 import io.unidatum.exchange.gateway.core.market.Subscription;
-import io.unidatum.exchange.gateway.core.orders.CommandSequence;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientWebSocket;
 import io.vertx.core.http.ServerWebSocket;
@@ -32,7 +31,6 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
     private final String address;
     private final Map<Key, Subscription> subscriptions = new LinkedHashMap<>();
     private final AccountQueue account = new AccountQueue(this);
-    private final CommandSequence sequence = new CommandSequence();
     private Caller caller;
     private LogicalConnection logical;
     private long fullSinceNs;
@@ -97,10 +95,6 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
     /** Returns the queue of the client's account events. */
     AccountQueue account() {
         return account;
-    }
-
-    CommandSequence sequence() {
-        return sequence;
     }
 
     /** Reserves a slot for an in-flight command. Returns false at the limit. */

@@ -12,7 +12,7 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnection;
 import io.unidatum.exchange.gateway.core.orders.BodyFields;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
-import io.unidatum.exchange.gateway.core.orders.CommandSequence;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.Fields;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
@@ -20,6 +20,7 @@ import io.unidatum.exchange.gateway.core.orders.OrderService;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,7 @@ final class OrderMessages {
 
     private final OrderService orders;
     private final Authenticator authenticator;
+    private final Duration patience;
 
     /** The order message types, each with the fields that it permits in addition to the common ones. */
     enum Kind {
@@ -71,6 +73,7 @@ final class OrderMessages {
     OrderMessages(final Core core) {
         this.orders = core.orders();
         this.authenticator = core.authenticator();
+        this.patience = core.readWait();
     }
 
     /** Executes a request and responds once the cluster has committed it, echoing any id. */
@@ -80,16 +83,19 @@ final class OrderMessages {
         if (!connection.beginCommand()) {
             throw ApiError.unavailable("OVERLOADED", "too many orders in flight on this socket: wait for responses");
         }
+        final Turn turn = connection.channel().commands().nextTurn(patience);
         final CompletableFuture<OrderService.Response> response;
         try {
-            response = send(connection.sequence(), kind, origin, json);
+            response = execute(kind, origin.inTurn(turn), json);
         } catch (final RuntimeException ex) {
+            turn.close();
             connection.endCommand();
             throw ex;
         }
         connection.refundMessage();
         final Context loop = Vertx.currentContext();
         response.whenComplete((known, failure) -> loop.runOnContext(done -> {
+            turn.close();
             connection.endCommand();
             if (failure == null) {
                 connection.send(text(known, id));
@@ -99,16 +105,6 @@ final class OrderMessages {
         }));
     }
 
-    /** A cancel with a symbol first looks its order up, and later messages must not overtake it meanwhile. */
-    private CompletableFuture<OrderService.Response> send(
-            final CommandSequence sequence, final Kind kind, final CommandOrigin origin, final ObjectNode json) {
-        final String symbol = kind == Kind.CANCEL ? ClientMessage.scalar(json, "symbol") : null;
-        return symbol == null
-                ? sequence.send(() -> execute(kind, origin, json))
-                : sequence.sendAfter(
-                        orders.checkMarket(origin, target(json), symbol), () -> execute(kind, origin, json));
-    }
-
     private CompletableFuture<OrderService.Response> execute(
             final Kind kind, final CommandOrigin origin, final ObjectNode json) {
         return switch (kind) {
@@ -116,7 +112,7 @@ final class OrderMessages {
             case PLACE_OCO -> orders.placeOco(origin, object(json, "order"));
             case BATCH -> orders.batch(origin, json.retain("orders"));
             case AMEND -> orders.amend(origin, target(json), json.retain("price", "quantity", "stop_price"));
-            case CANCEL -> orders.cancel(origin, target(json), null);
+            case CANCEL -> orders.cancel(origin, target(json), ClientMessage.scalar(json, "symbol"));
             case CANCEL_ALL ->
                 orders.cancelMany(
                         origin,

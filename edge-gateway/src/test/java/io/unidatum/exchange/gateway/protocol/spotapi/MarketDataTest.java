@@ -13,6 +13,7 @@ import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.Markets;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
@@ -67,7 +68,7 @@ class MarketDataTest {
 
     private static JsonNode ask(
             final Function<Request, CompletableFuture<JsonNode>> question, final String parameters) {
-        return question.apply(new Request(Parameters.of(parameters, ""), null, command -> {}))
+        return question.apply(new Request(Parameters.of(parameters, ""), null, Turn.NONE, command -> {}))
                 .join();
     }
 

@@ -4,6 +4,7 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.auth.Access;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.core.people.ClientAddress;
 import io.unidatum.exchange.gateway.protocol.rest.MountedApi;
@@ -39,16 +40,21 @@ public final class SpotApiEndpoint implements MountedApi {
     }
 
     @Override
+    public boolean sendsCommand(final HttpServerRequest http) {
+        final Operation operation = operationOf(http);
+        return operation != null && operation.sendsCommand();
+    }
+
+    @Override
     public CompletableFuture<Reply> serve(
-            final HttpServerRequest http, final byte[] body, final Consumer<RequestId> onCommand) {
+            final HttpServerRequest http, final byte[] body, final Turn turn, final Consumer<RequestId> onCommand) {
         final boolean inMicroseconds = Timestamp.isMicroseconds(http.getHeader("X-MBX-TIME-UNIT"));
         final String accepted = http.getHeader("Accept");
         if (accepted != null && accepted.contains("application/sbe") && !accepted.contains("json")) {
             throw new ApiException(406, "NO_BINARY_ANSWERS", "SBE is not enabled: ask for application/json");
         }
         http.response().putHeader("X-MBX-USED-WEIGHT-1M", "0");
-        final String method = http.method().name();
-        final Operation operation = operations.byRoute((method.equals("HEAD") ? "GET" : method) + ' ' + http.path());
+        final Operation operation = operationOf(http);
         if (operation == null) {
             throw new ApiException(404, "NOT_FOUND", "This operation is not supported: see /docs/clients");
         }
@@ -61,7 +67,7 @@ public final class SpotApiEndpoint implements MountedApi {
                         parameters,
                         List.of(signedText(http.query(), form)),
                         ClientAddress.of(http, core.authenticator().isBehindProxy()));
-        final var response = operations.execute(operation, new Request(parameters, signed, onCommand));
+        final var response = operations.execute(operation, new Request(parameters, signed, turn, onCommand));
         if (operation.access() == Access.TRADE) {
             http.response()
                     .putHeader(
@@ -82,6 +88,11 @@ public final class SpotApiEndpoint implements MountedApi {
     @Override
     public Reply refusal(final ApiError error) {
         return reply(Refusal.of(error));
+    }
+
+    private Operation operationOf(final HttpServerRequest http) {
+        final String method = http.method().name();
+        return operations.byRoute((method.equals("HEAD") ? "GET" : method) + ' ' + http.path());
     }
 
     private static Reply reply(final Refusal refusal) {

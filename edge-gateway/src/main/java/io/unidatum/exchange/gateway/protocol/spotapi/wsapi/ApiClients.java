@@ -9,6 +9,7 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.protocol.spotapi.Operation;
 import io.unidatum.exchange.gateway.protocol.spotapi.Operations;
 import io.unidatum.exchange.gateway.protocol.spotapi.Parameters;
@@ -149,11 +150,23 @@ public final class ApiClients {
         parameters.text(LIMITS);
         final Signatures.Signed signed =
                 operation.access() == Access.PUBLIC ? null : callerOf(client, parameters, given);
-        final CompletableFuture<? extends JsonNode> response =
-                operations.execute(operation, new Request(parameters, signed, command -> {}));
+        final Turn turn =
+                operation.sendsCommand() ? client.socket().channel().commands().nextTurn(core.readWait()) : Turn.NONE;
+        final CompletableFuture<? extends JsonNode> response;
+        try {
+            response = operations.execute(operation, new Request(parameters, signed, turn, command -> {}));
+        } catch (final RuntimeException ex) {
+            turn.close();
+            throw ex;
+        }
         final RequestInfo counted =
                 operation.access() == Access.TRADE ? request.by(signed.caller().account()) : request;
-        response.whenCompleteAsync((result, failure) -> onResponse(client, counted, result, failure), loop);
+        response.whenCompleteAsync(
+                (result, failure) -> {
+                    turn.close();
+                    onResponse(client, counted, result, failure);
+                },
+                loop);
     }
 
     private static void onResponse(
