@@ -40,6 +40,27 @@ class BuildRunnerTest {
         assertThatThrownBy(() -> runner.runAsNode(Figures.class, List.of())).hasMessageStartingWith("Figures failed");
     }
 
+    @Test
+    void shouldLetProgramsTakeTurnsUntilAllHaveEnded() throws IOException, InterruptedException {
+        final BuildRunner runner = runner("""
+                echo BATON; read -r _
+                for turn in $TURNS; do echo "$turn" >> "$0.turns"; echo BATON; read -r _; done
+                echo "FIGURE rate $turn 1/s"
+                """);
+
+        try (Cleanup cleanup = new Cleanup()) {
+            final RunningProgram first = runner.with("TURNS", "1 3").startAsNode(Figures.class, List.of(), "", cleanup);
+            final RunningProgram second =
+                    runner.with("TURNS", "2 4 5 6").startAsNode(Figures.class, List.of(), "", cleanup);
+            RunningProgram.takeTurns(List.of(first, second));
+
+            assertThat(Files.readAllLines(home.resolve("bin/exchange.turns")))
+                    .containsExactly("1", "2", "3", "4", "5", "6");
+            assertThat(first.figures()).containsValue(3.0);
+            assertThat(second.figures()).containsValue(6.0);
+        }
+    }
+
     private BuildRunner runner(final String script) throws IOException {
         for (final String name : List.of("a.jar", "Z.jar", "classes.aot")) {
             Files.createFile(Files.createDirectories(home.resolve("lib")).resolve(name));

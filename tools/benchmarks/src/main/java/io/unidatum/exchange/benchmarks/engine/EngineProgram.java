@@ -5,6 +5,7 @@ import io.unidatum.exchange.benchmarks.Cleanup;
 import io.unidatum.exchange.benchmarks.Distribution;
 import io.unidatum.exchange.benchmarks.Figure;
 import io.unidatum.exchange.benchmarks.Machine;
+import io.unidatum.exchange.benchmarks.RunningProgram;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.benchmarks.TurnResults;
 import java.io.IOException;
@@ -98,13 +99,12 @@ public final class EngineProgram {
         final TurnResults builds = new TurnResults(new ArrayList<>(), new ArrayList<>());
         final TurnResults peer = new TurnResults(new ArrayList<>(), List.of());
         for (int round = 1; round <= rounds; round++) {
-            if (earlier != null) {
-                System.out.println("Round " + round + " of " + rounds + ": " + settings.word("FROM", ""));
-                builds.earlier().add(measure(earlier, chosen));
-            }
-            System.out.println("Round " + round + " of " + rounds + ": this build");
-            final Map<Figure, Double> own = measure(Distribution.own(), chosen);
+            System.out.println("Round " + round + " of " + rounds);
+            final List<Map<Figure, Double>> figures = measure(
+                    earlier == null ? List.of(Distribution.own()) : List.of(Distribution.own(), earlier), chosen);
+            final Map<Figure, Double> own = figures.get(0);
             builds.own().add(own);
+            builds.earlier().addAll(figures.subList(1, figures.size()));
             if (!Collections.disjoint(chosen, shared)) {
                 peer.own().add(measurePeer(shared, own));
             }
@@ -115,14 +115,34 @@ public final class EngineProgram {
         }
     }
 
-    private Map<Figure, Double> measure(final Distribution build, final List<Part> chosen)
+    /** Returns the figures of each build; the first is this one. */
+    private List<Map<Figure, Double>> measure(final List<Distribution> builds, final List<Part> chosen)
             throws IOException, InterruptedException {
-        final BuildRunner runner = new BuildRunner(build, settings.asMap())
+        final List<Map<Figure, Double>> figures = new ArrayList<>();
+        if (chosen.contains(Part.STATE)) {
+            for (final Distribution build : builds) {
+                figures.add(runner(build, chosen).run(MeasuredProgram.class, STATE_OPTIONS));
+            }
+            return figures;
+        }
+        try (Cleanup cleanup = new Cleanup()) {
+            final List<RunningProgram> programs = new ArrayList<>();
+            for (final Distribution build : builds) {
+                final String label = programs.isEmpty() ? "" : "earlier build: ";
+                programs.add(runner(build, chosen).startAsNode(MeasuredProgram.class, overrides(), label, cleanup));
+            }
+            RunningProgram.takeTurns(programs);
+            for (final RunningProgram program : programs) {
+                figures.add(program.figures());
+            }
+        }
+        return figures;
+    }
+
+    private BuildRunner runner(final Distribution build, final List<Part> chosen) {
+        return new BuildRunner(build, settings.asMap())
                 .with(MeasuredProgram.CYCLES, folder)
                 .with("PART", chosen.stream().map(Part::label).collect(Collectors.joining(",")));
-        return chosen.contains(Part.STATE)
-                ? runner.run(MeasuredProgram.class, STATE_OPTIONS)
-                : runner.runAsNode(MeasuredProgram.class, overrides());
     }
 
     private Map<Figure, Double> measurePeer(final List<Part> shared, final Map<Figure, Double> own) throws IOException {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.benchmarks.engine;
 
+import io.unidatum.exchange.benchmarks.Baton;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -100,6 +101,7 @@ public final class Replay {
 
     private void play(final int from, final int to, final Cost cost) {
         for (int next = from; next < to; next += STRETCH_COMMANDS) {
+            Baton.pass();
             encode(next, Math.min(to, next + STRETCH_COMMANDS));
             final long position = ring.position();
             final long frames = ring.frames();
