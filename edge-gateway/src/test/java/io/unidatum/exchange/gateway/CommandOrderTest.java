@@ -81,6 +81,14 @@ class CommandOrderTest {
 
     @ParameterizedTest
     @EnumSource
+    void shouldReuseAClientIdWithinOnePipeline(final Transport transport) {
+        assertThat(pipeline(transport, place(name, 31), cancel(name), place(name, 31), place("last-" + name, 32)))
+                .containsOnly(200);
+        assertThat(openOrders()).containsExactlyInAnyOrder(name, "last-" + name);
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void shouldAmendANewOrderAndCancelItByItsNewId(final Transport transport) {
         final SpotRequest amend = new SpotRequest(
                 "order.amend.keepPriority",

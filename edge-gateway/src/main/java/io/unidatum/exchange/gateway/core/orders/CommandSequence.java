@@ -26,6 +26,9 @@ public final class CommandSequence {
     /** The requests that have no response yet, oldest first. */
     private final Set<Turn> unanswered = new LinkedHashSet<>();
 
+    /** The request that sent the latest command. It can send another without changing the order. */
+    private Turn lastSender;
+
     /**
      * Appends a request, whose turn the caller must {@linkplain Turn#close close}.
      *
@@ -103,8 +106,8 @@ public final class CommandSequence {
         }
 
         /**
-         * Sends a command at once, or on another thread when earlier requests have sent theirs. This ends the turn
-         * unless it is held.
+         * Sends a command at once, or on another thread when earlier requests have sent theirs. Unless the turn is
+         * held, later requests may then send theirs, after which another command of this one is refused.
          *
          * @param command runs under the sequence's lock, so it must only hand the command over.
          */
@@ -130,7 +133,7 @@ public final class CommandSequence {
         final Waiting<T> waiting = new Waiting<>(command, new CompletableFuture<>());
         synchronized (this) {
             if (!sending.contains(turn)) {
-                return passedOver();
+                return turn == lastSender ? Failures.attempt(command) : passedOver();
             }
             turn.waiting = waiting;
         }
@@ -157,6 +160,7 @@ public final class CommandSequence {
                 final boolean hasCommand = first.waiting != null;
                 if (hasCommand) {
                     notifications.add(first.waiting.send());
+                    lastSender = first;
                     first.waiting = null;
                 }
                 final boolean isPassedOver = overdue != null && overdue.waiting != null;
@@ -172,6 +176,9 @@ public final class CommandSequence {
     private void release(final Turn turn) {
         final Waiting<?> dropped;
         synchronized (this) {
+            if (turn == lastSender) {
+                lastSender = null;
+            }
             if (!sending.remove(turn)) {
                 return;
             }
@@ -210,6 +217,6 @@ public final class CommandSequence {
     private static <T> CompletableFuture<T> passedOver() {
         return CompletableFuture.failedFuture(ApiError.unavailable(
                 "OVERLOADED",
-                "this request held up later ones on its connection for too long and was not sent: send it again"));
+                "later requests on this connection have passed this one over, and it was not sent: send it again"));
     }
 }

@@ -41,6 +41,9 @@ public final class IdempotentOrders {
     private final SaleByAmount sales;
     private final EarlierOrders earlier;
 
+    /** An election prolongs the time for which the cluster remembers a request. */
+    private final RecentRequestIds recentIds = new RecentRequestIds(2 * WAIT_SECONDS);
+
     public IdempotentOrders(
             final OrderEntry entry,
             final ReadModel readModel,
@@ -150,8 +153,13 @@ public final class IdempotentOrders {
     }
 
     private CompletableFuture<Outcome> attempt(final Retry retry, final String key, final int rejects) {
+        final CommandOrigin origin = retry.request().origin(key);
+        if (recentIds.use(origin.requestId())) {
+            // The cluster may replay an outcome, after which the order can need another command under a derived id.
+            origin.turn().hold();
+        }
         return send(
-                retry.request().origin(key),
+                origin,
                 retry.placement(),
                 replay -> replay.receipt().accepted()
                         ? afterAcceptance(retry, replay.receipt().id())

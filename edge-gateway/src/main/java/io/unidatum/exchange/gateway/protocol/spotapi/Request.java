@@ -79,10 +79,6 @@ public record Request(
         final RequestId whole = RequestId.of(caller, key);
         final RequestId id = part == 0 ? whole : whole.part(part);
         onCommand.accept(id);
-        if (key != null) {
-            // If the cluster remembers the key, the order may need another command under a derived one.
-            turn.hold();
-        }
         return new CommandOrigin(caller, id, 0, isCounted).inTurn(turn);
     }
 

@@ -43,6 +43,20 @@ class CommandSequenceTest {
     }
 
     @Test
+    void shouldSendAnotherCommandOfARequestOnlyUntilALaterOneHasSent() {
+        final Turn first = patient();
+        final Turn second = patient();
+        send(first, "replayed");
+        send(first, "repeated");
+        send(second, "later");
+        second.release();
+
+        assertThat(resultOf(send(first, "overtaken"))).isEqualTo("OVERLOADED");
+        assertThat(resultOf(send(second, "released"))).isEqualTo("OVERLOADED");
+        assertThat(sent).containsExactly("replayed", "repeated", "later");
+    }
+
+    @Test
     void shouldNeverSendTheCommandOfARequestThatHasBeenAnswered() {
         final Turn refused = patient();
         final Turn timedOut = patient();
