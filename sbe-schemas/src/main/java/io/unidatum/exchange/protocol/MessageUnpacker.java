@@ -26,6 +26,7 @@ public final class MessageUnpacker {
     private static final int INPUT_SLACK = 2 * MessagePacker.maxPackedLength(MAX_MESSAGE_LENGTH);
 
     private static final int INVALID = -1;
+    private static final int NIBBLE_BITS = 4;
 
     /** The mask for each number of data bytes that a control byte can express; only 0 to 8 are valid. */
     private static final long[] MASKS = new long[16];
@@ -122,26 +123,31 @@ public final class MessageUnpacker {
         return unpackWords(control, data, base, to);
     }
 
-    private int unpackWords(final int firstControl, final int firstData, final int firstBase, final int firstTo) {
+    /** Copies the previous message, and changes only the words that have data bytes. Most words have none. */
+    private int unpackWords(final int firstControl, final int firstData, final int base, final int to) {
         final byte[] from = input;
         final byte[] words = output;
+        System.arraycopy(words, base, words, to, (firstData - firstControl) * PAIR_LENGTH);
         int data = firstData;
-        int base = firstBase;
-        int to = firstTo;
         int excess = 0;
-        for (int control = firstControl; control < firstData; control++) {
-            final int both = getUnsignedByte(from, control);
-            final int firstLength = both & 0xf;
-            final int secondLength = both >>> 4;
-            final long firstChange = getLong(from, data) & MASKS[firstLength];
-            final long secondChange = getLong(from, data + firstLength) & MASKS[secondLength];
-            putLong(words, to, getLong(words, base) ^ firstChange);
-            putLong(words, to + Long.BYTES, getLong(words, base + Long.BYTES) ^ secondChange);
-            excess |= (Long.BYTES - firstLength) | (Long.BYTES - secondLength);
-            data += firstLength + secondLength;
-            base += PAIR_LENGTH;
-            to += PAIR_LENGTH;
+        for (int control = firstControl; control < firstData; control += Long.BYTES) {
+            final long counts = getLong(from, control) & MASKS[Math.min(firstData - control, Long.BYTES)];
+            final int firstWord = (control - firstControl) * PAIR_LENGTH;
+            for (long changed = nonZeroNibbles(counts); changed != 0; changed &= changed - 1) {
+                final int shift = Long.numberOfTrailingZeros(changed);
+                final int length = (int) (counts >>> shift) & 0xf;
+                final int word = firstWord + shift * (Long.BYTES / NIBBLE_BITS);
+                putLong(words, to + word, getLong(words, base + word) ^ getLong(from, data) & MASKS[length]);
+                excess |= Long.BYTES - length;
+                data += length;
+            }
         }
         return excess < 0 ? INVALID : data;
+    }
+
+    /** Returns the lowest bit of each group of four bits that is not zero. */
+    private static long nonZeroNibbles(final long bits) {
+        final long halves = bits | bits >>> 2;
+        return (halves | halves >>> 1) & 0x1111_1111_1111_1111L;
     }
 }
