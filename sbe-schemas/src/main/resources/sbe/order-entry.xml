@@ -624,12 +624,12 @@
         <field name="exitHold" id="8" type="int64" description="What its exits would hold from the start"/>
     </sbe:message>
     <sbe:message name="GroupOutcome" id="104" sinceVersion="9" description="The response to a CommandGroup. The block is followed by
-        `count` packed CommandOutcomes, in the order of the commands. A marked outcome is a PASSED_OVER or IN_DOUBT that concerns
-        the number in the group, and not the command's own request id.">
+        `count` outcomes, in the order of the commands. The class ShortOutcome describes their layout.">
         <field name="epoch" id="1" type="int64"/>
         <field name="firstNumber" id="2" type="int64"/>
         <field name="count" id="3" type="uint16" description="0 if the group is refused"/>
         <field name="refusal" id="4" type="RejectReason" description="Unless NONE, no command of this group was executed, and no
             later command of this epoch will be"/>
+        <field name="time" id="5" type="int64" description="Cluster time of the group, ns"/>
     </sbe:message>
 </sbe:messageSchema>

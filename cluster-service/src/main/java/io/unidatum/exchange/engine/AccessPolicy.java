@@ -61,7 +61,8 @@ final class AccessPolicy {
                 && state.requests.find(command.requestIdHigh(), command.requestIdLow()) != RequestTable.NONE;
     }
 
-    private RejectReason checkValidity(final Command command) {
+    /** Checks that the command has not expired, and does not claim too long a life. */
+    RejectReason checkValidity(final Command command) {
         if (command.validUntil() < command.now()) {
             return requestsRememberedOutcome(command) ? RejectReason.NONE : RejectReason.EXPIRED_COMMAND;
         }

@@ -51,7 +51,7 @@ final class AmendOrderHandler implements CommandHandler {
         final int idOffset = decoder.offset() + AmendOrderDecoder.clientOrderIdEncodingOffset();
         final EngineOrder order = decoder.orderId() != 0
                 ? state.openOrders.get(account, decoder.orderId())
-                : state.openOrders.get(account, clientOrderId.read(decoder.buffer(), idOffset));
+                : state.openOrders.get(account, clientOrderId.read(command.bytes(), idOffset));
         if (order == null
                 || order.waitingPlace == OrderPlace.TRIGGERED
                         && !execution.stopLosses().isStopLoss(order)) {

@@ -70,7 +70,7 @@ final class BatchReader {
         boolean hasRoom = true;
         for (int i = 0; i < commands && hasRoom; i++) {
             final int at = offset;
-            hasRoom = lookahead.add(buffer, at, next());
+            hasRoom = lookahead.add(buffer.byteArray(), at, next());
         }
         offset = start;
     }

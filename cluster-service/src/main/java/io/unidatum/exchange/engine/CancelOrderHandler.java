@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
@@ -7,7 +8,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Handles CancelOrder, which is accepted regardless of the status of the account or the instrument. */
 final class CancelOrderHandler implements CommandHandler {
-    private final CancelOrderDecoder decoder = new CancelOrderDecoder();
+
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final ExchangeState state;
     private final OrderExecution execution;
@@ -19,16 +20,17 @@ final class CancelOrderHandler implements CommandHandler {
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
-        decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+
         final Account account = state.accounts.get(command.account());
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
-        final int idOffset = decoder.offset() + CancelOrderDecoder.clientOrderIdEncodingOffset();
-        final long orderId = decoder.orderId();
+        final int idOffset = command.blockOffset() + CancelOrderDecoder.clientOrderIdEncodingOffset();
+        final long orderId = LittleEndian.getLong(
+                command.bytes(), command.blockOffset() + CancelOrderDecoder.orderIdEncodingOffset());
         final EngineOrder order = orderId != 0
                 ? state.openOrders.get(account, orderId)
-                : state.openOrders.get(account, clientOrderId.read(decoder.buffer(), idOffset));
+                : state.openOrders.get(account, clientOrderId.read(command.bytes(), idOffset));
         if (order == null) {
             return RejectReason.UNKNOWN_ORDER;
         }

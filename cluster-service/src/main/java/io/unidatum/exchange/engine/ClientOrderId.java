@@ -34,6 +34,16 @@ final class ClientOrderId {
         return this;
     }
 
+    ClientOrderId read(final byte[] bytes, final int index) {
+        w0 = LittleEndian.getLong(bytes, index);
+        w1 = LittleEndian.getLong(bytes, index + 8);
+        w2 = LittleEndian.getLong(bytes, index + 16);
+        w3 = LittleEndian.getLong(bytes, index + 24);
+        w4 = LittleEndian.getInt(bytes, index + 32);
+        hash = NO_HASH;
+        return this;
+    }
+
     void write(final MutableDirectBuffer buffer, final int offset) {
         buffer.putLong(offset, w0, ByteOrder.LITTLE_ENDIAN);
         buffer.putLong(offset + 8, w1, ByteOrder.LITTLE_ENDIAN);

@@ -1,9 +1,13 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.protocol.LittleEndian.getLong;
+import static io.unidatum.exchange.protocol.LittleEndian.getUnsignedShort;
+
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -12,7 +16,10 @@ import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
-/** A flyweight over the command being executed, with its decoded headers and the location of its SBE block. */
+/**
+ * A flyweight over the command being executed, with its decoded headers and the location of its SBE block. The command
+ * is in an array, so that the fields of the most frequent ones can be read with {@link LittleEndian}.
+ */
 final class Command {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int HEADER_END = BLOCK + CommandHeaderDecoder.ENCODED_LENGTH;
@@ -20,8 +27,9 @@ final class Command {
     private static final int VALID_UNTIL_END = VALID_UNTIL + CommandHeaderDecoder.validUntilEncodingLength();
 
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
-    private final CommandHeaderDecoder commandHeader = new CommandHeaderDecoder();
+
     private DirectBuffer buffer;
+    private byte[] bytes;
     private int offset;
     private int length;
     private int templateId;
@@ -44,10 +52,12 @@ final class Command {
     /**
      * Decodes as much of the headers as is present. Bytes after the block are not checked; see {@link #isFixed}.
      *
+     * @param source wraps an array from its beginning.
      * @return false if the command is too short, has the wrong schema, or has an account id beyond 63 bits.
      */
     boolean read(final DirectBuffer source, final int sourceOffset, final int sourceLength, final long time) {
         buffer = source;
+        bytes = source.byteArray();
         offset = sourceOffset;
         length = sourceLength;
         hasProof = false;
@@ -57,21 +67,22 @@ final class Command {
         if (length < BLOCK) {
             return false;
         }
-        messageHeader.wrap(buffer, offset);
-        templateId = messageHeader.templateId();
-        blockLength = messageHeader.blockLength();
-        version = messageHeader.version();
+        final byte[] from = bytes;
+        templateId = getUnsignedShort(from, offset + MessageHeaderDecoder.templateIdEncodingOffset());
+        blockLength = getUnsignedShort(from, offset + MessageHeaderDecoder.blockLengthEncodingOffset());
+        version = getUnsignedShort(from, offset + MessageHeaderDecoder.versionEncodingOffset());
         if (length < HEADER_END) {
             return false;
         }
-        commandHeader.wrap(buffer, offset + BLOCK);
-        requestIdHigh = commandHeader.requestIdHigh();
-        requestIdLow = commandHeader.requestIdLow();
-        account = commandHeader.account();
-        actor = commandHeader.actor();
-        connectionId = commandHeader.connectionId();
-        validUntil = commandHeader.validUntil();
-        return messageHeader.schemaId() == ClusterTimeQueryDecoder.SCHEMA_ID
+        final int at = offset + BLOCK;
+        requestIdHigh = getLong(from, at + CommandHeaderDecoder.requestIdHighEncodingOffset());
+        requestIdLow = getLong(from, at + CommandHeaderDecoder.requestIdLowEncodingOffset());
+        account = getLong(from, at + CommandHeaderDecoder.accountEncodingOffset());
+        actor = getLong(from, at + CommandHeaderDecoder.actorEncodingOffset());
+        connectionId = getLong(from, at + CommandHeaderDecoder.connectionIdEncodingOffset());
+        validUntil = getLong(from, at + CommandHeaderDecoder.validUntilEncodingOffset());
+        return getUnsignedShort(from, offset + MessageHeaderDecoder.schemaIdEncodingOffset())
+                        == ClusterTimeQueryDecoder.SCHEMA_ID
                 && blockLength >= CommandHeaderDecoder.ENCODED_LENGTH
                 && blockLength <= length - BLOCK
                 && account >= 0;
@@ -87,7 +98,6 @@ final class Command {
         connectionId = 0;
         validUntil = 0;
         now = time;
-        role = null;
     }
 
     /**
@@ -174,6 +184,11 @@ final class Command {
         return buffer;
     }
 
+    /** The array of the {@link #buffer}, with the same offsets. */
+    byte[] bytes() {
+        return bytes;
+    }
+
     /** The buffer offset of the fixed-length block. */
     int blockOffset() {
         return offset + BLOCK;
@@ -257,7 +272,7 @@ final class Command {
         principal = key;
     }
 
-    /** The role of the key that sent the command; null before the genesis. */
+    /** The role of the key that sent the command, once that has been checked; null if it has none. */
     Role role() {
         return role;
     }

@@ -74,6 +74,10 @@ final class CommandExecutor {
     }
 
     private RejectReason check(final Command command) {
+        if (command.identity() != CommandIdentity.REQUEST_ID && CommandRouter.isPlainTrading(command)) {
+            // Only a gateway's group has numbered commands, and its role was checked once for all of them.
+            return access.checkValidity(command);
+        }
         if (state.knowsVersion4()) {
             command.stripProof();
         }

@@ -184,6 +184,21 @@ final class CommandRouter {
     }
 
     /**
+     * Whether this is a NewOrder, CancelOrder or AmendOrder of the current schema's length. These are well formed, and
+     * a gateway may send them unsigned in every encoding version.
+     */
+    static boolean isPlainTrading(final Command command) {
+        final int blockLength =
+                switch (command.templateId()) {
+                    case NewOrderDecoder.TEMPLATE_ID -> NewOrderDecoder.BLOCK_LENGTH;
+                    case CancelOrderDecoder.TEMPLATE_ID -> CancelOrderDecoder.BLOCK_LENGTH;
+                    case AmendOrderDecoder.TEMPLATE_ID -> AmendOrderDecoder.BLOCK_LENGTH;
+                    default -> -1;
+                };
+        return command.blockLength() == blockLength && command.isFixed();
+    }
+
+    /**
      * Whether a well-formed command needs an encoding version that is not enabled yet. Such a rejection must not be
      * remembered, because builds before version 3 rejected unknown commands as malformed and remembered nothing.
      * Commands of version 2 are instead rejected by their handlers, and those rejections are remembered.

@@ -28,6 +28,7 @@ public final class ExchangeStateMachine {
     private static final long NO_SESSION = -1;
     private static final long NANOS_PER_MICRO = 1_000;
 
+    private final MessageCopy copy = new MessageCopy();
     private final Command command = new Command();
     private final Outcome outcome = new Outcome();
     private final ResponseWriter responses = new ResponseWriter();
@@ -83,7 +84,8 @@ public final class ExchangeStateMachine {
         access = new AccessPolicy(state, router, senders);
         executor = new CommandExecutor(state, framer, router, access, cascade, new SpendingEvents(framer, origin));
         lookahead = new Lookahead(state);
-        groups = new GroupExecutor(state, framer, executor, lookahead, responses, command, outcome);
+        groups = new GroupExecutor(
+                state, framer, executor, lookahead, new GroupResponse(responses.buffer()), command, outcome);
         dueWork = router.dueWork();
         batch = new BatchReader(router);
         balances = new BalancesPage(state);
@@ -119,18 +121,20 @@ public final class ExchangeStateMachine {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        if (preparedCommands == 0) {
-            lookahead.add(buffer, offset, length);
-            lookahead.read();
-        } else {
-            preparedCommands--;
-        }
+        final boolean isPrepared = preparedCommands > 0;
+        preparedCommands = Math.max(0, preparedCommands - 1);
         final long now = advance(timestampNs);
         responses.clear();
         command.session(clusterSessionId, principal);
-        return groups.isGroup(buffer, offset, length)
-                ? groups.execute(buffer, offset, length)
-                : process(now, buffer, offset, length);
+        if (groups.isGroup(buffer, offset, length)) {
+            return groups.execute(buffer, offset, length);
+        }
+        final DirectBuffer message = copy.of(buffer, offset, length);
+        if (!isPrepared) {
+            lookahead.add(message.byteArray(), 0, length);
+            lookahead.read();
+        }
+        return process(now, message, 0, length);
     }
 
     private int process(final long now, final DirectBuffer buffer, final int offset, final int length) {
@@ -286,8 +290,8 @@ public final class ExchangeStateMachine {
 
     /**
      * Adds a command to the group that is expected next. This is only a prefetch hint: the bytes may be invalid, and a
-     * wrong hint affects only speed. Commands execute several times faster if the host passes a whole group to this
-     * method, including the first command, then calls {@link #prepare}, and then executes them. Never throws.
+     * wrong hint affects only speed. Commands execute faster if the host passes a whole group to this method, including
+     * the first command, then calls {@link #prepare}, and then executes them. Never throws.
      *
      * @param buffer contains the command; it is not accessed after this call.
      * @param length the length of the command in bytes.

@@ -1,13 +1,16 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.protocol.LittleEndian.getInt;
+import static io.unidatum.exchange.protocol.LittleEndian.getLong;
+import static io.unidatum.exchange.protocol.LittleEndian.getUnsignedByte;
+import static io.unidatum.exchange.protocol.LittleEndian.getUnsignedShort;
+
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
-import java.nio.ByteOrder;
-import org.agrona.DirectBuffer;
 
 /**
  * The fields that {@link Lookahead} needs from a group of upcoming commands. The commands have not been validated:
@@ -37,6 +40,9 @@ final class ExpectedCommands {
 
     private static final int CLIENT_ORDER_ID = BLOCK + CancelOrderDecoder.clientOrderIdEncodingOffset();
     private static final long UNSIGNED_INT = 0xffff_ffffL;
+
+    /** No field beyond this many bytes of a command is read. */
+    static final int MAX_READ_LENGTH = Math.max(NEW_ORDER_END, CANCEL_END);
 
     /** The hashes of the request ids that clients supplied. */
     final LongList requestHashes = new LongList();
@@ -78,50 +84,47 @@ final class ExpectedCommands {
     }
 
     /** Adds a command, which may be malformed, and returns whether there is room for another. */
-    boolean add(final DirectBuffer buffer, final int offset, final int length, final boolean withDetails) {
+    boolean add(final byte[] bytes, final int offset, final int length, final boolean withDetails) {
         if (count == SIZE) {
             return false;
         }
-        if (length >= HEADER_END && offset >= 0 && length <= buffer.capacity() - offset) {
-            final long requestIdLow = word(buffer, offset + REQUEST_ID_LOW);
+        if (length >= HEADER_END) {
+            final long requestIdLow = getLong(bytes, offset + REQUEST_ID_LOW);
             if (requestIdLow != 0) {
-                requestHashes.add(hashing.of(word(buffer, offset + REQUEST_ID_HIGH), requestIdLow));
+                requestHashes.add(hashing.of(getLong(bytes, offset + REQUEST_ID_HIGH), requestIdLow));
             }
-            final int templateId = buffer.getShort(offset + TEMPLATE_ID, ByteOrder.LITTLE_ENDIAN);
+            final int templateId = getUnsignedShort(bytes, offset + TEMPLATE_ID);
             if (length >= CANCEL_END
                     && (templateId == CancelOrderDecoder.TEMPLATE_ID | templateId == AmendOrderDecoder.TEMPLATE_ID)) {
-                addNamedOrder(buffer, offset);
+                addNamedOrder(bytes, offset);
             } else if (withDetails && templateId == NewOrderDecoder.TEMPLATE_ID && length >= NEW_ORDER_END) {
-                addNewOrder(buffer, offset);
+                addNewOrder(bytes, offset);
             }
-            accounts.add(word(buffer, offset + ACCOUNT));
+            accounts.add(getLong(bytes, offset + ACCOUNT));
         }
         return ++count < SIZE;
     }
 
-    private void addNewOrder(final DirectBuffer buffer, final int offset) {
+    private void addNewOrder(final byte[] bytes, final int offset) {
         final int i = newHashes.size;
-        newAccounts[i] = word(buffer, offset + ACCOUNT);
-        newHashes.add(clientOrderId.read(buffer, offset + NEW_CLIENT_ORDER_ID).hash(hashing, newAccounts[i]));
-        instruments[i] = buffer.getInt(offset + INSTRUMENT_ID, ByteOrder.LITTLE_ENDIAN) & UNSIGNED_INT;
-        buys[i] = buffer.getByte(offset + SIDE) == 1;
-        final int timeInForce = buffer.getByte(offset + TIME_IN_FORCE);
+        newAccounts[i] = getLong(bytes, offset + ACCOUNT);
+        newHashes.add(clientOrderId.read(bytes, offset + NEW_CLIENT_ORDER_ID).hash(hashing, newAccounts[i]));
+        instruments[i] = getInt(bytes, offset + INSTRUMENT_ID) & UNSIGNED_INT;
+        buys[i] = getUnsignedByte(bytes, offset + SIDE) == 1;
+        final int timeInForce = getUnsignedByte(bytes, offset + TIME_IN_FORCE);
         takes[i] = timeInForce == TimeInForce.IOC.value() || timeInForce == TimeInForce.FOK.value();
-        prices[i] = word(buffer, offset + PRICE);
+        prices[i] = getLong(bytes, offset + PRICE);
     }
 
-    private void addNamedOrder(final DirectBuffer buffer, final int offset) {
-        final long orderId = word(buffer, offset + ORDER_ID);
+    private void addNamedOrder(final byte[] bytes, final int offset) {
+        final long orderId = getLong(bytes, offset + ORDER_ID);
         if (orderId != 0) {
             orderIds.add(orderId);
         } else {
-            namedHashes.add(
-                    clientOrderId.read(buffer, offset + CLIENT_ORDER_ID).hash(hashing, word(buffer, offset + ACCOUNT)));
+            namedHashes.add(clientOrderId
+                    .read(bytes, offset + CLIENT_ORDER_ID)
+                    .hash(hashing, getLong(bytes, offset + ACCOUNT)));
         }
-    }
-
-    private static long word(final DirectBuffer buffer, final int index) {
-        return buffer.getLong(index, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Up to one value for each command. */

@@ -23,7 +23,7 @@ final class GroupExecutor {
     private final JournalFramer framer;
     private final CommandExecutor executor;
     private final Lookahead lookahead;
-    private final ResponseWriter responses;
+    private final GroupResponse response;
     private final Command command;
     private final Outcome outcome;
     private boolean isResponding = true;
@@ -33,14 +33,14 @@ final class GroupExecutor {
             final JournalFramer framer,
             final CommandExecutor executor,
             final Lookahead lookahead,
-            final ResponseWriter responses,
+            final GroupResponse response,
             final Command command,
             final Outcome outcome) {
         this.state = state;
         this.framer = framer;
         this.executor = executor;
         this.lookahead = lookahead;
-        this.responses = responses;
+        this.response = response;
         this.command = command;
         this.outcome = outcome;
     }
@@ -83,7 +83,8 @@ final class GroupExecutor {
     }
 
     private RejectReason check(final DirectBuffer buffer, final int offset, final int length) {
-        if (state.principals.roleOf(command.principal()) != Role.GATEWAY) {
+        command.role(state.principals.roleOf(command.principal()));
+        if (command.role() != Role.GATEWAY) {
             return RejectReason.NOT_AUTHORISED;
         }
         final boolean isWellFormed = group.count() >= 1
@@ -94,19 +95,21 @@ final class GroupExecutor {
     }
 
     private int executeAll(final Sender sender, final long firstNumber, final int count) {
-        responses.beginGroup(sender.epoch, firstNumber, RejectReason.NONE);
+        response.begin(sender.epoch, firstNumber, state.time, RejectReason.NONE);
         framer.beginGroup();
         for (int i = 0; i < count; i++) {
             if (i % ExpectedCommands.SIZE == 0) {
-                prefetch(i, Math.min(count, i + ExpectedCommands.SIZE));
+                final int end = Math.min(count, i + ExpectedCommands.SIZE);
+                lookahead.readWindow(sender, firstNumber + i, end - i);
+                prefetch(i, end);
             }
             final boolean hasOutcome = executeOne(sender, firstNumber + i, i);
             if (isResponding) {
-                responses.addToGroup(command, outcome, !hasOutcome);
+                response.add(command, outcome, !hasOutcome);
             }
         }
         framer.endGroup();
-        return isResponding ? responses.endGroup() : 0;
+        return isResponding ? response.end() : 0;
     }
 
     /** Returns false if the number was passed over or is in doubt. */
@@ -128,14 +131,15 @@ final class GroupExecutor {
     }
 
     private void prefetch(final int from, final int to) {
+        final byte[] bytes = commands.buffer().byteArray();
         for (int i = from; i < to; i++) {
-            lookahead.add(commands.buffer(), commands.offset(i), commands.length(i));
+            lookahead.add(bytes, commands.offset(i), commands.length(i));
         }
         lookahead.read();
     }
 
     private int refuse(final RejectReason reason) {
-        responses.beginGroup(group.epoch(), group.firstNumber(), reason);
-        return isResponding ? responses.endGroup() : 0;
+        response.begin(group.epoch(), group.firstNumber(), state.time, reason);
+        return isResponding ? response.end() : 0;
     }
 }

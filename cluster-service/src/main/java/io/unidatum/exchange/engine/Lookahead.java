@@ -25,6 +25,7 @@ final class Lookahead {
 
     private final ExchangeState state;
     private final ExpectedCommands commands;
+    private final byte[] beginning = new byte[ExpectedCommands.MAX_READ_LENGTH];
     private final BookLookahead books = new BookLookahead(SIZE, MAKERS);
     private final Account[] accounts = new Account[SIZE * MAKERS];
     private final Instrument[] instruments = new Instrument[SIZE];
@@ -43,7 +44,17 @@ final class Lookahead {
 
     /** Adds a command and returns whether there is room for another. */
     boolean add(final DirectBuffer buffer, final int offset, final int length) {
-        return commands.add(buffer, offset, length, isLarge);
+        final boolean isInBuffer = offset >= 0 && length >= 0 && length <= buffer.capacity() - offset;
+        final int copied = isInBuffer ? Math.min(length, beginning.length) : 0;
+        if (copied > 0) {
+            buffer.getBytes(offset, beginning, 0, copied);
+        }
+        return add(beginning, 0, copied);
+    }
+
+    /** As {@link #add(DirectBuffer, int, int)}, for a command that is known to lie within its array. */
+    boolean add(final byte[] bytes, final int offset, final int length) {
+        return commands.add(bytes, offset, length, isLarge);
     }
 
     /** Prefetches for the added commands, clears the group and returns its size. */
@@ -61,6 +72,11 @@ final class Lookahead {
         final int count = commands.count();
         commands.clear();
         return count;
+    }
+
+    /** Prefetches the part of a sender's window into which the outcomes of its next commands will be written. */
+    void readWindow(final Sender sender, final long firstNumber, final int count) {
+        sum += sender.touch(firstNumber, count);
     }
 
     /** Runs all stages from now on. For tests, whose state is small. */

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -34,7 +35,8 @@ final class NewOrderHandler implements CommandHandler {
                 command.blockLength(),
                 command.version(NewOrderDecoder.BLOCK_LENGTH));
         final Account account = state.accounts.customer(command.account());
-        final Instrument instrument = state.instruments.get(draft.decoder.instrumentId());
+        final Instrument instrument = state.instruments.get(Integer.toUnsignedLong(LittleEndian.getInt(
+                command.bytes(), command.blockOffset() + NewOrderDecoder.instrumentIdEncodingOffset())));
         final RejectReason reason = checkForm(command, account, instrument);
         return reason == RejectReason.NONE ? place(command, account, instrument, null, outcome) : reason;
     }

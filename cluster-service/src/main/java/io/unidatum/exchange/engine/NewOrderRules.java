@@ -1,5 +1,9 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.protocol.LittleEndian.getInt;
+import static io.unidatum.exchange.protocol.LittleEndian.getLong;
+import static io.unidatum.exchange.protocol.LittleEndian.getUnsignedShort;
+
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.protocol.OrderTerms;
 import io.unidatum.exchange.protocol.OrderTypes;
@@ -10,7 +14,10 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Validates the combinations of fields in a NewOrder, independently of balances and the order book. */
+/**
+ * Validates the combinations of fields in a NewOrder, independently of balances and the order book. What a plain order
+ * needs is read directly from the array of the {@link Command}.
+ */
 final class NewOrderRules {
 
     /** The side, type, time in force and self-trade prevention are consecutive bytes, which are read as one word. */
@@ -67,7 +74,7 @@ final class NewOrderRules {
 
     /** Reads the raw bytes of the order's enums. */
     static int codes(final NewOrderDecoder order) {
-        return order.buffer().getInt(order.offset() + CODES, NewOrderDecoder.BYTE_ORDER);
+        return getInt(order.buffer().byteArray(), order.offset() + CODES);
     }
 
     /** The side in {@link #codes} that are known to be valid. */
@@ -93,11 +100,13 @@ final class NewOrderRules {
 
     /** Returns zero if no optional field or flag is set. */
     private static long others(final NewOrderDecoder order) {
-        return order.stopPrice()
-                | order.displayQuantity()
-                | order.expireTime()
-                | order.quoteAmount()
-                | order.flags().getRaw()
+        final byte[] bytes = order.buffer().byteArray();
+        final int at = order.offset();
+        return getLong(bytes, at + NewOrderDecoder.stopPriceEncodingOffset())
+                | getLong(bytes, at + NewOrderDecoder.displayQuantityEncodingOffset())
+                | getLong(bytes, at + NewOrderDecoder.expireTimeEncodingOffset())
+                | getLong(bytes, at + NewOrderDecoder.quoteAmountEncodingOffset())
+                | getUnsignedShort(bytes, at + NewOrderDecoder.flagsEncodingOffset())
                 | trailingOffset(order)
                 | trailingRate(order);
     }
@@ -152,12 +161,20 @@ final class NewOrderRules {
     }
 
     static long trailingOffset(final NewOrderDecoder order) {
-        final long offset = order.trailingOffset();
+        if (order.actingVersion() < NewOrderDecoder.trailingOffsetSinceVersion()) {
+            return 0;
+        }
+        final long offset =
+                getLong(order.buffer().byteArray(), order.offset() + NewOrderDecoder.trailingOffsetEncodingOffset());
         return offset == NewOrderDecoder.trailingOffsetNullValue() ? 0 : offset;
     }
 
     static int trailingRate(final NewOrderDecoder order) {
-        final int rate = order.trailingRate();
+        if (order.actingVersion() < NewOrderDecoder.trailingRateSinceVersion()) {
+            return 0;
+        }
+        final int rate =
+                getInt(order.buffer().byteArray(), order.offset() + NewOrderDecoder.trailingRateEncodingOffset());
         return rate == NewOrderDecoder.trailingRateNullValue() ? 0 : rate;
     }
 }

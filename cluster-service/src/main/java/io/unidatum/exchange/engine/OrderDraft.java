@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.protocol.LittleEndian.getLong;
+
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.ProtocolLimits;
@@ -53,16 +55,18 @@ final class OrderDraft {
      * @param isSized false for an exit that gets its quantity from its entry.
      */
     RejectReason checkForm(final Instrument instrument, final long now, final boolean isSized) {
+        final byte[] bytes = decoder.buffer().byteArray();
+        final int at = decoder.offset();
         codes = NewOrderRules.codes(decoder);
-        price = decoder.price();
-        quantity = decoder.quantity();
+        price = getLong(bytes, at + NewOrderDecoder.priceEncodingOffset());
+        quantity = getLong(bytes, at + NewOrderDecoder.quantityEncodingOffset());
         plainLimit = NewOrderRules.isPlainLimit(decoder, codes);
         RejectReason reason = plainLimit ? RejectReason.NONE : checkKind();
         if (reason != RejectReason.NONE) {
             return reason;
         }
         if (!clientOrderId
-                .read(decoder.buffer(), decoder.offset() + NewOrderDecoder.clientOrderIdEncodingOffset())
+                .read(bytes, at + NewOrderDecoder.clientOrderIdEncodingOffset())
                 .isPrintable()) {
             return RejectReason.INVALID_CLIENT_ORDER_ID;
         }

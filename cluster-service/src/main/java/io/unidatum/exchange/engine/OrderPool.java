@@ -3,16 +3,29 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.common.ListType;
 import java.util.Arrays;
 
-/** A pool of reusable orders. It allocates only when the number of orders in use reaches a new peak. */
+/**
+ * A pool of reusable orders. It allocates only when the number of orders in use reaches a new peak.
+ *
+ * <p>A few free orders are kept on a stack, because the one released last is the likeliest to be cached. The others are
+ * reused in the order of their numbers, which is roughly that of their addresses. A growing book then fills memory page
+ * by page, however its earlier orders were cancelled.
+ */
 final class OrderPool {
     private static final int INITIAL_CAPACITY = 1024;
+    private static final int MAX_RECENT = 256;
 
     private EngineOrder[] orders = new EngineOrder[INITIAL_CAPACITY];
     private int count;
-    /** The free orders, as a stack. The order that was released last is the likeliest to be cached. */
-    private EngineOrder[] free = new EngineOrder[INITIAL_CAPACITY];
+    private final EngineOrder[] recent = new EngineOrder[MAX_RECENT];
+    private int recentCount;
 
-    private int freeCount;
+    /** A bit for each number of a free order that is not among the recent ones. */
+    private long[] idle = new long[INITIAL_CAPACITY / Long.SIZE];
+
+    private int idleCount;
+    /** The word of {@link #idle} at which the next search begins. */
+    private int cursor;
+
     private ListPart freeParts;
 
     /** Returns the order with the given {@link EngineOrder#number}. */
@@ -31,14 +44,20 @@ final class OrderPool {
     }
 
     EngineOrder acquire() {
-        return freeCount == 0 ? create() : free[--freeCount];
+        if (recentCount > 0) {
+            return recent[--recentCount];
+        }
+        return idleCount > 0 ? takeIdle() : create();
     }
 
-    /** Prefetches the orders that will be acquired next; see {@link Lookahead}. */
+    /** Prefetches the idle orders that will be acquired next; see {@link Lookahead}. */
     long touch(final int wanted) {
         long read = 0;
-        for (int i = Math.max(0, freeCount - wanted); i < freeCount; i++) {
-            read += free[i].touchAll();
+        int missing = Math.min(wanted - recentCount, idleCount);
+        for (int at = cursor; missing > 0 && at < Math.min(idle.length, cursor + wanted); at++) {
+            for (long word = idle[at]; word != 0 && missing > 0; word &= word - 1, missing--) {
+                read += orders[at * Long.SIZE + Long.numberOfTrailingZeros(word)].touchAll();
+            }
         }
         return read;
     }
@@ -63,7 +82,12 @@ final class OrderPool {
         if (order.special | order.hasFills | order.budget != null | order.position != null) {
             clear(order);
         }
-        free[freeCount++] = order;
+        if (recentCount < MAX_RECENT) {
+            recent[recentCount++] = order;
+        } else {
+            idle[order.number / Long.SIZE] |= 1L << order.number;
+            idleCount++;
+        }
     }
 
     private void clear(final EngineOrder order) {
@@ -79,10 +103,20 @@ final class OrderPool {
         order.position = null;
     }
 
+    private EngineOrder takeIdle() {
+        while (idle[cursor] == 0) {
+            cursor = cursor + 1 & idle.length - 1;
+        }
+        final long word = idle[cursor];
+        idle[cursor] = word & word - 1;
+        idleCount--;
+        return orders[cursor * Long.SIZE + Long.numberOfTrailingZeros(word)];
+    }
+
     private EngineOrder create() {
         if (count == orders.length) {
             orders = Arrays.copyOf(orders, count * 2);
-            free = Arrays.copyOf(free, count * 2);
+            idle = Arrays.copyOf(idle, orders.length / Long.SIZE);
         }
         final EngineOrder order = new EngineOrder(count);
         orders[count++] = order;

@@ -4,27 +4,19 @@ import static io.unidatum.exchange.protocol.LittleEndian.putByte;
 import static io.unidatum.exchange.protocol.LittleEndian.putLong;
 import static io.unidatum.exchange.protocol.LittleEndian.putShort;
 
-import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.LittleEndian;
-import io.unidatum.exchange.protocol.MessagePacker;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeEncoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeEncoder;
-import io.unidatum.exchange.sbe.order.GroupOutcomeEncoder;
 import io.unidatum.exchange.sbe.order.OrderTestedEncoder;
-import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Encodes the responses to commands. The outcomes of a batch are concatenated, and those of a group are packed. */
+/** Encodes the responses to commands outside groups. The outcomes of a batch are concatenated. */
 final class ResponseWriter {
     private static final int OUTCOME_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + CommandOutcomeEncoder.BLOCK_LENGTH;
-    private static final int GROUP_HEADER_LENGTH =
-            MessageHeaderEncoder.ENCODED_LENGTH + GroupOutcomeEncoder.BLOCK_LENGTH;
-    private static final int CAPACITY = Math.max(
-            GROUP_HEADER_LENGTH + CommandRules.MAX_GROUP_COMMANDS * MessagePacker.maxPackedLength(OUTCOME_LENGTH),
-            BalancesPage.MAX_LENGTH);
+    private static final int CAPACITY = Math.max(GroupResponse.MAX_LENGTH, BalancesPage.MAX_LENGTH);
     private static final long OUTCOME_HEADER = LittleEndian.header(
             CommandOutcomeEncoder.BLOCK_LENGTH,
             CommandOutcomeEncoder.TEMPLATE_ID,
@@ -33,14 +25,12 @@ final class ResponseWriter {
     private static final int NOT_REPLAYED = BooleanType.FALSE.value();
     private static final int REPLAYED = BooleanType.TRUE.value();
 
-    private final MessagePacker packer = new MessagePacker(GROUP_HEADER_LENGTH, CAPACITY);
-    private final byte[] bytes = packer.bytes();
-    private final byte[] unpacked = new byte[OUTCOME_LENGTH];
+    private final byte[] bytes = new byte[CAPACITY];
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ClusterTimeEncoder timeEncoder = new ClusterTimeEncoder();
     private final OrderTestedEncoder testedEncoder = new OrderTestedEncoder();
-    private final GroupOutcomeEncoder groupEncoder = new GroupOutcomeEncoder();
+
     private int length;
 
     MutableDirectBuffer buffer() {
@@ -60,30 +50,6 @@ final class ResponseWriter {
         encode(command, outcome, bytes, length);
         length += OUTCOME_LENGTH;
         return length;
-    }
-
-    void beginGroup(final long epoch, final long firstNumber, final RejectReason refusal) {
-        packer.clear();
-        groupEncoder
-                .wrapAndApplyHeader(buffer, 0, header)
-                .epoch(epoch)
-                .firstNumber(firstNumber)
-                .refusal(refusal);
-    }
-
-    /** Appends an outcome to the group. It is marked if it rejects the number that the command has in the group. */
-    void addToGroup(final Command command, final Outcome outcome, final boolean rejectsNumber) {
-        encode(command, outcome, unpacked, 0);
-        packer.add(unpacked, 0, OUTCOME_LENGTH);
-        if (rejectsNumber) {
-            packer.mark();
-        }
-    }
-
-    /** Returns the length of the response. */
-    int endGroup() {
-        groupEncoder.count(packer.count());
-        return packer.length();
     }
 
     int writeTime(final Command command, final long lastSequence) {

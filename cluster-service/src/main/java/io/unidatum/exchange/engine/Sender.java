@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.order.RejectReason;
+import org.agrona.BitUtil;
 
 /**
  * One epoch of a gateway or an account that numbers its commands. It has a high-water mark, and a ring with the
@@ -20,6 +21,7 @@ final class Sender {
     private static final int LAST_SEQUENCE = 8;
     private static final int TIME = 9;
     private static final int RECORD_WORDS = 10;
+    private static final int WORDS_PER_CACHE_LINE = BitUtil.CACHE_LINE_LENGTH / Long.BYTES;
 
     /**
      * The authenticated identity that may use an epoch.
@@ -127,6 +129,18 @@ final class Sender {
         outcome.lastSequence = ring[at + LAST_SEQUENCE];
         outcome.time = ring[at + TIME];
         return true;
+    }
+
+    /** Prefetches the records of consecutive numbers, up to the end of the ring; see {@link Lookahead}. */
+    long touch(final long firstNumber, final int count) {
+        final long[] words = ring;
+        final int start = ((int) firstNumber & mask) * RECORD_WORDS;
+        final int end = Math.min(words.length, start + count * RECORD_WORDS);
+        long read = 0;
+        for (int at = start; at < end; at += WORDS_PER_CACHE_LINE) {
+            read += words[at];
+        }
+        return read;
     }
 
     private void grow() {

@@ -4,11 +4,11 @@ import java.nio.ByteOrder;
 import org.agrona.UnsafeApi;
 
 /**
- * Accesses little-endian values in a byte array. The most frequent messages use this instead of an SBE encoder. The JIT
- * compiler must assume that a buffer's memory can alias any heap object, so with an encoder it reloads all values held
+ * Accesses little-endian values in a byte array. The most frequent messages use this instead of an SBE codec. The JIT
+ * compiler must assume that a buffer's memory can alias any heap object, so with a codec it reloads all values held
  * in registers after each field.
  *
- * <p>There are no bounds checks: callers must reserve space for the whole message.
+ * <p>There are no bounds checks: callers must make sure that the array has room for the whole message.
  */
 public final class LittleEndian {
     private static final long BASE = UnsafeApi.arrayBaseOffset(byte[].class);
@@ -19,6 +19,16 @@ public final class LittleEndian {
     public static long getLong(final byte[] bytes, final int index) {
         final long value = UnsafeApi.getLong(bytes, BASE + index);
         return IS_NATIVE ? value : Long.reverseBytes(value);
+    }
+
+    public static int getInt(final byte[] bytes, final int index) {
+        final int value = UnsafeApi.getInt(bytes, BASE + index);
+        return IS_NATIVE ? value : Integer.reverseBytes(value);
+    }
+
+    public static int getUnsignedShort(final byte[] bytes, final int index) {
+        final short value = UnsafeApi.getShort(bytes, BASE + index);
+        return Short.toUnsignedInt(IS_NATIVE ? value : Short.reverseBytes(value));
     }
 
     public static int getUnsignedByte(final byte[] bytes, final int index) {

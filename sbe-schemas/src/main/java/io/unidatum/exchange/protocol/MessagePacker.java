@@ -10,7 +10,7 @@ import java.util.Objects;
 
 /**
  * Packs a series of SBE messages, so that each states only how it differs from the previous message of its type. It
- * serves the commands of a group, their outcomes and the events of a journal frame. {@link MessageUnpacker} restores
+ * serves the commands of a group and the events of a journal frame. {@link MessageUnpacker} restores
  * the messages byte for byte.
  *
  * <p>A message, including its SBE header, is padded with zeros to a multiple of 16 bytes and read as little-endian

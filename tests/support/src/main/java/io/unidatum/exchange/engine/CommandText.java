@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.engine.model.ModelPacking;
+import io.unidatum.exchange.protocol.GroupOutcomeReader;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.AcknowledgeJournalDecoder;
 import io.unidatum.exchange.sbe.order.AdjustBalanceDecoder;
@@ -110,8 +111,9 @@ final class CommandText {
         while (at + MessageHeaderDecoder.ENCODED_LENGTH <= bytes.length) {
             final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(bytes), at);
             texts.add(message(bytes, at));
-            if (isPacked(bytes)) {
-                return texts.get(0) + ": " + of(unpacked(bytes));
+            final byte[] contents = unpacked(bytes);
+            if (!Arrays.equals(contents, bytes)) {
+                return texts.get(0) + ": " + of(contents);
             }
             final boolean hasGroup = header.templateId() == ReplaceOrderDecoder.TEMPLATE_ID
                     || header.templateId() == MassQuoteDecoder.TEMPLATE_ID
@@ -123,37 +125,36 @@ final class CommandText {
 
     /** Returns the concatenated messages of a CommandGroup or GroupOutcome, and any other message as it is. */
     static byte[] unpacked(final byte[] bytes) {
-        if (!isPacked(bytes)) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+        final ByteArrayOutputStream all = new ByteArrayOutputStream();
+        final GroupOutcomeReader response = new GroupOutcomeReader();
+        if (response.wrap(buffer, 0, bytes.length)) {
+            for (int i = 0; i < response.count(); i++) {
+                all.writeBytes(response.outcome(i).buffer().byteArray());
+            }
+            return all.toByteArray();
+        }
+        if (!isCommandGroup(buffer)) {
             return bytes;
         }
-        final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
-        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, 0);
-        final int count = header.templateId() == CommandGroupDecoder.TEMPLATE_ID
-                ? new CommandGroupDecoder()
-                        .wrapAndApplyHeader(buffer, 0, header)
-                        .count()
-                : new GroupOutcomeDecoder()
-                        .wrapAndApplyHeader(buffer, 0, header)
-                        .count();
-        final int start = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+        final CommandGroupDecoder group =
+                new CommandGroupDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
         final List<ModelPacking.Message> messages =
-                ModelPacking.unpack(Arrays.copyOfRange(bytes, start, bytes.length), count);
-        final ByteArrayOutputStream all = new ByteArrayOutputStream();
+                ModelPacking.unpack(Arrays.copyOfRange(bytes, group.limit(), bytes.length), group.count());
         if (messages != null) {
             messages.forEach(message -> all.writeBytes(message.bytes()));
         }
         return all.toByteArray();
     }
 
-    private static boolean isPacked(final byte[] bytes) {
-        if (bytes.length < MessageHeaderDecoder.ENCODED_LENGTH + GroupOutcomeDecoder.BLOCK_LENGTH) {
+    private static boolean isCommandGroup(final UnsafeBuffer buffer) {
+        if (buffer.capacity() < MessageHeaderDecoder.ENCODED_LENGTH + CommandGroupDecoder.BLOCK_LENGTH) {
             return false;
         }
-        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(bytes), 0);
-        return (header.templateId() == CommandGroupDecoder.TEMPLATE_ID
-                        || header.templateId() == GroupOutcomeDecoder.TEMPLATE_ID)
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, 0);
+        return header.templateId() == CommandGroupDecoder.TEMPLATE_ID
                 && header.schemaId() == CommandGroupDecoder.SCHEMA_ID
-                && header.blockLength() == GroupOutcomeDecoder.BLOCK_LENGTH;
+                && header.blockLength() == CommandGroupDecoder.BLOCK_LENGTH;
     }
 
     /** Returns a new decoder for a command template. */

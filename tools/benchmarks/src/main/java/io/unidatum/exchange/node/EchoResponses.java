@@ -1,7 +1,7 @@
 package io.unidatum.exchange.node;
 
 import io.unidatum.exchange.protocol.CommandRules;
-import io.unidatum.exchange.protocol.MessagePacker;
+import io.unidatum.exchange.protocol.ShortOutcome;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -30,8 +30,6 @@ final class EchoResponses {
     private final ClusterTimeEncoder clusterTime = new ClusterTimeEncoder();
     private final CommandGroupDecoder group = new CommandGroupDecoder();
     private final GroupOutcomeEncoder groupOutcome = new GroupOutcomeEncoder();
-    private final MessagePacker packer = new MessagePacker(
-            MessageHeaderEncoder.ENCODED_LENGTH + GroupOutcomeEncoder.BLOCK_LENGTH, buffer.capacity());
     private int count;
 
     /**
@@ -74,24 +72,17 @@ final class EchoResponses {
 
     private int respondToGroup(final long timestamp) {
         count = group.count();
-        packer.clear();
-        outcome.wrapAndApplyHeader(buffer, 0, responseHeader)
-                .requestIdHigh(group.epoch())
-                .rejectReason(RejectReason.NONE)
-                .replayed(BooleanType.FALSE)
-                .time(timestamp);
-        for (int i = 0; i < count; i++) {
-            outcome.requestIdLow(group.firstNumber() + i);
-            packer.add(buffer.byteArray(), 0, OUTCOME_LENGTH);
-        }
-        buffer.putBytes(0, packer.bytes(), 0, packer.length());
+        final int start = MessageHeaderEncoder.ENCODED_LENGTH + GroupOutcomeEncoder.BLOCK_LENGTH;
+        // A short outcome of zeros accepts its command.
+        buffer.setMemory(start, count * ShortOutcome.FIXED_LENGTH, (byte) 0);
         groupOutcome
                 .wrapAndApplyHeader(buffer, 0, responseHeader)
                 .epoch(group.epoch())
                 .firstNumber(group.firstNumber())
                 .count(count)
-                .refusal(RejectReason.NONE);
-        return packer.length();
+                .refusal(RejectReason.NONE)
+                .time(timestamp);
+        return start + count * ShortOutcome.FIXED_LENGTH;
     }
 
     private void add(final long timestamp, final DirectBuffer message, final int command) {

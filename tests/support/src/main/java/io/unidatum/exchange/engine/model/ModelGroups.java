@@ -11,6 +11,7 @@ import io.unidatum.exchange.sbe.order.CommandGroupDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeEncoder;
 import io.unidatum.exchange.sbe.order.GroupOutcomeEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -123,19 +124,21 @@ final class ModelGroups {
         return new Message(response, false);
     }
 
-    private static byte[] response(
-            final CommandGroupDecoder group, final RejectReason refusal, final List<Message> outcomes) {
-        final ModelPacking packing = new ModelPacking();
-        outcomes.forEach(packing::add);
+    private byte[] response(final CommandGroupDecoder group, final RejectReason refusal, final List<Message> outcomes) {
+        final ByteArrayOutputStream shortened = new ByteArrayOutputStream();
+        for (int i = 0; i < outcomes.size(); i++) {
+            shortened.writeBytes(ModelOutcomes.shorten(outcomes.get(i), group.epoch(), group.firstNumber() + i));
+        }
         final int start = ModelCommand.BLOCK + GroupOutcomeEncoder.BLOCK_LENGTH;
-        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[start + packing.bytes().length]);
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[start + shortened.size()]);
         new GroupOutcomeEncoder()
                 .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
                 .epoch(group.epoch())
                 .firstNumber(group.firstNumber())
                 .count(outcomes.size())
-                .refusal(refusal);
-        buffer.putBytes(start, packing.bytes());
+                .refusal(refusal)
+                .time(exchange.state.time);
+        buffer.putBytes(start, shortened.toByteArray());
         return buffer.byteArray();
     }
 }
