@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** Runs short forms of the drills that a release must pass, one after the other, and prints one table. */
 final class ReleaseDrill {
-    private static final String LAST_RELEASE = "2285f716";
+    private static final String LAST_RELEASE = "14404fd9";
 
     static final List<String> SETTINGS = List.of(
             "PARTS   drills to run, separated by commas; default: all",
